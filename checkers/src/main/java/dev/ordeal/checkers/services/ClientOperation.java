@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,11 +103,12 @@ record ClientOperation(
 
   /** The ops of these, in the order of the history. */
   static List<Op> witness(Stream<ClientOperation> operations) {
-    return operations
+    // By index: hashing a read of thousands of elements for each of them would be quadratic.
+    var ops = new TreeSet<>(Comparator.comparing(Op::index));
+    operations
         .flatMap(operation -> Stream.of(operation.invoke, operation.completion))
         .filter(op -> op != null)
-        .distinct()
-        .sorted(Comparator.comparing(Op::index))
-        .toList();
+        .forEach(ops::add);
+    return List.copyOf(ops);
   }
 }

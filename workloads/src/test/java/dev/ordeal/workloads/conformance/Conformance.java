@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
 /** Runs an entry with many seeds, and compares the verdicts with the ground truth. */
@@ -96,7 +97,14 @@ final class Conformance {
     }
   }
 
+  /** Runs on a new thread: the services throw often, and JUnit's deep stack makes that slow. */
   private Result run(long seed, Set<Enum<?>> bugs) {
+    return CompletableFuture.supplyAsync(
+            () -> runHere(seed, bugs), task -> new Thread(task).start())
+        .join();
+  }
+
+  private Result runHere(long seed, Set<Enum<?>> bugs) {
     var random = new SplittableRandom(seed);
     var traits = new LinkedHashSet<>(bugs);
     entry.quirks().stream().filter(any -> random.nextBoolean()).forEach(traits::add);
