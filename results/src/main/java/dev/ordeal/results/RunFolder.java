@@ -23,8 +23,11 @@ public final class RunFolder {
 
   private final Path directory;
 
-  RunFolder(Path directory) {
+  private final boolean writesReport;
+
+  RunFolder(Path directory, boolean writesReport) {
     this.directory = directory;
+    this.writesReport = writesReport;
   }
 
   /** The folder. */
@@ -86,7 +89,7 @@ public final class RunFolder {
   /** Writes verdict.json and verdict.txt, the latter from what is stored alone. */
   public void conclude(Conclusion conclusion) {
     StoredRun run = StoredRun.open(directory);
-    run.conclude(conclusion, run.history());
+    run.conclude(conclusion, run.history(), writesReport);
   }
 
   /**
@@ -94,6 +97,6 @@ public final class RunFolder {
    * text of verdict.txt.
    */
   public String conclude(Conclusion conclusion, History history) {
-    return StoredRun.open(directory).conclude(conclusion, history);
+    return StoredRun.open(directory).conclude(conclusion, history, writesReport);
   }
 }

@@ -29,9 +29,11 @@ public final class RunStore {
   private static final int NAMED = 8;
 
   private final Path root;
+  private final boolean writesReports;
 
-  private RunStore(Path root) {
+  private RunStore(Path root, boolean writesReports) {
     this.root = root;
+    this.writesReports = writesReports;
   }
 
   /** The store at the property {@code ordeal.results}, else at {@code results/runs} here. */
@@ -41,7 +43,15 @@ public final class RunStore {
 
   /** The store in this folder, which is made when the first run is. */
   public static RunStore at(Path root) {
-    return new RunStore(root);
+    return new RunStore(root, true);
+  }
+
+  /**
+   * Returns a copy of this store that writes no HTML report when a run ends. That saves time with
+   * thousands of short runs; the command {@code report} creates one later.
+   */
+  public RunStore withoutReports() {
+    return new RunStore(root, false);
   }
 
   /** Where the runs lie. */
@@ -62,7 +72,7 @@ public final class RunStore {
       Path folder = createFresh(trialFolder, started);
       Files.createDirectory(folder.resolve(RunFolder.DATA));
       pointAtLatest(folder);
-      return new RunFolder(folder);
+      return new RunFolder(folder, writesReports);
     } catch (IOException e) {
       throw new UncheckedIOException(
           "no run folder can be made in "

@@ -155,13 +155,19 @@ public final class StoredRun {
    * and figures are measured anew.
    */
   public String conclude(Conclusion reached, History history) {
+    return conclude(reached, history, true);
+  }
+
+  String conclude(Conclusion reached, History history, boolean writesReport) {
     giveUpRoom();
     Conclusion conclusion = reached.with(work());
     AtomicFiles.write(directory.resolve(RunFolder.VERDICT), RunJson.print(conclusion));
     RunInfo info = info();
     String text = VerdictText.render(info, history, conclusion, directory);
     AtomicFiles.write(directory.resolve(RunFolder.VERDICT_TEXT), text);
-    draw(info, history, conclusion, text);
+    if (writesReport) {
+      draw(info, history, conclusion, text);
+    }
     return text;
   }
 

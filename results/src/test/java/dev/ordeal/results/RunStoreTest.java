@@ -54,6 +54,16 @@ class RunStoreTest {
   }
 
   @Test
+  void a_store_without_reports_keeps_what_a_report_is_rendered_from() {
+    History history = History.parse(Samples.VIOLATION);
+    RunFolder folder = Samples.store(store().withoutReports(), "lock", history);
+    folder.conclude(Samples.judge(history));
+
+    assertThat(folder.directory().resolve("report.html")).doesNotExist();
+    assertThat(StoredRun.open(folder.directory()).page()).contains("INVALID");
+  }
+
+  @Test
   void a_folder_that_is_called_after_no_time_is_no_run() throws IOException {
     Samples.store(store(), "lock", History.parse(Samples.SOUND));
     Files.createDirectories(store().root().resolve("lock/2026-13-01T00.00.00.000Z"));

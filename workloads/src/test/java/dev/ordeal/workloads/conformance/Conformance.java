@@ -118,7 +118,7 @@ final class Conformance {
             .time(World.TIME)
             .recovery(World.RECOVERY)
             .seed(seed)
-            .store(RunStore.at(store))
+            .store(RunStore.at(store).withoutReports())
             .quiet();
     Run run = entry.trial().apply(world, trial).run();
     String label = "%s, seed %d, %s on %s".formatted(entry, seed, traits, world.nodes());
