@@ -38,7 +38,7 @@ record Rehearsal(Path folder, long seed, Consumer<World> events) {
   Run run(FaultPlan plan) throws IOException {
     try (var world = new World(folder.resolve("world"))) {
       events.accept(world);
-      var store = RunStore.at(folder.resolve("runs"));
+      var store = RunStore.at(folder.resolve("runs")).withoutReports();
       return trial(plan).on(world.cluster(), store.create("plan", Instant.now())).run();
     }
   }
@@ -57,7 +57,7 @@ record Rehearsal(Path folder, long seed, Consumer<World> events) {
         .faults(plan)
         .time(Duration.ofSeconds(10))
         .seed(seed)
-        .store(RunStore.at(folder.resolve("runs")))
+        .store(RunStore.at(folder.resolve("runs")).withoutReports())
         .quiet();
   }
 

@@ -164,7 +164,7 @@ class SabotageTest {
         .concurrency(5)
         .time(ofSeconds(5))
         .seed(seed)
-        .store(RunStore.at(store))
+        .store(RunStore.at(store).withoutReports())
         .quiet()
         .run();
   }

@@ -36,7 +36,7 @@ class ClientsTest {
             // A buggy service is polled until the recovery time is over, and has failed by then
             // anyway.
             .recovery(ofMillis(expected == Validity.VALID ? 20_000 : 1_000))
-            .store(RunStore.at(store))
+            .store(RunStore.at(store).withoutReports())
             .quiet()
             .run();
     assertThat(run.verdict().validity()).as(run.text()).isEqualTo(expected);

@@ -147,7 +147,7 @@ class ServicesTest {
         .workload(workload)
         .time(Duration.ofSeconds(1))
         .seed(1)
-        .store(RunStore.at(store))
+        .store(RunStore.at(store).withoutReports())
         .quiet()
         .run();
   }

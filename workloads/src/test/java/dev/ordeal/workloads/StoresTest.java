@@ -196,7 +196,7 @@ class StoresTest {
         .time(Duration.ofSeconds(2))
         .recovery(Duration.ofSeconds(5))
         .seed(seed)
-        .store(RunStore.at(store))
+        .store(RunStore.at(store).withoutReports())
         .quiet();
   }
 }

@@ -185,7 +185,7 @@ class TransactionsTest {
         .time(Duration.ofSeconds(4))
         .recovery(Duration.ofSeconds(8))
         .seed(seed)
-        .store(RunStore.at(store))
+        .store(RunStore.at(store).withoutReports())
         .quiet()
         .run();
   }

@@ -20,7 +20,7 @@ final class Trio {
         .workload(workload)
         .time(Duration.ofSeconds(1))
         .seed(1)
-        .store(RunStore.at(store))
+        .store(RunStore.at(store).withoutReports())
         .quiet()
         .run();
   }

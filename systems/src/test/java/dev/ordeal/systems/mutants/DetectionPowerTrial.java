@@ -74,7 +74,7 @@ class DetectionPowerTrial {
     List<Long> seeds = Seeds.asked().list();
     List<Trial> trials =
         trials(mutant.system(), simulated(mutant.system(), programs)).stream()
-            .map(trial -> trial.store(RunStore.at(folder.resolve("runs"))).quiet())
+            .map(trial -> trial.store(RunStore.at(folder.resolve("runs")).withoutReports()).quiet())
             .toList();
     List<List<Run>> convictions = convictions(trials, seeds);
     long convicted = convictions.stream().filter(runs -> !runs.isEmpty()).count();

@@ -27,6 +27,7 @@ import dev.ordeal.workloads.TransactionClient;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,13 +109,13 @@ class MachinesTrial {
             Clusters.simulated(system).machine("a", "n1", "n3", "n5").machine("b", "n2", "n4"));
   }
 
-  /** Over the engines that {@code .ci/swarm.sh up} starts; one kind is tried in every build. */
-  @ParameterizedTest
-  @EnumSource(names = "RING")
+  /** Runs on the engines that {@code .ci/swarm.sh up} starts. */
+  @Test
   @EnabledIfSystemProperty(named = SWARM, matches = ".+")
   @ExtendWith(WholeMachine.class)
-  void containers(Kind kind, Trial trial) {
-    overSwarm(kind, trial.time(ofSeconds(12)));
+  void containers(Trial trial) {
+    var ring = Clusters.containers(Kind.RING.sound).on(Swarm.of(System.getProperty(SWARM)));
+    Seeds.asked(1).acquit(under(trial.on(ring).time(ofSeconds(12)), Kind.RING));
   }
 
   @ParameterizedTest
@@ -122,11 +123,7 @@ class MachinesTrial {
   @Tag("long")
   @EnabledIfSystemProperty(named = SWARM, matches = ".+")
   void all_containers(Kind kind, Trial trial) {
-    overSwarm(kind, trial.time(ofSeconds(15)));
-  }
-
-  private static void overSwarm(Kind kind, Trial trial) {
     var swarm = Swarm.of(System.getProperty(SWARM));
-    judge(kind, trial, system -> Clusters.containers(system).on(swarm));
+    judge(kind, trial.time(ofSeconds(15)), system -> Clusters.containers(system).on(swarm));
   }
 }

@@ -49,7 +49,7 @@ class FinalPhaseTest {
         .workload(workload)
         .time(World.TIME)
         .seed(1)
-        .store(RunStore.at(store))
+        .store(RunStore.at(store).withoutReports())
         .quiet();
   }
 

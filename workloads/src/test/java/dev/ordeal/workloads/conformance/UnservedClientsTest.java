@@ -129,7 +129,7 @@ class UnservedClientsTest {
         .time(ofSeconds(20))
         .recovery(ofSeconds(3))
         .seed(1)
-        .store(RunStore.at(store))
+        .store(RunStore.at(store).withoutReports())
         .quiet()
         .run();
   }

@@ -3,9 +3,11 @@ package dev.ordeal.harness.cluster.containers;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.StandingCluster;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 
 /** What holds on one engine holds on two that are joined as a swarm. */
 @RequiresSwarm
+@Tag("long")
 class SwarmConformanceIT extends ContainersConformance {
   private static final StandingCluster STANDING =
       new StandingCluster(TestNodes.backend(3).on(TestNodes.swarm()));
