@@ -3,19 +3,20 @@ package dev.ordeal.systems.world;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.harness.Trial;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.report.ReportPage;
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.openqa.selenium.By;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -23,13 +24,14 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 
 /**
- * The pages of the runs that the trials of this build have written, one of each family of systems,
- * in a real browser. It is the last class by name, so that they are there; a trial that was not
- * run, or a missing browser, is skipped, but for {@code -Dordeal.browser=required}.
+ * Opens the HTML report of one simulated run of each family of systems in a real browser. It is
+ * skipped if the browser is missing, unless {@code -Dordeal.browser=required} is set.
  */
 class RunPagesIT {
   private static final boolean IS_REQUIRED =
       "required".equals(System.getProperty("ordeal.browser"));
+
+  private static final long SEED = 1;
 
   @SuppressWarnings("NullAway.Init") // opened before any test
   private static ChromeDriver browser;
@@ -74,54 +76,54 @@ class RunPagesIT {
     }
   }
 
-  /** That of the newest run of a trial in the store. */
-  private static Optional<Path> page(String trial) {
-    List<Path> pages =
-        RunStore.standard().runs().stream()
-            .filter(run -> run.getParent().endsWith(trial))
-            .map(run -> run.resolve(ReportPage.FILE))
-            .filter(Files::exists)
-            .toList();
-    return pages.isEmpty() ? Optional.empty() : Optional.of(pages.get(pages.size() - 1));
+  /** Runs the test {@code simulated} of a trial class, which is private to its package. */
+  private static Path report(String trialClass, Path folder) throws ReflectiveOperationException {
+    Class<?> type = Class.forName("dev.ordeal.systems." + trialClass);
+    var store = RunStore.at(folder);
+    ReflectionSupport.invokeMethod(
+        ReflectionSupport.findMethod(type, "simulated", Trial.class).orElseThrow(),
+        ReflectionSupport.newInstance(type),
+        Trial.named(type.getSimpleName()).seed(SEED).store(store).quiet());
+    return store.runs().get(0).resolve(ReportPage.FILE);
   }
 
   /** Some that look different: a register, lists, transactions, elections, and no witness. */
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "LeaseLockTrial",
-        "UnlockedCommitTrial",
-        "GreatestElectionTrial",
-        "OverwrittenCheckpointTrial",
-        "FixedRoutesTrial"
+        "lock.LeaseLockTrial",
+        "commit.UnlockedCommitTrial",
+        "election.GreatestElectionTrial",
+        "checkpoint.OverwrittenCheckpointTrial",
+        "network.FixedRoutesTrial"
       })
-  void the_guilty_operation_is_drawn_and_found(String trial) {
-    look(trial);
+  void the_guilty_operation_is_drawn_and_found(String trial, @TempDir Path folder)
+      throws ReflectiveOperationException {
+    look(report(trial, folder));
   }
 
   @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "SloppyRingTrial",
-        "VotesPaxosTrial",
-        "VotesAloneTrial",
-        "LateBackupTrial",
-        "FixedDetectorTrial",
-        "BroadcastCounterTrial",
-        "BlocksApartTrial",
-        "NaiveEndpointTrial",
-        "StripedDisksTrial"
+        "ring.SloppyRingTrial",
+        "paxos.VotesPaxosTrial",
+        "raft.VotesAloneTrial",
+        "backup.LateBackupTrial",
+        "detector.FixedDetectorTrial",
+        "counter.BroadcastCounterTrial",
+        "blocks.BlocksApartTrial",
+        "endpoint.NaiveEndpointTrial",
+        "storage.StripedDisksTrial"
       })
-  void so_it_is_in_the_runs_of_all_other_systems(String trial) {
-    look(trial);
+  void so_it_is_in_the_runs_of_all_other_systems(String trial, @TempDir Path folder)
+      throws ReflectiveOperationException {
+    look(report(trial, folder));
   }
 
-  private static void look(String trial) {
-    Optional<Path> page = page(trial + ".simulated");
-    assumeTrue(page.isPresent(), trial + " has not run");
+  private static void look(Path report) {
     browser.get("about:blank");
-    browser.get(page.orElseThrow().toUri().toString());
+    browser.get(report.toUri().toString());
     assertThat(text("outcome")).isEqualTo("INVALID");
 
     var guilty = browser.findElement(By.cssSelector("#picture g:has(.breaks)"));
