@@ -3,6 +3,7 @@ package dev.ordeal.checkers;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
  * nothing to come back from; else nobody can tell what would have been.
  */
 public final class EndPhase {
-  private static final String HEAL = "heal";
   private static final String BREAKS_OFF = "break-off";
 
   /** How other tools name what ends a fault. */
@@ -28,13 +28,7 @@ public final class EndPhase {
 
   /** The position of the completion that heals for good, if no fault comes after it. */
   public static OptionalInt begin(History history) {
-    for (int at = history.size() - 1; at >= 0; at--) {
-      if (history.process(at) == Op.NEMESIS) {
-        boolean heals = history.type(at) == Type.INFO && history.f(at).equals(HEAL);
-        return heals ? OptionalInt.of(at) : OptionalInt.empty();
-      }
-    }
-    return OptionalInt.empty();
+    return FinalHeal.position(history);
   }
 
   /** The completions that are ok of what clients invoked after a position. */

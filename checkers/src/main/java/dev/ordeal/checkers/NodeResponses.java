@@ -4,6 +4,7 @@ import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.shared.ActiveNodes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,25 +17,21 @@ import java.util.Set;
  * Decides which completions show that a node works, from how it behaved in the rest of the run.
  *
  * <p>A success always does, and a timeout or a refused connection never does. Any other response
- * does unless the node is <em>active</em> for the function, that is, it completed the function side
- * by side with other nodes. So a standby or a deposed leader may reject everything. An active node
- * may reject only what healthy nodes reject too, such as a lock that is held.
+ * does unless the node is {@linkplain ActiveNodes active} for the function. So a standby or a
+ * deposed leader may reject everything. An active node may reject only what healthy nodes reject
+ * too, such as a lock that is held.
  */
 final class NodeResponses {
-  /** A change of leader alternates successes between nodes once or twice, but not this often. */
-  private static final int ALTERNATIONS = 3;
-
   private final History history;
   private final List<String> nodes;
   private final Set<String> exempt;
   private final Map<String, Usage> usages = new HashMap<>();
   private final boolean[] hasResponded;
-  private final boolean[] isActive;
+  private final ActiveNodes active;
   private final Set<String> spares = new HashSet<>();
 
   /** What the nodes did with one function. */
   private final class Usage {
-    final boolean[] isActive = new boolean[nodes.size()];
     final boolean[] endsOk = new boolean[nodes.size()];
     final boolean[] wasRejected = new boolean[nodes.size()];
     boolean isInMainPhase;
@@ -42,22 +39,16 @@ final class NodeResponses {
 
     // These describe the time since the last operation of the nemesis.
     int period = -1;
-    int lastOk;
-    int[] alternations = {};
     boolean[] wasOk = {};
 
     void add(int node, int at, int now, boolean isFaultFree) {
       if (period != now) {
         period = now;
-        lastOk = -1;
-        alternations = new int[nodes.size()];
         wasOk = new boolean[nodes.size()];
       }
       boolean isOk = history.type(at) == Type.OK;
       if (isOk) {
-        isActive[node] |= lastOk >= 0 && lastOk != node && ++alternations[node] >= ALTERNATIONS;
         isRejectedWhenHealthy |= isFaultFree && wasOk[node] && wasRejected[node];
-        lastOk = node;
         wasOk[node] = true;
       }
       wasRejected[node] = history.cause(at) == FailureCause.REJECTED;
@@ -86,14 +77,9 @@ final class NodeResponses {
     this.nodes = nodes;
     this.exempt = exempt;
     this.hasResponded = new boolean[nodes.size()];
-    this.isActive = new boolean[nodes.size()];
+    this.active = new ActiveNodes(history, nodes.size());
     var injections = Injection.of(history, kinds);
     read(new FaultTimes(history, injections), Injection.endMark(history, kinds));
-    for (Usage usage : usages.values()) {
-      for (int node = 0; node < nodes.size(); node++) {
-        isActive[node] |= usage.isActive[node];
-      }
-    }
     if (kinds.containsKey("join")) {
       findSpares(injections);
     }
@@ -160,12 +146,6 @@ final class NodeResponses {
     return hasResponded[node];
   }
 
-  /** Returns whether the node completed the function side by side with other nodes. */
-  boolean isActive(int node, String f) {
-    Usage usage = usages.get(f);
-    return usage != null && usage.isActive[node];
-  }
-
   /** Returns whether a completion is a response of any kind. */
   boolean isResponse(int completion) {
     FailureCause cause = history.cause(completion);
@@ -178,8 +158,12 @@ final class NodeResponses {
       return history.type(completion) == Type.OK;
     }
     int node = node(completion);
-    Usage usage = Objects.requireNonNull(usages.get(history.f(completion)));
-    boolean mustSucceed = usage.isActive[node] || (!usage.isInMainPhase && isActive[node]);
+    String f = history.f(completion);
+    Usage usage = Objects.requireNonNull(usages.get(f));
+    boolean mustSucceed =
+        active.isActive(node, f)
+            || (!usage.isInMainPhase
+                && usages.keySet().stream().anyMatch(any -> active.isActive(node, any)));
     return !mustSucceed
         || (history.cause(completion) == FailureCause.REJECTED && usage.isRejectionNormal());
   }

@@ -4,9 +4,10 @@ import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.shared.ActiveNodes;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,7 +19,8 @@ final class ProgressExemptions {
   private final History history;
   private final String f;
   private final Op heal;
-  private final NodeResponses responses;
+  private final int nodes;
+  private final ActiveNodes active;
 
   /** Whether a trial recorded that it had fewer clients than nodes, so that none share a node. */
   private final boolean isSparse;
@@ -37,13 +39,10 @@ final class ProgressExemptions {
     this.history = history;
     this.f = f;
     this.heal = heal;
-    // FinalHeal writes this input. Its package depends on this one, so it cannot be used here.
-    Object clients =
-        history.invocation(heal).value() instanceof Map<?, ?> input ? input.get("clients") : null;
-    List<String> nodes =
-        clients instanceof List<?> all ? all.stream().map(String::valueOf).toList() : List.of();
-    this.isSparse = clients != null && nodes.isEmpty();
-    this.responses = new NodeResponses(history, Map.of(), nodes, Set.of());
+    var recorded = FinalHeal.in(history);
+    this.nodes = recorded.map(one -> one.nodes().size()).orElse(0);
+    this.isSparse = recorded.isPresent() && nodes == 0;
+    this.active = new ActiveNodes(history, nodes);
     history.clientOps().filter(op -> op.index() > heal.index()).forEach(this::add);
   }
 
@@ -74,12 +73,11 @@ final class ProgressExemptions {
     if (failure == null || !failure.isResponse()) {
       return false;
     }
-    int nodes = responses.nodes().size();
     if (nodes == 0) {
       return isSparse && history.oks(f).noneMatch(ok -> ok.process() == process);
     }
     int node = process % nodes;
-    return !responses.isActive(node, f) && served.stream().noneMatch(p -> p % nodes == node);
+    return !active.isActive(node, f) && served.stream().noneMatch(p -> p % nodes == node);
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.ordeal.harness;
 
-import dev.ordeal.checkers.internal.shared.FinalHeal;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Deaths;
@@ -16,6 +15,7 @@ import dev.ordeal.harness.interpreter.Setup;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import dev.ordeal.results.Journal;
 import dev.ordeal.results.RunFolder;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.ordeal.workloads;
 
-import dev.ordeal.checkers.internal.shared.FinalHeal;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -61,7 +61,10 @@ final class Agreement {
       FinalReads finals,
       Findings findings) {
     var responses = proposals.stream().filter(ClientOperation::isOk).toList();
-    finals.deciding(responses, ClientOperation::invoke, one -> one.output() != null).stream()
+    finals
+        .deciding(responses, ClientOperation::invoke, one -> one.output() != null)
+        .reads()
+        .stream()
         .filter(one -> one.output() == null && first.isBefore(one))
         .forEach(one -> findings.add(one.key(), changed(first, one)));
   }

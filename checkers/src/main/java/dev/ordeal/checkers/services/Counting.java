@@ -57,15 +57,20 @@ record Counting(boolean isOfTheEnd) {
     if (updated.isEmpty()) {
       return Verdict.unknown("no increment was ever acknowledged");
     }
-    long unread =
-        updated.stream().filter(tally -> finalState(tally, finals).deciding().isEmpty()).count();
-    if (unread > 0) {
-      return finals.undecided(
-          tallies.size() == 1
-              ? "whether an increment is lost"
-              : "whether an increment of %d of %d counters is lost"
-                  .formatted(unread, tallies.size()),
-          "read succeeded");
+    var unread =
+        updated.stream()
+            .map(tally -> finalState(tally, finals).selected())
+            .filter(deciding -> deciding.reads().isEmpty())
+            .toList();
+    if (!unread.isEmpty()) {
+      return unread
+          .get(0)
+          .undecided(
+              tallies.size() == 1
+                  ? "whether an increment is lost"
+                  : "whether an increment of %d of %d counters is lost"
+                      .formatted(unread.size(), tallies.size()),
+              "read succeeded");
     }
     String reason =
         (isOfTheEnd ? "every deciding read" : "every read") + " is a possible sum of the updates";

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.internal.shared.FinalReads;
+import dev.ordeal.checkers.internal.shared.FinalReads.Deciding;
 import dev.ordeal.history.History;
 import java.util.Collection;
 import java.util.List;
@@ -14,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * The state of one object at the end of a run, as its successful reads show it.
  *
  * @param all the final reads
- * @param deciding the {@linkplain FinalReads#deciding deciding} ones among them
+ * @param selected the {@linkplain FinalReads#deciding deciding} ones among them
  */
-record FinalState(FinalReads finals, List<ClientOperation> all, List<ClientOperation> deciding) {
+record FinalState(
+    FinalReads finals, List<ClientOperation> all, Deciding<ClientOperation> selected) {
 
   /** Two deciding reads of nodes that disagree. */
   record Disagreement(ClientOperation one, ClientOperation other) {}
@@ -31,6 +33,10 @@ record FinalState(FinalReads finals, List<ClientOperation> all, List<ClientOpera
       FinalReads finals, List<ClientOperation> reads, Predicate<ClientOperation> isComplete) {
     var all = reads.stream().filter(read -> finals.isFinal(read.invoke())).toList();
     return new FinalState(finals, all, finals.deciding(all, ClientOperation::invoke, isComplete));
+  }
+
+  List<ClientOperation> deciding() {
+    return selected.reads();
   }
 
   /** Returns the node of a read, or else its process. */
@@ -48,7 +54,7 @@ record FinalState(FinalReads finals, List<ClientOperation> all, List<ClientOpera
    * indeterminate update may take effect or not, but it must do so on all nodes alike.
    */
   Optional<Disagreement> lasting(Function<ClientOperation, @Nullable Object> state) {
-    var steady = deciding.stream().filter(read -> isSteady(read, state)).toList();
+    var steady = deciding().stream().filter(read -> isSteady(read, state)).toList();
     return steady.stream()
         .filter(read -> !Objects.equals(state.apply(read), state.apply(steady.get(0))))
         .findFirst()

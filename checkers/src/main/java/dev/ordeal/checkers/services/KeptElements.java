@@ -54,8 +54,8 @@ record KeptElements(
     if (adds.stream().noneMatch(ClientOperation::isOk)) {
       return Verdict.unknown("no " + add + " was ever acknowledged");
     }
-    if (!finalState.isRead()) {
-      return finals.undecided("whether anything is lost", read + " succeeded");
+    if (finalState.deciding().reads().isEmpty()) {
+      return finalState.deciding().undecided("whether anything is lost", read + " succeeded");
     }
     String reason = "all that was acknowledged is there, once";
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), Map.of(), Map.of())

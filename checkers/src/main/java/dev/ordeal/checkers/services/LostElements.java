@@ -3,6 +3,7 @@ package dev.ordeal.checkers.services;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.shared.FinalReads;
+import dev.ordeal.checkers.internal.shared.FinalReads.Deciding;
 import dev.ordeal.history.Notation;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -37,9 +38,8 @@ final class LostElements {
     state.deciding().forEach(read -> found.put(read, elements(read)));
   }
 
-  /** Returns whether there is a deciding read. */
-  boolean isRead() {
-    return !found.isEmpty();
+  Deciding<ClientOperation> deciding() {
+    return state.selected();
   }
 
   void check(Findings findings) {

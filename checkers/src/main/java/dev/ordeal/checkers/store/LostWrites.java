@@ -8,8 +8,10 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.shared.FinalReads;
-import dev.ordeal.checkers.store.KeyUpdates.Read;
-import dev.ordeal.checkers.store.KeyUpdates.Update;
+import dev.ordeal.checkers.internal.shared.FinalReads.Deciding;
+import dev.ordeal.checkers.store.internal.shared.KeyUpdates;
+import dev.ordeal.checkers.store.internal.shared.KeyUpdates.Read;
+import dev.ordeal.checkers.store.internal.shared.KeyUpdates.Update;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
@@ -56,20 +58,21 @@ final class LostWrites implements Checker {
   @Override
   public Verdict check(History history) {
     var keys = KeyUpdates.of(history);
+    keys.values().removeIf(key -> key.acknowledged().isEmpty());
     if (keys.isEmpty()) {
       return Verdict.unknown("no write was ever acknowledged");
     }
     var finals = new FinalReads(history, -1);
     boolean isHealed = EndPhase.begin(history).isPresent();
     var misses = new ArrayList<Miss>();
-    var unread = new ArrayList<Object>();
+    var unread = new LinkedHashMap<Object, Deciding<Read>>();
     keys.forEach(
         (key, updates) -> {
           var deciding = deciding(updates, finals, isHealed);
-          if (deciding.isEmpty()) {
-            unread.add(key);
+          if (deciding.reads().isEmpty()) {
+            unread.put(key, deciding);
           }
-          miss(key, updates, deciding).ifPresent(misses::add);
+          miss(key, updates, deciding.reads()).ifPresent(misses::add);
         });
     var stats = new LinkedHashMap<String, Long>();
     stats.put("keys", (long) keys.size());
@@ -78,11 +81,11 @@ final class LostWrites implements Checker {
     stats.put("lost", (long) misses.size());
     stats.put("unread", (long) unread.size());
     Verdict verdict =
-        misses.isEmpty() ? kept(keys.size(), unread, finals) : missed(misses, finals, isHealed);
+        misses.isEmpty() ? kept(keys.size(), unread) : missed(misses, finals, isHealed);
     return (unread.isEmpty() ? verdict : Findings.asLowerBounds(verdict)).withStats(stats);
   }
 
-  private static List<Read> deciding(KeyUpdates updates, FinalReads finals, boolean isHealed) {
+  private static Deciding<Read> deciding(KeyUpdates updates, FinalReads finals, boolean isHealed) {
     long lastWrite = updates.acknowledged().stream().mapToLong(Update::end).max().orElseThrow();
     var reads =
         updates.reads().stream().filter(read -> isHealed || read.invoke().time() > lastWrite);
@@ -101,12 +104,15 @@ final class LostWrites implements Checker {
         .reduce((earlier, later) -> later);
   }
 
-  private static Verdict kept(int keys, List<Object> unread, FinalReads finals) {
+  private static Verdict kept(int keys, Map<Object, Deciding<Read>> unread) {
     if (!unread.isEmpty()) {
-      return finals.undecided(
-          "whether the writes of %d of %d keys are lost, such as key %s"
-              .formatted(unread.size(), keys, Notation.value(unread.get(0))),
-          "read of them succeeded");
+      var first = unread.entrySet().iterator().next();
+      return first
+          .getValue()
+          .undecided(
+              "whether the writes of %d of %d keys are lost, such as key %s"
+                  .formatted(unread.size(), keys, Notation.value(first.getKey())),
+              "read of them succeeded");
     }
     String reason = "no deciding read misses an acknowledged write of " + keys + " keys";
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), Map.of(), Map.of());

@@ -1,10 +1,10 @@
 package dev.ordeal.workloads.internal;
 
-import dev.ordeal.checkers.internal.shared.FinalHeal;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.FinalPhase;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.History;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.internal;
 
+import dev.ordeal.checkers.store.internal.shared.KeyUpdates;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
@@ -8,7 +9,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The updates before the final phase, by key: what a complete final read must show. */
@@ -16,18 +16,13 @@ public final class Written {
   /** The key of a workload that has only one object. */
   public static final Object ONLY = "";
 
-  private static final long INDETERMINATE = Long.MAX_VALUE;
-
-  /** An update that did not fail; {@code end} is when it was acknowledged. */
-  private record Update(@Nullable Object value, long begin, long end) {
-    boolean isAcknowledged() {
-      return end != INDETERMINATE;
-    }
-  }
+  /** An update that did not fail. */
+  private record Update(@Nullable Object value, boolean isAcknowledged) {}
 
   private final Map<Object, List<Update>> byKey = new HashMap<>();
   private final History history;
   private final long time;
+  private @Nullable Map<Object, KeyUpdates> registers;
 
   Written(History history, long time) {
     this.history = history;
@@ -35,33 +30,24 @@ public final class Written {
     history
         .invocations()
         .filter(at -> history.outcome(at) != Op.Type.FAIL)
-        .forEach(
-            at -> {
-              boolean isOk = history.outcome(at) == Op.Type.OK;
-              long end = isOk ? history.time(history.partner(at)) : INDETERMINATE;
-              add(history.f(at), new Update(history.value(at), history.time(at), end));
-            });
+        .forEach(at -> add(history.f(at), history.value(at), history.outcome(at) == Op.Type.OK));
   }
 
   /** Records an operation of a ready-made workload under its key. */
-  private void add(String f, Update whole) {
-    Object input = whole.value;
+  private void add(String f, @Nullable Object input, boolean isOk) {
     List<?> parts = input instanceof List<?> list ? list : List.of();
     switch (f) {
-      case "add", "append", "request" -> put(ONLY, input, whole);
+      case "add", "append", "request" -> put(ONLY, input, isOk);
       case "increment", "decrement" ->
-          put(parts.isEmpty() ? ONLY : parts.get(0), f.equals("increment") ? 1L : -1L, whole);
-      case "write", "decide" -> put(part(input, 0), part(input, 1), whole);
-      case "cas" -> put(part(input, 0), part(part(input, 1), 1), whole);
+          put(parts.isEmpty() ? ONLY : parts.get(0), f.equals("increment") ? 1L : -1L, isOk);
+      case "write", "cas", "decide" -> put(part(input, 0), null, isOk);
       default -> {}
     }
   }
 
-  private void put(@Nullable Object key, @Nullable Object value, Update whole) {
+  private void put(@Nullable Object key, @Nullable Object value, boolean isOk) {
     if (key != null) {
-      byKey
-          .computeIfAbsent(key, any -> new ArrayList<>())
-          .add(new Update(value, whole.begin, whole.end));
+      byKey.computeIfAbsent(key, any -> new ArrayList<>()).add(new Update(value, isOk));
     }
   }
 
@@ -92,22 +78,14 @@ public final class Written {
         .allMatch(one -> !one.isAcknowledged() || found.contains(one.value));
   }
 
-  /** Returns whether a value of a register was written, and no acknowledged write came after it. */
-  private boolean isLatestValue(Object key, @Nullable Object value) {
-    long end =
-        updates(key).stream()
-            .filter(one -> Objects.equals(one.value, value))
-            .mapToLong(Update::end)
-            .max()
-            .orElse(-1);
-    return (value == null || end >= 0)
-        && updates(key).stream().noneMatch(one -> one.isAcknowledged() && one.begin > end);
-  }
-
   /** Returns {@code read [key nil]}, to be repeated until it returns the latest value. */
   public FinalRead finalReadOfRegister(Object key) {
+    if (registers == null) {
+      registers = KeyUpdates.of(history);
+    }
+    KeyUpdates updates = registers.getOrDefault(key, new KeyUpdates());
     return FinalRead.until(
-        Op.invoke("read", Arrays.asList(key, null)), pair -> isLatestValue(key, part(pair, 1)));
+        Op.invoke("read", Arrays.asList(key, null)), pair -> updates.isLatest(part(pair, 1)));
   }
 
   /** Returns whether the acknowledged amounts, and some indeterminate ones, can add up to a sum. */

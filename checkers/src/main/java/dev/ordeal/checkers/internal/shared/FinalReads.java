@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,10 +38,35 @@ public final class FinalReads {
   private final long lastUpdate;
   private final Set<Integer> crashed = new HashSet<>();
   private int lastFault = -1;
-  private boolean hasOutdated;
 
   /** When the first client operation after the last fault began. */
   private long start;
+
+  /** The deciding reads of one object. */
+  public final class Deciding<R> {
+    private final List<R> reads;
+    private final boolean isOutdated;
+
+    private Deciding(List<R> reads, boolean isOutdated) {
+      this.reads = reads;
+      this.isOutdated = isOutdated;
+    }
+
+    /** Returns the reads in the order of their invocations; none if they decide nothing. */
+    public List<R> reads() {
+      return reads;
+    }
+
+    /** Returns why there are no reads; the parameters are as for {@link FinalReads#undecided}. */
+    public Verdict undecided(String question, String missing) {
+      return isOutdated
+          ? Verdict.unknown(
+              "cannot decide %s: the recovery time ended before an incomplete read was repeated;"
+                      .formatted(question)
+                  + " raise Trial.recovery")
+          : FinalReads.this.undecided(question, missing);
+    }
+  }
 
   /**
    * Finds the final phase of a history.
@@ -85,13 +111,13 @@ public final class FinalReads {
     return !nodes().isEmpty();
   }
 
-  private List<String> nodes() {
+  /** Returns the nodes that clients use; none if the history does not name them. */
+  public List<String> nodes() {
     return recorded.map(FinalHeal::nodes).orElse(List.of());
   }
 
   /**
-   * Returns the deciding reads of one object, in the order of their invocations; none if the reads
-   * decide nothing.
+   * Returns the deciding reads of one object.
    *
    * <p>One address may stand for several replicas, of which the last read happened to reach a good
    * one. So if a node returned a complete state, and later an incomplete one when the recovery time
@@ -101,7 +127,8 @@ public final class FinalReads {
    * @param invocation returns the invocation of a read
    * @param isComplete whether a read shows every acknowledged update
    */
-  public <R> List<R> deciding(List<R> reads, Function<R, Op> invocation, Predicate<R> isComplete) {
+  public <R> Deciding<R> deciding(
+      List<R> reads, Function<R, Op> invocation, Predicate<R> isComplete) {
     Comparator<R> order = Comparator.comparing(read -> invocation.apply(read).index());
     var finals = reads.stream().filter(read -> isFinal(invocation.apply(read))).sorted(order);
     var byReader = new LinkedHashMap<String, List<R>>();
@@ -129,10 +156,10 @@ public final class FinalReads {
    * If the recovery time ran out before an incomplete read was repeated, the node may have caught
    * up since. Then only a recent incomplete read of another node decides anything.
    */
-  private <R> List<R> withoutOutdated(
+  private <R> Deciding<R> withoutOutdated(
       List<R> deciding, Function<R, Op> invocation, Predicate<R> isComplete) {
     if (recorded.isEmpty() || !isAtDeadline(history.time(history.size() - 1))) {
-      return deciding;
+      return new Deciding<>(deciding, false);
     }
     long margin = stability().toNanos();
     var current =
@@ -141,11 +168,8 @@ public final class FinalReads {
                 read ->
                     isAtDeadline(invocation.apply(read).time() + margin) || isComplete.test(read))
             .toList();
-    if (current.size() == deciding.size() || !current.stream().allMatch(isComplete)) {
-      return current;
-    }
-    hasOutdated = true;
-    return List.of();
+    boolean isOutdated = current.size() < deciding.size() && current.stream().allMatch(isComplete);
+    return new Deciding<>(isOutdated ? List.of() : current, isOutdated);
   }
 
   private <R> Optional<R> regression(
@@ -206,12 +230,6 @@ public final class FinalReads {
   public Verdict undecided(String question, String missing) {
     if (heal.isEmpty() && !isFaultFree) {
       return EndPhase.untold(question);
-    }
-    if (hasOutdated) {
-      return Verdict.unknown(
-          "cannot decide %s: the recovery time ended before an incomplete read was repeated;"
-                  .formatted(question)
-              + " raise Trial.recovery");
     }
     String after =
         heal.isPresent()

@@ -47,10 +47,11 @@ public final class BankDurability {
     if (ledger.repeatedOpening().isEmpty()) {
       return Verdict.valid().withStats(Map.of("skipped", "the opening balances are unknown"));
     }
-    List<Read> reads =
+    var deciding =
         finals.deciding(ledger.readsOfAll(), read -> read.operation().invoke(), this::isExplained);
+    List<Read> reads = deciding.reads();
     if (reads.isEmpty()) {
-      return finals.undecided(QUESTION, "read of all accounts succeeded");
+      return deciding.undecided(QUESTION, "read of all accounts succeeded");
     }
     return reads.stream()
         .filter(read -> !explain(read).orElse(true))

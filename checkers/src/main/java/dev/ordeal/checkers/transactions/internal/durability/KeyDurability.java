@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.shared.FinalReads;
+import dev.ordeal.checkers.internal.shared.FinalReads.Deciding;
 import dev.ordeal.checkers.transactions.internal.Crashes;
 import dev.ordeal.checkers.transactions.internal.isolation.Rule;
 import dev.ordeal.history.History;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -36,7 +38,8 @@ public final class KeyDurability {
   /** Returns the verdict on a history that has a final heal. */
   public Verdict verdict() {
     var crashes = new Crashes(history);
-    var losses = new Losses(committed, decidingReads());
+    var deciding = deciding();
+    var losses = new Losses(committed, reads(deciding));
     if (rule.includes(Rule.PARALLEL)) {
       losses.addOverwritten(history, crashes);
     }
@@ -49,15 +52,16 @@ public final class KeyDurability {
     if (verdict.validity() == Validity.INVALID) {
       return Findings.asLowerBounds(verdict);
     }
-    return finals.undecided(
-        "whether the writes to %d of %d keys are durable"
-            .formatted(unread.size(), committed.keys().size()),
-        "read of " + unread.get(0) + " succeeded");
+    return Objects.requireNonNull(deciding.get(unread.get(0)))
+        .undecided(
+            "whether the writes to %d of %d keys are durable"
+                .formatted(unread.size(), committed.keys().size()),
+            "read of " + unread.get(0) + " succeeded");
   }
 
   /** Returns a note on acknowledged writes that the last reads miss, for a check without them. */
   public Optional<String> note() {
-    var reads = EndPhase.begin(history).isPresent() ? decidingReads() : lastReads();
+    var reads = EndPhase.begin(history).isPresent() ? reads(deciding()) : lastReads();
     var lost =
         new Losses(committed, reads)
             .everywhere().stream()
@@ -77,15 +81,26 @@ public final class KeyDurability {
                         first.key()));
   }
 
-  private Map<Object, List<KeyRead>> decidingReads() {
+  /** Returns the deciding reads of every key that was read at the end or has a committed write. */
+  private Map<Object, Deciding<KeyRead>> deciding() {
     var byKey = new LinkedHashMap<Object, List<KeyRead>>();
     KeyRead.after(history, EndPhase.begin(history).orElseThrow())
         .forEach(read -> byKey.computeIfAbsent(read.key(), any -> new ArrayList<>()).add(read));
-    byKey.replaceAll(
-        (key, reads) ->
-            finals.deciding(
-                reads, read -> history.get(read.txn()), read -> committed.missing(read).isEmpty()));
-    return byKey;
+    committed.keys().forEach(key -> byKey.putIfAbsent(key, List.of()));
+    var deciding = new LinkedHashMap<Object, Deciding<KeyRead>>();
+    byKey.forEach((key, reads) -> deciding.put(key, deciding(reads)));
+    return deciding;
+  }
+
+  private Deciding<KeyRead> deciding(List<KeyRead> reads) {
+    return finals.deciding(
+        reads, read -> history.get(read.txn()), read -> committed.missing(read).isEmpty());
+  }
+
+  private static Map<Object, List<KeyRead>> reads(Map<Object, Deciding<KeyRead>> deciding) {
+    var reads = new LinkedHashMap<Object, List<KeyRead>>();
+    deciding.forEach((key, ofKey) -> reads.put(key, ofKey.reads()));
+    return reads;
   }
 
   private Map<Object, List<KeyRead>> lastReads() {

@@ -1,4 +1,4 @@
-package dev.ordeal.checkers.store;
+package dev.ordeal.checkers.store.internal.shared;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The writes, compare-and-sets and successful reads of one key of a store. */
-final class KeyUpdates {
+/**
+ * The writes, compare-and-sets and successful reads of one key of a store. The checker and the
+ * final phase both use it, so the phase cannot end early on a value that the checker reports.
+ */
+public final class KeyUpdates {
   /** A write or compare-and-set, and the value that it stores. */
-  record Update(@Nullable Object value, Operation operation) {
+  public record Update(@Nullable Object value, Operation operation) {
     boolean isAcknowledged() {
       return operation.outcome() == Op.Type.OK;
     }
@@ -24,20 +27,20 @@ final class KeyUpdates {
     }
 
     /** Returns when it was acknowledged; an indeterminate update may take effect at any time. */
-    long end() {
+    public long end() {
       return isAcknowledged() ? operation.completion().orElseThrow().time() : Long.MAX_VALUE;
     }
   }
 
   /** A successful read, and the value that it returned. */
-  record Read(@Nullable Object value, Op invoke, Op response) {}
+  public record Read(@Nullable Object value, Op invoke, Op response) {}
 
   private final List<Update> acknowledged = new ArrayList<>();
   private final Map<@Nullable Object, List<Update>> byValue = new HashMap<>();
   private final List<Read> reads = new ArrayList<>();
 
-  /** Returns the keys that have an acknowledged update. */
-  static Map<Object, KeyUpdates> of(History history) {
+  /** Returns the operations of a history by key. */
+  public static Map<Object, KeyUpdates> of(History history) {
     var keys = new LinkedHashMap<Object, KeyUpdates>();
     history
         .operations()
@@ -50,7 +53,6 @@ final class KeyUpdates {
                     .add(operation, pair.get(1));
               }
             });
-    keys.values().removeIf(key -> key.acknowledged.isEmpty());
     return keys;
   }
 
@@ -72,32 +74,49 @@ final class KeyUpdates {
   }
 
   /** Returns the acknowledged updates, in the order of their invocations. */
-  List<Update> acknowledged() {
+  public List<Update> acknowledged() {
     return acknowledged;
   }
 
-  List<Read> reads() {
+  /** Returns the successful reads. */
+  public List<Read> reads() {
     return reads;
   }
 
   /** Returns all updates to the value that a read returned, including those that failed. */
-  List<Update> writers(Read read) {
+  public List<Update> writers(Read read) {
     return byValue.getOrDefault(read.value, List.of());
   }
 
   /** Returns the updates that may have stored the value that a read returned. */
-  List<Update> sources(Read read) {
-    return writers(read).stream().filter(one -> one.operation.outcome() != Op.Type.FAIL).toList();
+  public List<Update> sources(Read read) {
+    return sourcesOf(read.value);
+  }
+
+  private List<Update> sourcesOf(@Nullable Object value) {
+    return byValue.getOrDefault(value, List.of()).stream()
+        .filter(one -> one.operation.outcome() != Op.Type.FAIL)
+        .toList();
+  }
+
+  /** Returns whether a read that begins after all these updates may return a value. */
+  public boolean isLatest(@Nullable Object value) {
+    return (value == null || !sourcesOf(value).isEmpty())
+        && missed(value, Long.MAX_VALUE).isEmpty();
   }
 
   /**
    * Returns the last update that was acknowledged before a read began and that the read misses:
    * every source of the value read ended before that update began.
    */
-  Optional<Update> missedBy(Read read) {
-    long stored = sources(read).stream().mapToLong(Update::end).max().orElse(Long.MIN_VALUE);
+  public Optional<Update> missedBy(Read read) {
+    return missed(read.value, read.invoke.time());
+  }
+
+  private Optional<Update> missed(@Nullable Object value, long readAt) {
+    long stored = sourcesOf(value).stream().mapToLong(Update::end).max().orElse(Long.MIN_VALUE);
     return acknowledged.stream()
-        .filter(update -> stored < update.begin() && update.end() < read.invoke.time())
+        .filter(update -> stored < update.begin() && update.end() < readAt)
         .reduce((earlier, later) -> later);
   }
 }

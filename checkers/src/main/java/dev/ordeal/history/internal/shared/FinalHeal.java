@@ -1,12 +1,13 @@
-package dev.ordeal.checkers.internal.shared;
+package dev.ordeal.history.internal.shared;
 
-import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * What a trial records about its final phase, as the input of the final {@code heal}. Checkers are
@@ -28,9 +29,20 @@ public record FinalHeal(List<String> nodes, Duration recovery) {
     nodes = List.copyOf(nodes);
   }
 
+  /** Returns the position of the final heal's completion: the last op of the nemesis, if a heal. */
+  public static OptionalInt position(History history) {
+    for (int at = history.size() - 1; at >= 0; at--) {
+      if (history.process(at) == Op.NEMESIS) {
+        boolean heals = history.type(at) == Op.Type.INFO && history.f(at).equals("heal");
+        return heals ? OptionalInt.of(at) : OptionalInt.empty();
+      }
+    }
+    return OptionalInt.empty();
+  }
+
   /** Returns what the final heal recorded; empty for imported histories and older runs. */
   public static Optional<FinalHeal> in(History history) {
-    var heal = EndPhase.begin(history);
+    var heal = position(history);
     if (heal.isPresent()
         && history.value(history.partner(heal.getAsInt())) instanceof Map<?, ?> input
         && input.get(NODES) instanceof List<?> nodes

@@ -1,0 +1,45 @@
+package dev.ordeal.history.internal.shared;
+
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Finds the nodes that are <em>active</em> for a function: they completed it side by side with
+ * other nodes. A standby is not active, and neither is a leader that alone serves clients.
+ */
+public final class ActiveNodes {
+  /** A change of leader alternates successes between nodes once or twice, but not this often. */
+  private static final int ALTERNATIONS = 3;
+
+  private final Map<String, BitSet> byFunction = new HashMap<>();
+
+  /** Reads a history in which process p uses the node at p modulo {@code nodes}, which may be 0. */
+  public ActiveNodes(History history, int nodes) {
+    // These describe the time since the last operation of the nemesis.
+    var lastOk = new HashMap<String, Integer>();
+    var alternations = new HashMap<String, int[]>();
+    for (int at = 0; nodes > 0 && at < history.size(); at++) {
+      if (history.process(at) == Op.NEMESIS) {
+        lastOk.clear();
+        alternations.clear();
+      } else if (history.type(at) == Op.Type.OK) {
+        String f = history.f(at);
+        int node = history.process(at) % nodes;
+        Integer before = lastOk.put(f, node);
+        int[] counts = alternations.computeIfAbsent(f, any -> new int[nodes]);
+        if (before != null && before != node && ++counts[node] >= ALTERNATIONS) {
+          byFunction.computeIfAbsent(f, any -> new BitSet()).set(node);
+        }
+      }
+    }
+  }
+
+  /** Returns whether the node at this index is active for the function. */
+  public boolean isActive(int node, String f) {
+    BitSet active = byFunction.get(f);
+    return active != null && active.get(node);
+  }
+}
