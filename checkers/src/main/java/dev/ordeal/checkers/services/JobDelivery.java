@@ -7,6 +7,7 @@ import dev.ordeal.checkers.internal.shared.Acknowledgements;
 import dev.ordeal.checkers.internal.shared.FinalReads;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.shared.ActiveNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,8 +36,9 @@ record JobDelivery(OptionalLong again, boolean isOnce) {
     boolean redelivers =
         again.isPresent() || !isOnce && !Acknowledgements.areIgnored(reading.recorded());
     var finals = FinalState.phase(reading.plain(), puts);
+    var active = new ActiveNodes(reading.plain(), finals.nodes().size());
     Verdict kept =
-        new LostJobs(finals, dequeues, again.orElse(0), redelivers)
+        new LostJobs(finals, active, dequeues, again.orElse(0), redelivers)
             .check(
                 outstanding(new Sources(beforeProbes(puts, dequeues, finals)), takes, acks),
                 findings);

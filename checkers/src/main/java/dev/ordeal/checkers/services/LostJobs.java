@@ -7,25 +7,31 @@ import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.shared.FinalReads;
 import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.shared.ActiveNodes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Decides whether the jobs that are outstanding at the end of a run are lost.
  *
  * <p>They are lost only if the queue is <em>drained</em>: the last empty dequeue of the final phase
- * came a stability period after the last new job. An indeterminate dequeue may have taken one job.
- * A queue that redelivers must deliver that job again within the recovery time. From any other
- * queue the job is gone, and no client can tell that from a loss.
+ * came a stability period after the last new job. A job may wait on any {@linkplain ActiveNodes
+ * active} node, so each of them must be drained, too.
+ *
+ * <p>An indeterminate dequeue may have taken one job. A queue that redelivers must deliver that job
+ * again within the recovery time. From any other queue the job is gone, and no client can tell that
+ * from a loss.
  */
 final class LostJobs {
   /** A job that the queue must still deliver, and its last delivery if there was one. */
   record Outstanding(Object job, ClientOperation put, Optional<ClientOperation> taken) {}
 
   private final FinalReads finals;
+  private final ActiveNodes active;
   private final List<ClientOperation> dequeues;
   private final long again;
   private final boolean redelivers;
@@ -39,8 +45,14 @@ final class LostJobs {
    * @param again the redelivery timeout in nanoseconds; 0 if it is not specified
    * @param redelivers whether a job comes again after its delivery was lost
    */
-  LostJobs(FinalReads finals, List<ClientOperation> dequeues, long again, boolean redelivers) {
+  LostJobs(
+      FinalReads finals,
+      ActiveNodes active,
+      List<ClientOperation> dequeues,
+      long again,
+      boolean redelivers) {
     this.finals = finals;
+    this.active = active;
     this.dequeues = dequeues;
     this.again = again;
     this.redelivers = redelivers;
@@ -64,6 +76,12 @@ final class LostJobs {
     var overdue = outstanding.stream().filter(job -> isOverdue(job, empty.get())).toList();
     long unseen = indeterminate().filter(dequeue -> mayHoldJob(dequeue, empty.get())).count();
     if (overdue.size() > unseen) {
+      var undrained = undrained(overdue, unseen, empty.get());
+      if (undrained.isPresent()) {
+        return Verdict.unknown(
+            "cannot decide %s: they may be on %s, which was not drained after the final heal"
+                .formatted(question(outstanding.size()), undrained.get()));
+      }
       overdue.forEach(
           job -> findings.add(job.job(), "lost-job", () -> lost(job, empty.get(), unseen)));
     }
@@ -97,9 +115,36 @@ final class LostJobs {
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), Map.of(), Map.of());
   }
 
-  private Optional<ClientOperation> lastEmpty() {
+  /** Returns an active node that was not seen empty late enough to show that jobs are lost. */
+  private Optional<String> undrained(List<Outstanding> overdue, long unseen, ClientOperation last) {
+    List<String> nodes = finals.nodes();
+    return IntStream.range(0, nodes.size())
+        .filter(node -> active.isActive(node, "dequeue"))
+        .mapToObj(nodes::get)
+        .filter(node -> !node.equals(reader(last)))
+        .filter(node -> !showsLoss(node, overdue, unseen))
+        .findFirst();
+  }
+
+  private boolean showsLoss(String node, List<Outstanding> overdue, long unseen) {
+    return empties()
+        .filter(empty -> reader(empty).equals(node) && !isBeforeDrained(empty))
+        .reduce((earlier, later) -> later)
+        .filter(empty -> overdue.stream().filter(job -> isOverdue(job, empty)).count() > unseen)
+        .isPresent();
+  }
+
+  private String reader(ClientOperation dequeue) {
+    return finals.reader(dequeue.invoke().process());
+  }
+
+  private Stream<ClientOperation> empties() {
     return dequeues.stream()
-        .filter(one -> one.isOk() && one.output() == null && finals.isFinal(one.invoke()))
+        .filter(one -> one.isOk() && one.output() == null && finals.isFinal(one.invoke()));
+  }
+
+  private Optional<ClientOperation> lastEmpty() {
+    return empties()
         .reduce((earlier, later) -> later)
         .filter(last -> last.begin() >= lastNewJob + finals.stability().toNanos());
   }
@@ -139,11 +184,12 @@ final class LostJobs {
             .map(take -> "%s took it and did not acknowledge it".formatted(take.who()))
             .orElse("no client received it");
     String because =
-        "job %s was enqueued at %s, %s, and the queue is empty %s%s"
+        "job %s was enqueued at %s, %s, and %s finds no job left %s%s"
             .formatted(
                 Notation.value(job.job),
                 Notation.moment(job.put.end()),
                 fate,
+                reader(empty),
                 finals.when(empty.invoke()),
                 caveat(unseen));
     var witness = Stream.concat(Stream.of(job.put, empty), job.taken.stream());
