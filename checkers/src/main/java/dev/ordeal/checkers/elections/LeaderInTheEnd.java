@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -41,7 +42,12 @@ record LeaderInTheEnd(long within) {
     var nodes = answers.stream().map(Answer::node).collect(Collectors.toCollection(TreeSet::new));
     var unreachable = unreachableLeader(history, heal, answers);
     if (unreachable.isPresent()) {
-      return Verdict.of(List.of(unreachable.get()));
+      // With fewer clients than nodes, a client may have moved to the leader only then.
+      return FinalHeal.in(history).filter(recorded -> recorded.nodes().isEmpty()).isPresent()
+          ? Verdict.unknown(
+              "no client reached the leader within %s after the heal: use a client for each node"
+                  .formatted(seconds()))
+          : Verdict.of(List.of(unreachable.get()));
     }
     var latest = new TreeMap<String, Answer>();
     var late = new TreeSet<String>();

@@ -116,6 +116,25 @@ class ElectionCheckersTest {
     assertThat(convicted(atOnce)).isEqualTo("split-brain");
   }
 
+  @ParameterizedTest
+  @CsvSource({"n1 n2, INVALID", "'', UNKNOWN"})
+  void a_late_leader_is_a_violation_only_if_every_node_had_a_client(String nodes, Validity is) {
+    var history =
+        History.parse(
+            """
+            0.1s nemesis invoke heal {clients [%s] recovery-ms 20000}
+            0.1s nemesis info heal
+            0.2s p0 invoke leader
+            0.3s p0 ok leader node n1 leader n2
+            1.5s p0 invoke leader
+            2.5s p0 info leader
+            3.0s p1 invoke leader
+            3.1s p1 ok leader node n2 leader n2
+            """
+                .formatted(nodes));
+    assertThat(Checkers.named(EXCLUSIVE).orElseThrow().check(history).validity()).isEqualTo(is);
+  }
+
   @Test
   void who_leads_in_no_term_cannot_be_judged_by_terms() {
     assertThat(judged(TERMS, "0-10 n1:n1").reason()).contains("n1 leads in no term");
