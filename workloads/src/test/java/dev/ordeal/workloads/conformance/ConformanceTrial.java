@@ -10,18 +10,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The conformance suite with 1,000 seeds per entry: half correct, half shared among its bugs. */
+/**
+ * The conformance suite with 1,000 seeds per workload, which its entries share. Half of an entry's
+ * runs are correct, and half are shared among its bugs.
+ */
 @Tag("long")
 class ConformanceTrial {
   private static final String ENTRIES = "dev.ordeal.workloads.conformance.Entries#selected";
-  private static final int HALF = Integer.getInteger("ordeal.conformance.seeds", 1_000) / 2;
+  private static final int SEEDS = Integer.getInteger("ordeal.conformance.seeds", 1_000);
 
   @TempDir private Path store;
 
   @ParameterizedTest
   @MethodSource(ENTRIES)
   void a_correct_service_is_valid(Entry entry) {
-    new Conformance(entry, store).checkCorrect(LongStream.rangeClosed(1, HALF));
+    new Conformance(entry, store).checkCorrect(LongStream.rangeClosed(1, half(entry)));
   }
 
   @ParameterizedTest
@@ -29,11 +32,19 @@ class ConformanceTrial {
   void each_bug_is_reported(Entry entry) {
     var conformance = new Conformance(entry, store);
     int bugs = entry.bugs().size();
-    int runs = (HALF + bugs - 1) / bugs;
+    int runs = (half(entry) + bugs - 1) / bugs;
     assertAll(
         IntStream.range(0, bugs)
             .mapToObj(
                 i ->
-                    () -> conformance.checkBuggy(entry.bugs().get(i), HALF + 1L + i * runs, runs)));
+                    () ->
+                        conformance.checkBuggy(
+                            entry.bugs().get(i), SEEDS / 2 + 1L + i * runs, runs)));
+  }
+
+  private static int half(Entry entry) {
+    long variants =
+        Entries.all().stream().filter(other -> other.factory().equals(entry.factory())).count();
+    return (int) Math.ceil(SEEDS / 2.0 / variants);
   }
 }

@@ -21,7 +21,7 @@ class CoverageTest {
   void every_public_method_that_returns_a_workload_has_an_entry() throws Exception {
     var covered =
         Entries.all().stream()
-            .map(entry -> entry.name().split(" ")[0])
+            .map(Entry::factory)
             .collect(Collectors.toCollection(TreeSet::new));
 
     assertThat(covered).containsExactlyElementsOf(factories());

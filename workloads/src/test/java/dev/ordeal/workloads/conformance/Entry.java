@@ -44,6 +44,11 @@ record Entry(
     return new Entry(name, workload, quirks, List.of(), List.of(1, 2, 3), (world, trial) -> trial);
   }
 
+  /** Returns the name without the variant. */
+  String factory() {
+    return name.split(" ")[0];
+  }
+
   Entry allowing(Quirk... more) {
     var all = EnumSet.copyOf(quirks);
     all.addAll(List.of(more));
