@@ -11,6 +11,11 @@ import java.time.Duration;
  * @param length how long it lasts if nothing is heard of the holder; zero if nobody said
  */
 public record Lease(String what, String gained, String returned, Duration length) {
+  /**
+   * The key that marks the input of a release for a process that is not known to hold the lock. Its
+   * value is that process. Checkers give such a release no effect, even if it is ok.
+   */
+  public static final String NON_HOLDER = "non-holder";
 
   /** Refuses a negative length. */
   public Lease {

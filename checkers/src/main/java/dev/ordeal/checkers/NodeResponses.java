@@ -131,9 +131,19 @@ final class NodeResponses {
   /** Returns the node of the op at a position, or -1 if the op is ignored. */
   int node(int at) {
     int process = history.process(at);
-    return process == Op.NEMESIS || nodes.isEmpty() || exempt.contains(history.f(at))
+    return process == Op.NEMESIS
+            || nodes.isEmpty()
+            || exempt.contains(history.f(at))
+            || isUnheld(at)
         ? -1
         : process % nodes.size();
+  }
+
+  /** A client may complete a release by a non-holder without sending it to its node. */
+  private boolean isUnheld(int at) {
+    return history.f(at).equals("release")
+        && history.value(at) instanceof Map<?, ?> input
+        && input.containsKey(Lease.NON_HOLDER);
   }
 
   /** Returns whether the node is a member of the cluster when no fault is active. */

@@ -48,7 +48,9 @@ public final class Clients {
    * Locks#exclusive}.
    *
    * @param taking answers that once the lock is held; null or false if somebody else holds it
-   * @param releasing releases the lock; if it throws, the key is kept for the next attempt
+   * @param releasing releases the lock; if it throws, the key is kept for the next attempt. It is
+   *     never called without a key or after it has returned. After an indeterminate release it is
+   *     called again, unless the key is {@code true}, which identifies no holder
    */
   public static <K> Handlers lock(Callable<? extends @Nullable K> taking, Releasing<K> releasing) {
     var held = new AtomicReference<@Nullable K>();
@@ -66,7 +68,7 @@ public final class Clients {
             "release",
             op -> {
               var key = held.get();
-              if (key == null) {
+              if (key == null || (key instanceof Boolean && LockClient.isCleanup(op))) {
                 return op.fail("not mine");
               }
               releasing.release(key);

@@ -6,6 +6,7 @@ import static dev.ordeal.harness.generator.Generators.eachProcess;
 import static dev.ordeal.harness.generator.Generators.invoke;
 import static dev.ordeal.harness.generator.Generators.mix;
 import static dev.ordeal.harness.generator.Generators.nothing;
+import static dev.ordeal.harness.generator.Generators.once;
 import static dev.ordeal.harness.generator.Generators.sequence;
 import static dev.ordeal.harness.generator.Generators.sleep;
 import static dev.ordeal.harness.generator.Generators.weighted;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -50,8 +52,9 @@ import java.util.stream.IntStream;
  * and the resource takes no write with an older token after one with a newer token. It is what a
  * lock with a lease can keep, with the resource's help.
  *
- * <p>A holder repeats a release that fails, and does not acquire again before that is settled. Only
- * a process that was granted the lock releases it, so a release may be idempotent.
+ * <p>A holder repeats a release that fails, and does not acquire again before that is settled.
+ * After a successful release, it may release once more, as a duplicated request would. That release
+ * may fail or succeed, but must not free the lock of another process.
  *
  * <p>In the end, when all faults are healed, every client must get the lock, unless its node is a
  * standby or the lock is still changing hands when the recovery time is over.
@@ -70,29 +73,49 @@ public final class Locks {
 
   private static final int WRITES = 6;
   private static final int REJECTIONS_OF_EXPIRED = 10;
+  private static final int CLEANUPS = 3;
 
   /** For how long, only the lock's own documentation says. */
   private static final Lease HELD = new Lease("lock", "acquire", "release", Duration.ZERO);
 
   private Locks() {}
 
-  /** Nobody acquires while another holds: acquire and release, no tokens needed. */
+  /**
+   * Returns a workload that checks that no process acquires while another holds. It needs acquire
+   * and release, and no tokens. The lock need not expire: after an indeterminate operation, it is
+   * released on the same client, and later again with the number of the retired process.
+   */
   public static Workload exclusive(Client.Connector connector) {
-    return exclusively(connector, LONG_HOLD, LockCheckers.exclusive(), "lock-exclusive")
+    return exclusively(
+            LockClient.connector(onOwnThreads(connector), CLEANUPS),
+            LONG_HOLD,
+            OrphanReleases::during,
+            LockCheckers.exclusive(),
+            "lock-exclusive")
         .expects(HELD);
   }
 
   private static Workload exclusively(
-      Client.Connector connector, Duration longHold, Checker checker, String checkerName) {
-    Generator turn = acquire().whenOk(held -> holdAndRelease(held, longHold));
+      Client.Connector connector,
+      Duration longHold,
+      UnaryOperator<Generator> eachPhase,
+      Checker checker,
+      String checkerName) {
+    Generator turn =
+        acquire().whenOk(held -> holdAndRelease(held, longHold).whenOk(done -> probe(held)));
     Function<Op, Generator> release = held -> LockRelease.untilDone(release(held));
     return new Workload(
         "lock",
-        onOwnThreads(connector),
-        eachProcess(sequence(sleep(RETRY), turn.repeat())),
-        finalPhase(release, acquire().whenOk(release)),
+        connector,
+        eachPhase.apply(eachProcess(sequence(sleep(RETRY), turn.repeat()))),
+        eachPhase.apply(finalPhase(release, acquire().whenOk(release))),
         checkerName,
         checker);
+  }
+
+  /** Releases once more, when another process most likely holds the lock. */
+  private static Generator probe(Op held) {
+    return sequence(sleep(RETRY), once(LockClient.nonHolderRelease(held.process(), held.value())));
   }
 
   /**
@@ -129,20 +152,24 @@ public final class Locks {
   public static Workload exclusive(Client.Connector connector, Duration lease) {
     Duration beyond = lease.plus(BEYOND);
     Duration hold = beyond.compareTo(LONG_HOLD) > 0 ? beyond : LONG_HOLD;
-    return exclusively(connector, hold, LockCheckers.exclusiveLeased(), "lock-exclusive-leased")
+    return exclusively(
+            LockClient.connector(onOwnThreads(connector), 0),
+            hold,
+            UnaryOperator.identity(),
+            LockCheckers.exclusiveLeased(),
+            "lock-exclusive-leased")
         .expects(HELD.lasting(lease));
   }
 
   /**
    * Tokens grow, and no older token writes after a newer one: acquire, write, read, release. Who
    * waits for the lock reads meanwhile; who has let it go writes once more, as a message would that
-   * was held up, when the next holder has most likely written.
+   * was held up, when the next holder has most likely written. In one turn of four, it releases
+   * once more instead.
    */
   public static Workload fenced(Client.Connector connector) {
     Generator turn = acquire().whenOk(held -> sequence(use(held), releaseOrLose(held)));
-    Generator work =
-        acquire()
-            .whenOk(held -> sequence(use(held), releaseOrLose(held), sleep(LATE), lateWrite(held)));
+    Generator work = acquire().whenOk(held -> sequence(use(held), releaseAndLinger(held)));
     return new Workload(
             "lock",
             onOwnThreads(connector),
@@ -188,6 +215,13 @@ public final class Locks {
                 weighted(4, sequence(sleep(SHORT_HOLD), release(held))),
                 weighted(1, sequence(calm(longHold), release(held))))
             .limit(1));
+  }
+
+  /** Releases, and then sends a delayed write or a duplicate of the release. */
+  private static Generator releaseAndLinger(Op held) {
+    Generator write = sequence(releaseOrLose(held), sleep(LATE), lateWrite(held));
+    Generator repeat = releaseOrLose(held).whenOk(done -> sequence(sleep(RETRY), release(held)));
+    return context -> (context.random(token(held)).nextInt(4) == 0 ? repeat : write).next(context);
   }
 
   /** The lease of a fenced lock may have expired, and then every release is rejected. */

@@ -112,6 +112,22 @@ class LocksTest {
   }
 
   @Test
+  void a_release_that_frees_the_lock_of_another_client_is_reported() {
+    var exclusive = MemoryLock.withoutLease(Flaw.RELEASES_FOR_ANY_CLIENT).connector();
+    var fenced = MemoryLock.withoutLease(Flaw.RELEASES_FOR_ANY_CLIENT).connector();
+    var time = Duration.ofSeconds(3);
+    trial(Locks.exclusive(exclusive), 1).time(time).run().assertConvicted("mutual-exclusion");
+    trial(Locks.fenced(fenced), 1).time(time).run().assertConvicted("release-by-non-owner");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "1", "2", "5", "10", "20"})
+  void an_idempotent_release_is_valid_with_any_lease(int lease) {
+    var lock = MemoryLock.withLease(Flaw.IDEMPOTENT_RELEASE, lease);
+    trial(Locks.fenced(lock.connector()), lease).time(Duration.ofSeconds(5)).run().assertValid();
+  }
+
+  @Test
   void a_lock_that_never_answers_is_never_acquitted() {
     var mute = MemoryLock.withoutLease(Flaw.NEVER_ANSWERS);
     for (Workload workload :
@@ -189,14 +205,17 @@ class LocksTest {
   @Test
   void who_has_let_a_fenced_lock_go_writes_once_more() {
     var history = run(Locks.fenced(MemoryLock.withLease(Flaw.NONE, PATIENT).connector()));
-    var release = history.oks("release").findFirst().orElseThrow();
-    assertThat(history.clientOps())
+    assertThat(history.oks("release"))
         .anyMatch(
-            op ->
-                op.f().equals("write")
-                    && op.index() > release.index()
-                    && op.process() == release.process()
-                    && token(op).equals(token(release)));
+            release ->
+                history
+                    .clientOps()
+                    .anyMatch(
+                        op ->
+                            op.f().equals("write")
+                                && op.index() > release.index()
+                                && op.process() == release.process()
+                                && token(op).equals(token(release))));
   }
 
   private static Object token(Op op) {

@@ -17,6 +17,9 @@ final class MemoryLock {
   enum Flaw {
     NONE,
     GRANTS_TO_TWO,
+    RELEASES_FOR_ANY_CLIENT,
+    /** Correct: a release by a non-holder succeeds without effect. */
+    IDEMPOTENT_RELEASE,
     REPEATS_TOKENS,
     GIVES_NO_TOKENS,
     TAKES_STALE_TOKENS,
@@ -101,7 +104,10 @@ final class MemoryLock {
   }
 
   private void release(String who) throws RpcException {
-    if (!owner.equals(who)) {
+    if (!owner.equals(who) && flaw == Flaw.IDEMPOTENT_RELEASE) {
+      return;
+    }
+    if (!owner.equals(who) && flaw != Flaw.RELEASES_FOR_ANY_CLIENT) {
       throw refusal("not the holder");
     }
     if (flaw != Flaw.FORGETS_RELEASES) {

@@ -1,5 +1,9 @@
 package dev.ordeal.checkers.lock;
 
+import static dev.ordeal.checkers.lock.NonHolderReleases.reread;
+import static dev.ordeal.checkers.lock.NonHolderReleases.withoutMarked;
+import static dev.ordeal.checkers.lock.NonHolderReleases.withoutStale;
+
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Progress;
@@ -50,27 +54,33 @@ public final class LockCheckers {
   private static Checker exclusive(String name, Checker progress) {
     var safety = Linearizable.of(new OwnerAwareMutex());
     return withProgress(
-        safety.vocabulary().besides("read", "write").spokenBy(name), safety::judge, progress);
+        safety.vocabulary().besides("read", "write").spokenBy(name),
+        reading -> safety.judge(reread(reading, withoutMarked(reading.plain()))),
+        progress);
   }
 
   /**
    * {@code lock-fenced}: tokens grow and the resource takes no stale write ({@link FencedLock}),
    * and after the faults are healed everybody can get the lock. The release of an expired lease may
-   * succeed.
+   * succeed, and so may a repeated release, but neither may free the lock of a newer token.
    */
   public static Checker fenced() {
     var safety = Linearizable.of(new FencedLock());
     return withProgress(
         safety.vocabulary().spokenBy("lock-fenced"),
-        reading -> explained(safety.judge(ExpiredReleases.failedIn(reading)), reading.plain()),
+        reading ->
+            explained(
+                safety.judge(reread(reading, withoutStale(reading.plain()))), reading.plain()),
         PROGRESS);
   }
 
-  /** The same verdict; a conviction is explained by the law of token order that was broken. */
+  /** Explains a violation by the law of token order that it breaks, or checks stale releases. */
   private static Verdict explained(Verdict verdict, History history) {
     return verdict.validity() == Validity.INVALID
         ? TokenLaws.broken(history).map(law -> with(List.of(law), verdict)).orElse(verdict)
-        : verdict;
+        : FreedByStaleRelease.in(history)
+            .map(freed -> Verdict.of(List.of(freed)).withStats(verdict.stats()))
+            .orElse(verdict);
   }
 
   private static Checker withProgress(
@@ -78,9 +88,30 @@ public final class LockCheckers {
     var parts = new LinkedHashMap<String, Checker>();
     parts.put(
         "linearizable",
-        Checker.reading(words, reading -> withFaults(safety.apply(reading), reading.plain())));
-    parts.put("progress", progress);
+        Checker.reading(
+            words,
+            reading ->
+                withFaults(withReleases(safety.apply(reading), reading.plain()), reading.plain())));
+    parts.put("progress", new LockProgress(progress));
     return Checker.compose(parts);
+  }
+
+  /** Checks progress. A release by a non-holder does not show that the lock changes hands. */
+  private record LockProgress(Checker progress) implements Checker {
+    @Override
+    public Vocabulary vocabulary() {
+      return progress.vocabulary();
+    }
+
+    @Override
+    public Verdict check(History history) {
+      return withReleases(progress.check(withoutMarked(history)), history);
+    }
+  }
+
+  private static Verdict withReleases(Verdict verdict, History history) {
+    return with(
+        verdict.anomalies().stream().map(a -> ReleaseWitness.added(a, history)).toList(), verdict);
   }
 
   /** The same verdict, where witnesses also show what the nemesis did meanwhile. */

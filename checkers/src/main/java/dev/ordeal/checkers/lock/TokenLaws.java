@@ -1,5 +1,7 @@
 package dev.ordeal.checkers.lock;
 
+import static dev.ordeal.checkers.lock.NonHolderReleases.token;
+
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -157,11 +159,5 @@ final class TokenLaws {
       throw new IllegalStateException("an op that has no token came this far: " + op);
     }
     return token;
-  }
-
-  private static @Nullable Long token(Op op) {
-    return op.value() instanceof Map<?, ?> value && value.get("token") instanceof Long token
-        ? token
-        : null;
   }
 }

@@ -129,6 +129,33 @@ class LockCheckersTest {
     assertThat(verdict.anomalies().get(0).because()).startsWith("p2 acquires while p1 holds");
   }
 
+  private static final String HELD = "1s p1 invoke acquire\n2s p1 ok acquire\n";
+  private static final String TAKEN = "5s p3 invoke acquire\n6s p3 ok acquire\n";
+
+  @Test
+  void a_marked_release_has_no_effect_and_explains_a_second_holder() {
+    String probed = HELD + "3s p2 invoke release non-holder 2\n4s p2 ok release non-holder 2\n";
+    assertThat(exclusive(probed).validity()).isEqualTo(Validity.VALID);
+    Anomaly anomaly = exclusive(probed + TAKEN).anomalies().get(0);
+    assertThat(anomaly.name()).isEqualTo("mutual-exclusion");
+    assertThat(Notation.printAligned(anomaly.witness())).containsPattern("p2 +ok +release");
+    assertThat(exclusive(probed.replace(" non-holder 2", "")).anomalies())
+        .extracting(Anomaly::name)
+        .containsExactly("release-by-non-owner");
+  }
+
+  @Test
+  void a_rejected_release_explains_a_second_holder_and_a_stuck_lock() {
+    String rejected = HELD + "3s p1 invoke release\n4s p1 fail release ! busy\n";
+    String stuck =
+        "5s nemesis invoke heal\n6s nemesis info heal\n"
+            + "7s p2 invoke acquire\n9s p2 fail acquire ! held";
+    for (String rest : List.of(TAKEN, stuck)) {
+      assertThat(Notation.printAligned(exclusive(rejected + rest).anomalies().get(0).witness()))
+          .containsPattern("p1 +fail +release");
+    }
+  }
+
   @Test
   void tokens_have_to_grow() {
     Verdict verdict =

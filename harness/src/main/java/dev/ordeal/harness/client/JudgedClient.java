@@ -19,6 +19,9 @@ final class JudgedClient implements Client {
   /** Whether the open client has acquired a lock and not released it. */
   private volatile boolean holdsLock;
 
+  /** Whether the open client has thrown, and is kept only to release a lock that it may hold. */
+  private volatile boolean mayHoldLock;
+
   /**
    * A client in the hands of a table.
    *
@@ -32,6 +35,9 @@ final class JudgedClient implements Client {
 
   @Override
   public Op invoke(Op op) {
+    if (mayHoldLock && !op.f().equals("release")) {
+      letGo();
+    }
     Client open;
     try {
       open = client();
@@ -43,6 +49,11 @@ final class JudgedClient implements Client {
     } catch (Throwable thrown) {
       var completion = outcomes.completion(op, thrown);
       if (opening == null) {
+        return completion;
+      }
+      boolean isLocking = op.f().equals("acquire") || op.f().equals("release");
+      if (mayHoldLock || (isLocking && completion.type() == Op.Type.INFO)) {
+        mayHoldLock = true;
         return completion;
       }
       if (holdsLock && op.f().equals("release") && completion.type() == Op.Type.FAIL) {
@@ -96,6 +107,7 @@ final class JudgedClient implements Client {
   /** It is broken already: that it does not close well says nothing new. */
   private void letGo() {
     holdsLock = false;
+    mayHoldLock = false;
     try {
       closeOpen();
     } catch (IOException | RuntimeException broken) {

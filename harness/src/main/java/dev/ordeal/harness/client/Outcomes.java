@@ -222,7 +222,8 @@ public final class Outcomes {
    *
    * <p>Closing a client may free its lock. So if {@code release} throws a definite failure after a
    * successful {@code acquire}, it is retried on the same client. If that does not succeed either,
-   * the client is closed and the release is indeterminate.
+   * the client is closed and the release is indeterminate. After an indeterminate {@code acquire}
+   * or {@code release}, the client stays open for further releases, and for nothing else.
    */
   public Client.Connector connector(Client.Connector connector) {
     Client.Connector opening =

@@ -9,6 +9,7 @@ import dev.ordeal.workloads.Elections;
 import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.RateLimits;
 import dev.ordeal.workloads.conformance.LockService.Expiry;
+import dev.ordeal.workloads.conformance.LockService.Owner;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,26 +32,19 @@ final class CoordinationEntries {
   }
 
   /**
-   * A lost response orphans a lock that never expires, so the first entry has none. For the same
-   * reason a stuck lock may be only inconclusive in the second, which has lost responses and states
-   * no lease.
+   * Without a stated lease, a stuck lock looks like one that an indeterminate acquire has orphaned.
+   * A lock that never expires is orphaned for good if its key is lost, or if an acquire takes
+   * effect after its client was closed.
    */
   private static Stream<Entry> exclusiveLocks() {
     return Stream.of(
-            stuck(
-                    Entry.of(
-                        "Locks.exclusive permanent",
-                        world -> Locks.exclusive(lock(world, Expiry.NEVER))))
+            stuck(exclusive("permanent key", Expiry.NEVER, Owner.KEY))
                 .without(Quirk.LOST_RESPONSES, Quirk.DELAYED_REQUESTS),
-            Entry.of(
-                    "Locks.exclusive session",
-                    world -> Locks.exclusive(lock(world, Expiry.SESSION)))
-                .bug(LockService.Bug.NEVER_GRANTS, NO_PROGRESS, Entry.INCONCLUSIVE)
-                .bug(LockService.Bug.NEVER_FREES, NO_PROGRESS, Entry.INCONCLUSIVE),
-            stuck(
-                    Entry.of(
-                        "Locks.exclusive lease",
-                        world -> Locks.exclusive(lock(world, Expiry.RENEWED_LEASE), LEASE)))
+            probed(stuckOrOrphaned(exclusive("permanent client", Expiry.NEVER, Owner.CLIENT)))
+                .without(Quirk.DELAYED_REQUESTS),
+            probed(stuckOrOrphaned(exclusive("permanent process", Expiry.NEVER, Owner.PROCESS))),
+            stuckOrOrphaned(exclusive("session", Expiry.SESSION, Owner.KEY)),
+            probed(stuck(Entry.of("Locks.exclusive lease", CoordinationEntries::leased)))
                 .allowing(Quirk.SESSION_BOUND))
         .map(
             entry ->
@@ -60,8 +54,25 @@ final class CoordinationEntries {
                     .bug(LockService.Bug.FORGETS_HOLDER_IN_OUTAGE, "mutual-exclusion"));
   }
 
-  private static Client.Connector lock(World world, Expiry expiry) {
-    return new LockService(world, expiry).exclusive();
+  private static Entry exclusive(String variant, Expiry expiry, Owner owner) {
+    return Entry.of(
+        "Locks.exclusive " + variant,
+        world -> Locks.exclusive(new LockService(world, expiry).exclusive(owner)));
+  }
+
+  private static Workload leased(World world) {
+    Owner owner = world.chance(0.3) ? Owner.KEY : Owner.CLIENT;
+    return Locks.exclusive(new LockService(world, Expiry.RENEWED_LEASE).exclusive(owner), LEASE);
+  }
+
+  private static Entry probed(Entry entry) {
+    return entry.bug(LockService.Bug.RELEASES_FOR_ANY_CLIENT, "mutual-exclusion");
+  }
+
+  private static Entry stuckOrOrphaned(Entry entry) {
+    return entry
+        .bug(LockService.Bug.NEVER_GRANTS, NO_PROGRESS, Entry.INCONCLUSIVE)
+        .bug(LockService.Bug.NEVER_FREES, NO_PROGRESS, Entry.INCONCLUSIVE);
   }
 
   private static Stream<Entry> fencedLocks() {
@@ -76,6 +87,7 @@ final class CoordinationEntries {
             entry ->
                 stuck(entry)
                     .allowing(Quirk.REENTRANT, Quirk.IDEMPOTENT_RELEASE)
+                    .bug(LockService.Bug.RELEASES_FOR_ANY_CLIENT, "release-by-non-owner")
                     .bug(LockService.Bug.REPEATS_TOKENS, "token-not-growing")
                     .bug(LockService.Bug.RESETS_TOKENS_IN_OUTAGE, "token-not-growing")
                     .bug(LockService.Bug.ACCEPTS_STALE_TOKENS, "stale-token-write")

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.conformance;
 import static dev.ordeal.workloads.conformance.Quirk.REENTRANT;
 
 import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.client.Handlers;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.Clients;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /** A reference lock with fencing tokens, and the resource that it protects. */
 final class LockService implements Remote.Service {
@@ -32,8 +34,20 @@ final class LockService implements Remote.Service {
     FIXED_LEASE
   }
 
+  /** How the service knows the holder of an exclusive lock. */
+  enum Owner {
+    /** By a key that only the response to an acquire contains; see {@link Clients#lock}. */
+    KEY,
+    /** By an id that each client chooses when it is opened. */
+    CLIENT,
+    /** By the number of the process, as in the manual. */
+    PROCESS
+  }
+
   enum Bug {
     GRANTS_TWICE,
+    /** A release frees the lock, whichever client holds it. */
+    RELEASES_FOR_ANY_CLIENT,
     FORGETS_HOLDER_IN_OUTAGE,
     NEVER_GRANTS,
     NEVER_FREES,
@@ -60,6 +74,9 @@ final class LockService implements Remote.Service {
   private List<Long> stored = List.of();
   private List<Long> acknowledged = List.of();
   private int breaches;
+  private boolean isFenced;
+  private boolean isFreedByOther;
+  private int earlyGrants;
 
   LockService(World world, Expiry expiry) {
     this.world = world;
@@ -71,27 +88,50 @@ final class LockService implements Remote.Service {
         });
   }
 
-  /** Returns clients that use {@link Clients#lock}. */
-  Client.Connector exclusive() {
+  /** Returns clients of an exclusive lock. */
+  Client.Connector exclusive(Owner kind) {
     return Remote.connector(
         world,
         this,
         remote -> {
           long session = sessions++;
-          return Clients.lock(
-                  () -> entered(session, remote.write("acquire", session)),
-                  key -> {
-                    leave(session);
-                    if (remote.write("release", session).equals(false)) {
-                      throw new IllegalMonitorStateException("not the holder");
-                    }
-                  })
-              .closing(() -> close(session));
+          return switch (kind) {
+            case KEY -> withKey(remote, session).closing(() -> close(session));
+            case CLIENT -> withId(remote, op -> session).closing(() -> close(session));
+            case PROCESS -> withId(remote, Op::process);
+          };
         });
+  }
+
+  private Handlers withKey(Remote remote, long session) {
+    return Clients.lock(
+        () -> entered(session, remote.write("acquire", session)),
+        key -> {
+          if (!released(remote, session)) {
+            throw new IllegalMonitorStateException("not the holder");
+          }
+        });
+  }
+
+  private Handlers withId(Remote remote, ToLongFunction<Op> id) {
+    return Client.on(
+            "acquire",
+            op -> {
+              long owner = id.applyAsLong(op);
+              Object grant = entered(owner, remote.write("acquire", owner));
+              return grant instanceof Long ? op.ok() : op.fail("held");
+            })
+        .on("release", op -> released(remote, id.applyAsLong(op)) ? op.ok() : op.fail("not mine"));
+  }
+
+  private boolean released(Remote remote, long session) throws Exception {
+    leave(session);
+    return remote.write("release", session).equals(true);
   }
 
   /** Returns clients like the one in the manual. */
   Client.Connector fenced() {
+    isFenced = true;
     return Remote.connector(
         world,
         this,
@@ -167,6 +207,11 @@ final class LockService implements Remote.Service {
       breachIf(world.isHealed() && (world.has(Bug.NEVER_GRANTS) || world.has(Bug.NEVER_FREES)));
       return false;
     }
+    // A lease may expire, so only a series of early grants is observable.
+    if (isFreedByOther && ++earlyGrants >= 2 * OBSERVABLE) {
+      world.violated();
+    }
+    isFreedByOther = false;
     owner = session;
     holds = 1;
     expires = expiry == Expiry.FIXED_LEASE ? world.now() + LEASE.toNanos() : Long.MAX_VALUE;
@@ -177,6 +222,11 @@ final class LockService implements Remote.Service {
   }
 
   private boolean release(long session) {
+    if (owner != session && world.has(Bug.RELEASES_FOR_ANY_CLIENT)) {
+      isFreedByOther |= isFenced && owner != NOBODY;
+      owner = NOBODY;
+      return true;
+    }
     if (owner != session) {
       return world.has(Quirk.IDEMPOTENT_RELEASE);
     }

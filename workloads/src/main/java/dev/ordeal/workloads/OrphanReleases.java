@@ -1,0 +1,91 @@
+package dev.ordeal.workloads;
+
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.FinalPhase;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.history.FailureCause;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Frees a lock that a retired process may hold. While acquires do not succeed although no live
+ * process holds the lock, successors release it in the name of their predecessors, in turn.
+ *
+ * @param turns the generator of all other operations
+ * @param suspects the indeterminate operations of retired processes, the next to release first
+ * @param holder the live process that holds the lock, or {@link #NONE}
+ * @param misses the unsuccessful acquires since the last grant or release
+ */
+record OrphanReleases(Generator turns, List<Op> suspects, int holder, int misses)
+    implements Generator {
+  private static final int NONE = -1;
+  private static final int MISSES = 4;
+
+  /** A grant shows that no suspect holds the lock, but a recent request may still be in flight. */
+  private static final int RECENT = 8;
+
+  /** Returns {@code turns} with these releases. A final phase continues from its history. */
+  static Generator during(Generator turns) {
+    return context -> {
+      var state = new OrphanReleases(turns, List.of(), NONE, 0);
+      for (Op op : context.finalPhase().map(FinalPhase::history).orElse(History.of(List.of()))) {
+        state = state.after(op);
+      }
+      return state.next(context);
+    };
+  }
+
+  @Override
+  public Next next(Context context) {
+    if (holder == NONE && misses >= MISSES && !suspects.isEmpty()) {
+      Op suspect = suspects.get(0);
+      Optional<Op> release = bySuccessor(suspect, context);
+      if (release.isPresent()) {
+        var rotated = Stream.concat(suspects.stream().skip(1), Stream.of(suspect)).toList();
+        return new Emit(release.get(), new OrphanReleases(turns, rotated, NONE, 0));
+      }
+    }
+    return turns.next(context).withRest(this::with);
+  }
+
+  /** Only the successor may do it: a client may give both of them the same owner id. */
+  private static Optional<Op> bySuccessor(Op suspect, Context context) {
+    int slot = suspect.process() % context.processes().concurrency();
+    Op release = LockClient.nonHolderRelease(suspect.process(), suspect.value());
+    return context.free().slots(slot, slot + 1).stream()
+        .mapToObj(process -> release.withProcess(process).withTime(context.time()))
+        .findFirst();
+  }
+
+  @Override
+  public Generator update(Context context, Op event) {
+    return after(event).with(turns.update(context, event));
+  }
+
+  private OrphanReleases after(Op event) {
+    if (event.isNemesis() || !event.type().completes() || LockClient.isMarked(event)) {
+      return this;
+    }
+    boolean isAcquire = event.f().equals("acquire");
+    if (event.type() == Op.Type.OK && isAcquire) {
+      return new OrphanReleases(
+          turns, suspects.stream().limit(RECENT).toList(), event.process(), 0);
+    }
+    boolean endsHold = event.process() == holder && event.type() != Op.Type.FAIL;
+    boolean isMiss = isAcquire && holder == NONE && event.cause() != FailureCause.NOT_SENT;
+    return new OrphanReleases(
+        turns,
+        event.type() == Op.Type.INFO
+            ? Stream.concat(Stream.of(event), suspects.stream()).toList()
+            : suspects,
+        endsHold ? NONE : holder,
+        isMiss ? misses + 1 : misses);
+  }
+
+  private OrphanReleases with(Generator rest) {
+    return new OrphanReleases(rest, suspects, holder, misses);
+  }
+}
