@@ -90,9 +90,16 @@ final class FailingOperations {
 
   private boolean isLasting(List<Integer> streak, long length) {
     return streak.size() >= ATTEMPTS
+        && !endsWithRejections(streak)
         && history.time(streak.get(streak.size() - 1)) - history.time(streak.get(0)) >= length
         && streak.stream().filter(at -> history.cause(at) != FailureCause.REJECTED).count() * 2
             > streak.size();
+  }
+
+  /** A node that recovered slowly may then reject by design, such as an expired lease's release. */
+  private boolean endsWithRejections(List<Integer> streak) {
+    return streak.subList(streak.size() - ATTEMPTS, streak.size()).stream()
+        .allMatch(at -> history.cause(at) == FailureCause.REJECTED);
   }
 
   private Gap gap(String where, List<Integer> streak) {
