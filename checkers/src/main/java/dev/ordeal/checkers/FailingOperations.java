@@ -68,6 +68,7 @@ final class FailingOperations {
       }
     }
     return failures.values().stream()
+        .map(this::sinceRecovery)
         .filter(streak -> isLasting(streak, recovery / 2))
         .findFirst()
         .map(streak -> gap(responses.nodes().get(responses.node(streak.get(0))), streak));
@@ -90,16 +91,16 @@ final class FailingOperations {
 
   private boolean isLasting(List<Integer> streak, long length) {
     return streak.size() >= ATTEMPTS
-        && !endsWithRejections(streak)
         && history.time(streak.get(streak.size() - 1)) - history.time(streak.get(0)) >= length
         && streak.stream().filter(at -> history.cause(at) != FailureCause.REJECTED).count() * 2
             > streak.size();
   }
 
-  /** A node that recovered slowly may then reject by design, such as an expired lease's release. */
-  private boolean endsWithRejections(List<Integer> streak) {
-    return streak.subList(streak.size() - ATTEMPTS, streak.size()).stream()
-        .allMatch(at -> history.cause(at) == FailureCause.REJECTED);
+  /** Connections that a node refused before it recovered and responded do not count. */
+  private List<Integer> sinceRecovery(List<Integer> streak) {
+    return responses.isResponse(streak.get(streak.size() - 1))
+        ? streak.stream().dropWhile(at -> history.cause(at) == FailureCause.NOT_SENT).toList()
+        : streak;
   }
 
   private Gap gap(String where, List<Integer> streak) {
