@@ -8,6 +8,7 @@ public final class HistoryBuilder {
   private final ArenaWriter arena = new ArenaWriter();
 
   private final OpenInvocations open = new OpenInvocations();
+  private final OpenNemesisOps nemesis = new OpenNemesisOps();
 
   private int size;
   private long[] times = new long[16];
@@ -39,16 +40,32 @@ public final class HistoryBuilder {
     checkTimeAndProcess(op);
     int partner = -1;
     if (op.type() == Type.INVOKE) {
-      checkBegins(op);
-      open.put(op.process(), size);
+      begin(op);
     } else {
       partner = checkCompletes(op);
-      boolean isRetired = op.type() == Type.INFO && !op.isNemesis();
-      open.put(op.process(), isRetired ? OpenInvocations.RETIRED : OpenInvocations.FREE);
-      partners[partner] = size;
+      complete(op, partner);
     }
     append(op, partner);
     return this;
+  }
+
+  private void begin(Op op) {
+    if (op.isNemesis()) {
+      nemesis.add(size, op);
+    } else {
+      checkBegins(op);
+      open.put(op.process(), size);
+    }
+  }
+
+  private void complete(Op op, int invocation) {
+    if (op.isNemesis()) {
+      nemesis.remove(invocation);
+    } else {
+      open.put(
+          op.process(), op.type() == Type.INFO ? OpenInvocations.RETIRED : OpenInvocations.FREE);
+    }
+    partners[invocation] = size;
   }
 
   private void append(Op op, int partner) {
@@ -122,7 +139,7 @@ public final class HistoryBuilder {
   }
 
   private int checkCompletes(Op op) {
-    int invocation = open.get(op.process());
+    int invocation = op.isNemesis() ? nemesis.invocationOf(op) : open.get(op.process());
     if (invocation < 0) {
       throw malformed(op, "it completes nothing: its process has nothing open, invoke it first");
     }

@@ -25,8 +25,7 @@ final class OpenInvocations {
     if (process >= INDEXED) {
       return others.getOrDefault(process, FREE);
     }
-    int place = process - Op.NEMESIS;
-    return place < indexed.length ? indexed[place] : FREE;
+    return process < indexed.length ? indexed[process] : FREE;
   }
 
   void put(int process, int state) {
@@ -34,12 +33,11 @@ final class OpenInvocations {
       others.put(process, state);
       return;
     }
-    int place = process - Op.NEMESIS;
-    if (place >= indexed.length) {
+    if (process >= indexed.length) {
       int length = indexed.length;
-      indexed = Arrays.copyOf(indexed, Math.max(64, 2 * place));
+      indexed = Arrays.copyOf(indexed, Math.max(64, 2 * process));
       Arrays.fill(indexed, length, indexed.length, FREE);
     }
-    indexed[place] = state;
+    indexed[process] = state;
   }
 }

@@ -140,7 +140,7 @@ final class Driver {
                     history,
                     this::checkProgress,
                     trial.workload().checker().vocabulary().listen()))
-            .withNemesis(this::inject);
+            .withNemesis(new Injector());
     return cluster
         .capability(VirtualTime.class)
         .map(time -> Interpreter.inVirtualTime(setup, time))
@@ -154,17 +154,14 @@ final class Driver {
 
   private Generator main() {
     return Generators.any(
-            trial.workload().generator().onClients(), schedule().onNemesisHearingAll())
+            trial.workload().generator().onClients(),
+            trial.faults().schedule(cluster).onNemesisHearingAll())
         .timeLimit(trial.time());
   }
 
   private FinalHeal finalHeal() {
     var nodes = Roles.serving(cluster).stream().map(Node::name).toList();
     return new FinalHeal(trial.concurrency() < nodes.size() ? List.of() : nodes, trial.recovery());
-  }
-
-  private Generator schedule() {
-    return trial.faults().schedule(cluster.nodes().stream().map(Node::name).toList());
   }
 
   private void checkProgress() {
@@ -185,13 +182,24 @@ final class Driver {
     return MachineLost.of(lost, nodes, began);
   }
 
-  private @Nullable Object inject(Op op) throws Exception {
-    if (!op.f().equals(Healing.HEAL)) {
+  /** Runs the ops of the nemesis. A simulation has one thread, and so one op at a time. */
+  private final class Injector implements Setup.NemesisCall {
+    @Override
+    public @Nullable Object invoke(Op op) throws Exception {
+      if (op.f().equals(Healing.HEAL)) {
+        return heal();
+      }
       var what = "the nemesis's " + op.f();
       return unguarded(
           () -> Bounded.interruptibly(what, trial.patience(), () -> nemesis.invoke(op, cluster)));
     }
-    return heal();
+
+    @Override
+    public boolean isConcurrent(Op op) {
+      return cluster.capability(VirtualTime.class).isEmpty()
+          && !op.f().equals(Healing.HEAL)
+          && trial.faults().isConcurrent(op);
+    }
   }
 
   private @Nullable Object unguarded(Callable<@Nullable Object> bounded) throws Exception {

@@ -1,7 +1,9 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.history.Op;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -25,6 +27,20 @@ public interface FaultPlan {
    */
   default Generator schedule(List<String> nodes) {
     return schedule();
+  }
+
+  /** Returns the schedule for an open cluster. A trial calls this method. */
+  default Generator schedule(Cluster cluster) {
+    return schedule(cluster.nodes().stream().map(Node::name).toList());
+  }
+
+  /**
+   * Returns whether, on real nodes, the nemesis may begin other ops while this one is open. The
+   * default is no. If it may, the nemesis must be thread-safe, and the schedule must pair
+   * completions with invocations by the {@code id} in their values.
+   */
+  default boolean isConcurrent(Op op) {
+    return false;
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.nemesis.internal.text.Quotes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -25,6 +26,12 @@ public sealed interface NamedPlan extends Plan permits Everything, Turnover, Shi
    */
   NamedPlan without(Fault fault);
 
+  /** Returns the names of the nodes that no fault of this plan targets. */
+  List<String> exempt();
+
+  /** Returns a copy of this plan that targets neither these nodes nor their links. */
+  NamedPlan exempting(String... nodes);
+
   /** Its name, and what else it was told. */
   String name();
 
@@ -44,7 +51,7 @@ public sealed interface NamedPlan extends Plan permits Everything, Turnover, Shi
     NamedPlan possible = this;
     var lacks = new ArrayList<String>();
     for (Fault fault : new LinkedHashSet<>(faults())) {
-      var lack = lackFor(fault, cluster);
+      var lack = lackFor(NamedPlans.fitted(fault, this, PlanSchedule.names(cluster)), cluster);
       if (lack.isPresent() && possible.faults().contains(fault)) {
         possible = possible.without(fault);
         lacks.add("The fault " + fault.words() + " was left out: " + lack.get() + ".");
@@ -68,11 +75,15 @@ public sealed interface NamedPlan extends Plan permits Everything, Turnover, Shi
 
   @Override
   default String text() {
+    String head =
+        exempt().isEmpty()
+            ? name()
+            : name() + " exempting " + Quotes.value(String.join(",", exempt()));
     return without().isEmpty()
-        ? name()
+        ? head
         : without().stream()
             .map(Fault::words)
-            .collect(Collectors.joining(", ", name() + " but ", ""));
+            .collect(Collectors.joining(", ", head + " but ", ""));
   }
 
   @Override

@@ -1,19 +1,55 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.text.TimeText;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What the plans that go by a name have in common, and nobody else needs. */
 final class NamedPlans {
   private NamedPlans() {}
 
-  /** These and one more, each of them once. */
-  static List<Fault> and(List<Fault> faults, Fault another) {
-    var more = new LinkedHashSet<>(faults);
-    more.add(another);
-    return List.copyOf(more);
+  /** Returns the elements of both lists, without duplicates. */
+  static <T> List<T> and(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+  }
+
+  /**
+   * Returns a fault of a named plan as it is injected among these nodes. A single node has links
+   * only to its clients, and fewer than three nodes have no minority.
+   */
+  static Fault fitted(Fault fault, NamedPlan plan, List<String> nodes) {
+    long targeted = nodes.stream().filter(node -> !plan.exempt().contains(node)).count();
+    var aim = new LinkedHashMap<>(fault.aim());
+    if (targeted == 1) {
+      aim.replace(Parameters.SHAPE, Shape.CLIENTS.word());
+    }
+    if (targeted == 1 || targeted == 2) {
+      aim.replace(Parameters.TARGETS, Targets.minority().word(), Targets.one().word());
+    }
+    return new Fault(fault.inject(), fault.heal(), aim);
+  }
+
+  /** Returns every fault of a plan as it is injected among these nodes. */
+  static Stream<Fault> faults(Plan plan, List<String> nodes) {
+    if (plan instanceof NamedPlan named) {
+      requireKnown(named.exempt(), nodes);
+      return named.faults().stream().map(fault -> fitted(fault, named, nodes));
+    }
+    var parts = plan instanceof Triggered triggered ? List.of(triggered.plan()) : plan.plans();
+    return parts.isEmpty()
+        ? plan.faults().stream()
+        : parts.stream().flatMap(part -> faults(part, nodes));
+  }
+
+  private static void requireKnown(List<String> exempt, List<String> nodes) {
+    if (!nodes.containsAll(exempt) || exempt.containsAll(nodes)) {
+      throw new SetupFailure(
+          "a plan may exempt some of the nodes " + nodes + ", but it exempts " + exempt);
+    }
   }
 
   /** Refuses an election that takes no time: all times of a plan follow from it. */

@@ -3,8 +3,12 @@ package dev.ordeal.nemesis;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.schedule.FaultOps;
+import dev.ordeal.nemesis.internal.schedule.ProgressMarks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +25,7 @@ import java.util.function.Consumer;
  * plan leaves undone when the trial ends, or is interrupted, the harness heals.
  */
 public sealed interface Plan extends FaultPlan
-    permits Cycle, Swizzle, Phases, Triggered, Together, Sequence, Script, NamedPlan {
+    permits Cycle, Swizzle, Phases, Triggered, Together, Sequence, Script, NamedPlan, Immediate {
 
   /** Longer than any trial. */
   Duration FOREVER = Duration.ofDays(365);
@@ -39,8 +43,8 @@ public sealed interface Plan extends FaultPlan
   }
 
   /**
-   * All that a sound system withstands, in rounds of 5 s; without what the trial's cluster cannot
-   * do, which the verdict names.
+   * Returns all faults that a correct system withstands, in rounds that wait for the system to
+   * recover. Faults that the cluster does not support are left out, and the verdict lists them.
    */
   static Everything everything() {
     return new Everything(List.of());
@@ -64,6 +68,14 @@ public sealed interface Plan extends FaultPlan
    */
   static Shifts shifts(Duration election) {
     return new Shifts(election, List.of());
+  }
+
+  /**
+   * Returns a plan that starts with the trial. By default, a plan on real nodes starts when the
+   * workload's first operation has succeeded.
+   */
+  static Plan immediately(Plan plan) {
+    return new Immediate(plan);
   }
 
   /** These plans at the same time. */
@@ -157,7 +169,19 @@ public sealed interface Plan extends FaultPlan
 
   @Override
   default Generator schedule(List<String> nodes) {
-    return new PlanSchedule(nodes).of(this);
+    return new PlanSchedule(nodes, false).of(this);
+  }
+
+  @Override
+  default Generator schedule(Cluster cluster) {
+    boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
+    return new PlanSchedule(PlanSchedule.names(cluster), isReal).of(this);
+  }
+
+  /** An op without an id, as a script may have, heals every fault of its kind and so runs alone. */
+  @Override
+  default boolean isConcurrent(Op op) {
+    return FaultOps.id(op) != null || op.f().equals(ProgressMarks.PHASE);
   }
 
   @Override

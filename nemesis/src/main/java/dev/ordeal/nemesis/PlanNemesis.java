@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.faults.FaultKinds;
 import dev.ordeal.nemesis.internal.injection.Attempts;
@@ -46,12 +47,10 @@ final class PlanNemesis implements Nemesis {
       };
 
   private final Map<String, Nemesis> byF = new LinkedHashMap<>();
-  private final Set<Fault> faults;
-  private final List<Trigger> triggers;
+  private final Plan plan;
 
   private PlanNemesis(Plan plan) {
-    this.faults = new LinkedHashSet<>(plan.faults());
-    this.triggers = plan.triggers();
+    this.plan = plan;
   }
 
   /** One that has done nothing yet, for the faults of a plan, and what watches and marks for it. */
@@ -62,27 +61,15 @@ final class PlanNemesis implements Nemesis {
             .flatMap(fault -> Stream.of(fault.inject(), fault.heal()))
             .collect(Collectors.toSet());
     FaultKinds.ALL.forEach(kind -> nemesis.add(new FaultNemesis(kind, SELECTOR), wanted));
-    if (tells(plan)) {
-      var watching = new TriggerNemesis(words -> condition(Trigger.parse(words)));
-      for (var own : List.of(watching, new ProgressMarks())) {
-        nemesis.add(own, own.fs());
-      }
+    var watching = new TriggerNemesis(words -> condition(Trigger.parse(words)));
+    for (var own : List.of(watching, new ProgressMarks())) {
+      nemesis.add(own, own.fs());
     }
     return nemesis;
   }
 
   private void add(Nemesis nemesis, Set<String> wanted) {
     nemesis.fs().stream().filter(wanted::contains).forEach(f -> byF.put(f, nemesis));
-  }
-
-  /** Whether it tells, by ops of its own, how far it has come. */
-  private static boolean tells(Plan plan) {
-    if (plan instanceof Together together) {
-      return together.plans().stream().anyMatch(PlanNemesis::tells);
-    } else if (plan instanceof Sequence sequence) {
-      return sequence.plans().stream().anyMatch(PlanNemesis::tells);
-    }
-    return plan instanceof Phases || plan instanceof Triggered || plan instanceof Script;
   }
 
   private static Condition condition(Trigger trigger) {
@@ -107,13 +94,13 @@ final class PlanNemesis implements Nemesis {
 
   @Override
   public void requireSupport(Cluster cluster) {
-    for (Trigger trigger : triggers) {
+    for (Trigger trigger : plan.triggers()) {
       condition(trigger).requireSupport(cluster);
       if (trigger instanceof Trigger.OnLog log) {
         log.nodes().requireSupport(cluster);
       }
     }
-    for (Fault fault : faults) {
+    for (Fault fault : NamedPlans.faults(plan, PlanSchedule.names(cluster)).distinct().toList()) {
       if (byF.get(fault.inject()) instanceof FaultNemesis kind) {
         kind.requireSupport(fault.aim(), cluster);
       }
@@ -152,11 +139,14 @@ final class PlanNemesis implements Nemesis {
   /** Heals with every nemesis, even if one fails; then the first failure is thrown. */
   @Override
   public void heal(Cluster cluster) throws Exception {
-    Attempts.each(distinct(), nemesis -> nemesis.heal(cluster));
+    healAndTell(cluster);
   }
 
   @Override
   public @Nullable Object healAndTell(Cluster cluster) throws Exception {
+    if (cluster.capability(VirtualTime.class).isEmpty()) {
+      liftAllAtOnce();
+    }
     var healed = new ArrayList<Object>();
     Attempts.each(
         distinct(),
@@ -167,6 +157,21 @@ final class PlanNemesis implements Nemesis {
           }
         });
     return healed.isEmpty() ? null : Map.of("healed", healed);
+  }
+
+  /** A restart may wait for a quorum, which needs another restart or the end of a partition. */
+  private void liftAllAtOnce() throws InterruptedException {
+    var lifts = new ArrayList<Thread>();
+    for (Nemesis nemesis : distinct()) {
+      if (nemesis instanceof FaultNemesis kind) {
+        kind.lifts().forEach(lift -> lifts.add(new Thread(lift, "ordeal-final-heal")));
+      }
+    }
+    lifts.forEach(lift -> lift.setDaemon(true));
+    lifts.forEach(Thread::start);
+    for (Thread lift : lifts) {
+      lift.join();
+    }
   }
 
   private Set<Nemesis> distinct() {

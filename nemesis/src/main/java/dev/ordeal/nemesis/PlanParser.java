@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
  *   plan     = sequence { "; and" sequence }
  *   sequence = item { "; then" item }
  *   item     = "(" plan ")" | "no faults" | "phases" { "[" word time [ ":" plan ] "]" }
- *            | named [ "but" fault { "," fault } ]
+ *            | named [ "exempting" nodes ] [ "but" fault { "," fault } ]
+ *            | "immediately" ":" item
  *            | ( "when" | "whenever" ) trigger [ ", after" time ] ":" item
  *            | "swizzle" fault ", a step of" time "every" time [ "after" time ] [ "for" time ]
  *            | "script [" lines in the notation of histories "]"
@@ -120,6 +121,7 @@ final class PlanParser {
             switch (first.kind() == Kind.WORD ? first.text() : "") {
               case "no" -> calm();
               case "everything", "turnover", "shifts" -> named();
+              case "immediately" -> immediate();
               case "phases" -> phases();
               case "when", "whenever" -> triggered();
               case "swizzle" -> swizzle();
@@ -133,6 +135,11 @@ final class PlanParser {
     return Plan.calm();
   }
 
+  private Plan immediate() {
+    scanner.expect("immediately", ":");
+    return Plan.immediately(item());
+  }
+
   private NamedPlan named() {
     NamedPlan plan =
         switch (take()) {
@@ -140,6 +147,9 @@ final class PlanParser {
           case "shifts" -> Plan.shifts(within());
           default -> Plan.everything();
         };
+    if (scanner.takeIf("exempting")) {
+      plan = plan.exempting(faults.text("the names of nodes, as n1,n2").split(","));
+    }
     if (scanner.takeIf("but")) {
       do {
         plan = plan.without(faults.fault());

@@ -1,44 +1,80 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.schedule.AfterFirstSuccess;
 import dev.ordeal.nemesis.internal.schedule.Awaited;
 import dev.ordeal.nemesis.internal.schedule.CycleSchedule;
 import dev.ordeal.nemesis.internal.schedule.FaultOps;
+import dev.ordeal.nemesis.internal.schedule.OwnOps;
 import dev.ordeal.nemesis.internal.schedule.Place;
 import dev.ordeal.nemesis.internal.schedule.ProgressMarks;
+import dev.ordeal.nemesis.internal.schedule.Rounds;
 import dev.ordeal.nemesis.internal.schedule.SwizzleSchedule;
 import dev.ordeal.nemesis.internal.schedule.Swizzled;
 import dev.ordeal.nemesis.internal.schedule.TimeLimit;
 import dev.ordeal.nemesis.internal.schedule.Timetable;
 import dev.ordeal.nemesis.internal.schedule.TriggeredSchedule;
-import dev.ordeal.nemesis.internal.schedule.Turns;
 import dev.ordeal.nemesis.internal.text.TimeText;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * What the nemesis does by a plan: a generator for each part of it.
  *
  * @param nodes the names of the cluster's nodes
+ * @param isReal whether the nodes run in real time
  */
-record PlanSchedule(List<String> nodes) {
+record PlanSchedule(List<String> nodes, boolean isReal) {
+  static List<String> names(Cluster cluster) {
+    return cluster.nodes().stream().map(Node::name).toList();
+  }
 
   Generator of(Plan plan) {
-    return of(plan, Place.WHOLE);
+    return first(plan, Place.WHOLE);
+  }
+
+  /**
+   * Returns the schedule of a part that no other part precedes. On real nodes it waits for the
+   * workload's first success, unless the part itself defines when it starts.
+   */
+  private Generator first(Plan plan, Place place) {
+    if (plan instanceof Together together) {
+      return Generators.any(all(together.plans(), place, this::first));
+    }
+    Generator schedule = of(plan, place);
+    return isReal && !definesItsStart(plan) ? new AfterFirstSuccess(schedule) : schedule;
+  }
+
+  private static boolean definesItsStart(Plan plan) {
+    if (plan instanceof Sequence sequence) {
+      return definesItsStart(sequence.plans().get(0));
+    }
+    return plan instanceof Immediate || plan instanceof Triggered || plan instanceof Script;
   }
 
   private Generator of(Plan plan, Place place) {
+    return OwnOps.of(unordered(plan, place));
+  }
+
+  private Generator unordered(Plan plan, Place place) {
     if (plan instanceof Cycle cycle) {
-      return CycleSchedule.of(new CycleTurns(cycle, nodes), place);
+      return CycleSchedule.of(
+          new CycleTurns(cycle, nodes, PlanSchedule::ops, Duration.ZERO), place);
+    } else if (plan instanceof Immediate immediate) {
+      return of(immediate.plan(), place);
     } else if (plan instanceof Together together) {
-      return Generators.any(all(together.plans(), place));
+      return Generators.any(all(together.plans(), place, this::of));
     } else if (plan instanceof Sequence sequence) {
       return sequence(sequence.plans(), place);
     } else if (plan instanceof Phases phases) {
@@ -47,25 +83,48 @@ record PlanSchedule(List<String> nodes) {
       return TriggeredSchedule.of(awaited(triggered), place);
     } else if (plan instanceof Swizzle swizzle) {
       return SwizzleSchedule.of(swizzled(swizzle), place);
+    } else if (plan instanceof Everything everything) {
+      return Rounds.of(number -> round(everything, number, place));
     } else if (plan instanceof NamedPlan named) {
-      return of(named.parts(), place);
+      return cycles(named, named.whole(), Duration.ZERO, place);
     } else if (plan instanceof Script script) {
       return Timetable.of((n, seed) -> step(script, n));
     }
     throw new IllegalArgumentException("no schedule for " + plan);
   }
 
-  private Generator[] all(List<Plan> plans, Place place) {
+  private static <P extends Plan> Generator[] all(
+      List<P> plans, Place place, BiFunction<P, Place, Generator> schedule) {
     var all = new ArrayList<Generator>();
-    for (Plan plan : plans) {
-      all.add(of(plan, place.at(String.valueOf(all.size() + 1))));
+    for (P plan : plans) {
+      all.add(schedule.apply(plan, place.at(String.valueOf(all.size() + 1))));
     }
     return all.toArray(Generator[]::new);
   }
 
+  private Rounds.Round round(Everything plan, long number, Place place) {
+    var round = isReal ? EverythingRounds.real(number) : EverythingRounds.simulated(number);
+    var faults = cycles(plan, round.cycles(), round.start(), place);
+    return new Rounds.Round(faults, round.length());
+  }
+
+  /** Returns those cycles of a named plan that are not left out, fitted to the nodes. */
+  private Generator cycles(NamedPlan plan, List<Cycle> cycles, Duration start, Place place) {
+    var kept =
+        cycles.stream().filter(one -> Collections.disjoint(one.faults(), plan.without())).toList();
+    Function<Fault, FaultOps> ops =
+        fault -> ops(NamedPlans.fitted(fault, plan, nodes)).exempting(plan.exempt());
+    return Generators.any(
+        all(
+            kept,
+            place,
+            (cycle, at) ->
+                OwnOps.of(CycleSchedule.of(new CycleTurns(cycle, nodes, ops, start), at))));
+  }
+
   /** Each but the last is awaited by the next. */
   private Generator sequence(List<Plan> plans, Place place) {
-    var all = all(plans, place.awaited());
+    var all = all(plans, place.awaited(), this::of);
     int last = all.length - 1;
     all[last] = of(plans.get(last), place.at(String.valueOf(last + 1)));
     return Generators.sequence(all);
@@ -122,32 +181,5 @@ record PlanSchedule(List<String> nodes) {
 
   private static FaultOps ops(Fault fault) {
     return new FaultOps(fault.words(), fault.inject(), fault.heal(), fault.aim());
-  }
-
-  /** The turns of a cycle in a cluster of these nodes. */
-  private record CycleTurns(Cycle cycle, List<String> nodes) implements Turns {
-    @Override
-    public String words() {
-      return cycle.what().words();
-    }
-
-    @Override
-    public FaultOps fault(long turn, RandomGenerator random) {
-      return ops(cycle.what().pick(turn, random, nodes));
-    }
-
-    @Override
-    public Optional<Span> span(long turn, Optional<Span> before, RandomGenerator random) {
-      var last = before.map(span -> new Rhythm.Span(span.from(), span.lasting()));
-      return cycle
-          .rhythm()
-          .span(turn, last, random)
-          .map(span -> new Span(span.from(), span.lasting()));
-    }
-
-    @Override
-    public Duration during() {
-      return cycle.rhythm().during();
-    }
   }
 }

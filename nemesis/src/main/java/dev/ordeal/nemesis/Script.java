@@ -3,6 +3,7 @@ package dev.ordeal.nemesis;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.schedule.Timetable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Script(List<Op> steps) implements Plan {
   /** What the nemesis does without doing anything to the cluster, and what the harness does. */
-  private static final Set<String> LEFT_OUT = Set.of("heal", "watch", "unwatch", "hit");
+  private static final Set<String> LEFT_OUT = Set.of("heal", "watch", "unwatch", "hit", "skip");
 
   /** Refuses steps out of order. */
   public Script {
@@ -32,7 +33,13 @@ public record Script(List<Op> steps) implements Plan {
   }
 
   private static Op step(Op op) {
-    return new Op(Op.UNPLACED, op.time(), Op.NEMESIS, Op.Type.INVOKE, op.f(), op.value(), null);
+    Object value = op.value();
+    if (value instanceof Map<?, ?> input && input.containsKey(Timetable.LATE)) {
+      var onTime = new LinkedHashMap<Object, @Nullable Object>(input);
+      onTime.remove(Timetable.LATE);
+      value = onTime;
+    }
+    return new Op(Op.UNPLACED, op.time(), Op.NEMESIS, Op.Type.INVOKE, op.f(), value, null);
   }
 
   /**

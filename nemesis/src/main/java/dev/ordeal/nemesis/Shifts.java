@@ -21,19 +21,32 @@ import java.util.List;
  *
  * @param election how long it takes at most until another node leads
  * @param without the faults that are left out
+ * @param exempt the names of the nodes that no fault targets
  */
-public record Shifts(Duration election, List<Fault> without) implements NamedPlan {
+public record Shifts(Duration election, List<Fault> without, List<String> exempt)
+    implements NamedPlan {
   private static final Duration MOMENT = ofMillis(40);
 
   /** Copies the faults, and refuses an election that takes no time. */
   public Shifts {
     NamedPlans.requireTime("shifts", election);
     without = List.copyOf(without);
+    exempt = List.copyOf(exempt);
+  }
+
+  /** Creates a plan that exempts no node. */
+  public Shifts(Duration election, List<Fault> without) {
+    this(election, without, List.of());
   }
 
   @Override
   public Shifts without(Fault fault) {
-    return new Shifts(election, NamedPlans.and(without, fault));
+    return new Shifts(election, NamedPlans.and(without, List.of(fault)), exempt);
+  }
+
+  @Override
+  public Shifts exempting(String... nodes) {
+    return new Shifts(election, without, NamedPlans.and(exempt, List.of(nodes)));
   }
 
   @Override

@@ -28,8 +28,10 @@ import java.util.List;
  *
  * @param election how long it takes at most until another node leads
  * @param without the faults that are left out
+ * @param exempt the names of the nodes that no fault targets
  */
-public record Turnover(Duration election, List<Fault> without) implements NamedPlan {
+public record Turnover(Duration election, List<Fault> without, List<String> exempt)
+    implements NamedPlan {
   private static final Duration MOMENT = ofMillis(40);
 
   /** In a reign a leader is found, and has some time to begin things. */
@@ -41,11 +43,22 @@ public record Turnover(Duration election, List<Fault> without) implements NamedP
   public Turnover {
     NamedPlans.requireTime("a turnover", election);
     without = List.copyOf(without);
+    exempt = List.copyOf(exempt);
+  }
+
+  /** Creates a plan that exempts no node. */
+  public Turnover(Duration election, List<Fault> without) {
+    this(election, without, List.of());
   }
 
   @Override
   public Turnover without(Fault fault) {
-    return new Turnover(election, NamedPlans.and(without, fault));
+    return new Turnover(election, NamedPlans.and(without, List.of(fault)), exempt);
+  }
+
+  @Override
+  public Turnover exempting(String... nodes) {
+    return new Turnover(election, without, NamedPlans.and(exempt, List.of(nodes)));
   }
 
   @Override

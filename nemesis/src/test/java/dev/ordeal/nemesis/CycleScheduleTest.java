@@ -108,8 +108,11 @@ class CycleScheduleTest {
     Generator rest = ((Generator.Pending) begun).rest();
     var late = new Context(Duration.ofSeconds(1).toNanos(), free, free, seed);
     while (rest.next(late) instanceof Generator.Emit emit) {
-      done.add(emit.op().f());
-      rest = emit.rest();
+      Op op = emit.op();
+      done.add(op.f());
+      rest =
+          emit.rest()
+              .update(late, new Op(0, op.time(), Op.NEMESIS, Op.Type.INFO, op.f(), null, null));
     }
     return done;
   }

@@ -15,6 +15,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.schedule.ProgressMarks;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -200,6 +201,7 @@ class NodeFaultsTest extends SimulatedFaults {
   void a_nemesis_answers_to_the_functions_of_its_faults_alone() {
     var nemesis = nemesis(kill(Targets.one()), partition(Shape.HALVES));
     assertThat(nemesis.fs())
+        .filteredOn(f -> !ProgressMarks.ALL.contains(f))
         .containsExactlyInAnyOrder("kill", "restart", "partition", "heal-partition");
     assertThatThrownBy(() -> nemesis.invoke(Op.invoke("pause"), world.cluster()))
         .isInstanceOf(IllegalArgumentException.class)

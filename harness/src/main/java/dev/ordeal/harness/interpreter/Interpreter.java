@@ -37,6 +37,7 @@ public final class Interpreter implements AutoCloseable {
   private final Pace pace;
   private final Actor[] actors;
   private final @Nullable Call[] open;
+  private final ConcurrentCalls concurrent = new ConcurrentCalls();
   private final ProgressCounter counter = new ProgressCounter();
   private final Queue<Op> signals = new ArrayDeque<>();
   private final Queue<String> closingProblems = new ConcurrentLinkedQueue<>();
@@ -125,7 +126,8 @@ public final class Interpreter implements AutoCloseable {
 
   /** What a generator may know; a nemesis that is not free is still at it. */
   private Context context(long now, ProcessSet unoccupied, long seed) {
-    boolean busy = setup.nemesis().isPresent() && !unoccupied.contains(Op.NEMESIS);
+    boolean busy =
+        setup.nemesis().isPresent() && (!unoccupied.contains(Op.NEMESIS) || !concurrent.isEmpty());
     return new Context(now, processes, unoccupied, seed, busy ? now : disturbed, finalPhase);
   }
 
@@ -148,9 +150,13 @@ public final class Interpreter implements AutoCloseable {
               .formatted(op, free));
     }
     Op invoke = journal(op, now);
-    free = free.without(process);
     var call = new Call(actors[slot(process)], invoke);
-    open[slot(process)] = call;
+    if (invoke.isNemesis() && setup.nemesis().orElseThrow().isConcurrent(invoke)) {
+      concurrent.add(call);
+    } else {
+      free = free.without(process);
+      open[slot(process)] = call;
+    }
     opened++;
     setup.journal().flush();
     pace.begin(call);
@@ -160,13 +166,33 @@ public final class Interpreter implements AutoCloseable {
   private Generator takeAnswers(Generator generator, long seed) {
     Generator current = generator;
     for (var answer = pace.poll(); answer != null; answer = pace.poll()) {
-      int slot = slot(answer.call().op.process());
-      // Nobody waits any more for the answer of a call that was given up.
-      if (open[slot] == answer.call()) {
-        current = complete(answer, slot, current, seed);
+      current = take(answer, current, seed);
+      var released = concurrent.release();
+      if (released != null) {
+        current = take(released, current, seed);
       }
     }
     return current;
+  }
+
+  private Generator take(Call.Answer answer, Generator generator, long seed) {
+    Call call = answer.call();
+    if (call.op.isNemesis() && concurrent.remove(call)) {
+      opened--;
+      long now = pace.now();
+      Op completion = journal(ConcurrentCalls.identified(completion(answer), call.op), now);
+      return generator.update(context(now, free, seed), completion);
+    }
+    int slot = slot(call.op.process());
+    if (open[slot] != call) {
+      // The call was abandoned.
+      return generator;
+    }
+    if (call.op.isNemesis() && !concurrent.isEmpty()) {
+      concurrent.holdBack(answer);
+      return generator;
+    }
+    return complete(answer, slot, generator, seed);
   }
 
   /** What was seen happen waits for the nemesis to be free, since it is told as an op of its. */
@@ -190,11 +216,8 @@ public final class Interpreter implements AutoCloseable {
   private Generator complete(Call.Answer answer, int slot, Generator generator, long seed) {
     open[slot] = null;
     opened--;
-    if (answer.failure() != null) {
-      throw failure(answer.failure());
-    }
     long now = pace.now();
-    Op completion = journal(Objects.requireNonNull(answer.completion()), now);
+    Op completion = journal(completion(answer), now);
     int process = completion.process();
     if (completion.type() == Op.Type.INFO && process != Op.NEMESIS) {
       pace.retire(actors[slot]);
@@ -205,11 +228,15 @@ public final class Interpreter implements AutoCloseable {
     return generator.update(context(now, free, seed), completion);
   }
 
-  private static RuntimeException failure(Throwable failure) {
+  private static Op completion(Call.Answer answer) {
+    Throwable failure = answer.failure();
+    if (failure == null) {
+      return Objects.requireNonNull(answer.completion());
+    }
     if (failure instanceof Error error) {
       throw error;
     }
-    return failure instanceof RuntimeException unchecked
+    throw failure instanceof RuntimeException unchecked
         ? unchecked
         : new IllegalStateException(failure);
   }
@@ -262,9 +289,13 @@ public final class Interpreter implements AutoCloseable {
             + setup.stragglers().toMillis() / 1e3
             + " s of the end of its phase"
             + (process == Op.NEMESIS ? "" : ": give the client a time-out, as Outcomes.within");
-    open[slot(process)] = null;
     opened--;
     pace.abandon(call);
+    if (concurrent.remove(call)) {
+      journal(ConcurrentCalls.identified(NemesisActor.failed(call.op, why), call.op), pace.now());
+      return;
+    }
+    open[slot(process)] = null;
     if (process == Op.NEMESIS) {
       journal(NemesisActor.failed(call.op, why), pace.now());
       free = free.with(process);
@@ -300,7 +331,8 @@ public final class Interpreter implements AutoCloseable {
   }
 
   private List<Call> openCalls() {
-    return Arrays.stream(open).filter(Objects::nonNull).toList();
+    return Stream.concat(concurrent.all().stream(), Arrays.stream(open).filter(Objects::nonNull))
+        .toList();
   }
 
   /** Closes all clients and ends all threads, within the time for stragglers. Idempotent. */

@@ -78,5 +78,12 @@ public record Setup(
      * throws is recorded, and the trial goes on.
      */
     @Nullable Object invoke(Op op) throws Exception;
+
+    /**
+     * Returns whether the nemesis may begin other ops while this one is open. The default is no.
+     */
+    default boolean isConcurrent(Op op) {
+      return false;
+    }
   }
 }

@@ -21,7 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.ToLongFunction;
 
 /**
@@ -114,7 +114,7 @@ public final class DiskFaults {
     private final Map<String, List<Parameters>> inForce = new HashMap<>();
 
     /** Whoever had such a disk may end of it only after it was healed. */
-    private final Map<String, Node> hit = new TreeMap<>();
+    private final Map<String, Node> hit = new ConcurrentSkipListMap<>();
 
     Spoiling(String what, Change change, String counted, ToLongFunction<DiskEvidence> count) {
       this(what, change, change, counted, count);
@@ -148,14 +148,18 @@ public final class DiskFaults {
         hit.put(node.name(), node);
         undo.add(() -> chosen.processes().start(node));
         undo.add(() -> end(disks, node, parameters));
-        inForce.computeIfAbsent(node.name(), any -> new ArrayList<>()).add(parameters);
-        begin.make(disks, node, Optional.of(parameters));
+        begin(disks, node, parameters);
       }
       return new Effect(
           chosen.done(), new Bite(false, "what it does to them is seen when it is healed"));
     }
 
-    private void end(Disks disks, Node node, Parameters parameters) {
+    private synchronized void begin(Disks disks, Node node, Parameters parameters) {
+      inForce.computeIfAbsent(node.name(), any -> new ArrayList<>()).add(parameters);
+      begin.make(disks, node, Optional.of(parameters));
+    }
+
+    private synchronized void end(Disks disks, Node node, Parameters parameters) {
       var others = inForce.getOrDefault(node.name(), List.of());
       others.remove(parameters);
       end.make(

@@ -5,15 +5,19 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.evidence.Bite;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One kind of fault. Remembers each injection by the {@code id} of its op, until it is healed: by a
  * heal of that id, or by one without, which means all of this kind.
+ *
+ * <p>Thread-safe. A lock per injection orders its injection and its heals; others do not wait.
  */
 public final class FaultNemesis implements Nemesis {
   private final FaultKind kind;
@@ -34,11 +38,22 @@ public final class FaultNemesis implements Nemesis {
   }
 
   /** What was injected, and the way back. */
-  private record Injection(@Nullable Object id, Undo undo, Map<String, Object> done) {
+  private static final class Injection {
+    private final @Nullable Object id;
+    private final Undo undo = new Undo();
+    private volatile Map<String, Object> done = Map.of();
+
+    Injection(@Nullable Object id) {
+      this.id = id;
+    }
 
     /** Then it comes again under the same name, and there is nothing to heal but that. */
     boolean hitNobody() {
       return List.of().equals(done.get("nodes"));
+    }
+
+    synchronized void takeBack() throws Exception {
+      undo.run();
     }
   }
 
@@ -60,54 +75,79 @@ public final class FaultNemesis implements Nemesis {
   }
 
   private Effect inject(Parameters parameters, Cluster cluster) throws Exception {
-    var id = parameters.id();
-    var undo = new Undo();
-    var done = new LinkedHashMap<String, Object>();
+    var injection = new Injection(parameters.id());
+    synchronized (injection) {
+      register(injection);
+      Effect effect = mechanism.inject(parameters, cluster, injection.undo);
+      injection.done = effect.done();
+      return effect;
+    }
+  }
+
+  private synchronized void register(Injection injection) {
+    Object id = injection.id;
     // A name that is in force already is not given up: nothing would heal what it stands for.
     var before = id == null ? null : inForce.get(id);
     boolean isNameless = id == null || before != null && !before.hitNobody();
-    inForce.put(isNameless ? ++nameless : id, new Injection(id, undo, done));
-    Effect effect = mechanism.inject(parameters, cluster, undo);
-    done.putAll(effect.done());
-    return effect;
+    inForce.put(isNameless ? ++nameless : id, injection);
   }
 
-  private List<Object> chosen(Op op) {
+  private synchronized List<Injection> active() {
+    return List.copyOf(inForce.values());
+  }
+
+  private synchronized void forget(Injection injection) {
+    inForce.values().remove(injection);
+  }
+
+  private synchronized List<Injection> chosen(Op op) {
     Object id = op.value() instanceof Map<?, ?> value ? value.get("id") : null;
-    return id == null
-        ? List.copyOf(inForce.keySet())
-        : inForce.containsKey(id) ? List.of(id) : List.of();
+    return id == null ? active() : Stream.ofNullable(inForce.get(id)).toList();
+  }
+
+  /**
+   * Returns a task for each active injection that takes it back. The injections stay registered, so
+   * that {@link #healAndTell} reports them, and repeats a step that failed.
+   */
+  public List<Runnable> lifts() {
+    return active().stream().<Runnable>map(injection -> () -> lift(injection)).toList();
+  }
+
+  private static void lift(Injection injection) {
+    try {
+      injection.takeBack();
+    } catch (Exception repeatedLater) {
+      // The step may depend on another fault's heal.
+    }
   }
 
   /** Takes these back, the last first; answers the nodes that they had hit, if any. */
-  private @Nullable Object undo(List<Object> ids) throws Exception {
-    var nodes = new ArrayList<>();
-    boolean ofNodes = false;
-    var healed = new ArrayList<Injection>();
-    for (Object id : ids) {
-      var injection = inForce.get(id);
-      if (injection != null) {
-        healed.add(0, injection);
-        ofNodes |= injection.done().containsKey("nodes");
-        if (injection.done().get("nodes") instanceof List<?> hit) {
-          hit.stream().filter(node -> !nodes.contains(node)).forEach(nodes::add);
-        }
-      }
-    }
+  private @Nullable Object undo(List<Injection> injections) throws Exception {
+    var healed = new ArrayList<>(injections);
+    Collections.reverse(healed);
     Attempts.each(
         healed,
         injection -> {
-          injection.undo().run();
-          inForce.values().remove(injection);
+          injection.takeBack();
+          forget(injection);
         });
     var told = new LinkedHashMap<String, Object>();
-    if (ofNodes) {
-      told.put("nodes", nodes.stream().map(String::valueOf).sorted().toList());
+    var hit =
+        healed.stream().map(one -> one.done.get("nodes")).filter(List.class::isInstance).toList();
+    if (!hit.isEmpty()) {
+      told.put(
+          "nodes",
+          hit.stream()
+              .flatMap(nodes -> ((List<?>) nodes).stream())
+              .map(String::valueOf)
+              .distinct()
+              .sorted()
+              .toList());
     }
     told.putAll(bites(healed));
     for (var injection : healed) {
       injection
-          .undo()
+          .undo
           .notes()
           .forEach((key, words) -> told.merge(key, words, (one, other) -> one + "; " + other));
     }
@@ -118,20 +158,20 @@ public final class FaultNemesis implements Nemesis {
    * What is known only now: whether each of them bit, if there is one of which it was not known.
    */
   private static Map<String, Object> bites(List<Injection> healed) {
-    var bites = healed.stream().flatMap(one -> one.undo().bites().stream()).toList();
+    var bites = healed.stream().flatMap(one -> one.undo.bites().stream()).toList();
     return bites.isEmpty() ? Map.of() : new Effect(Map.of(), Bite.all(bites)).value();
   }
 
   @Override
   public void heal(Cluster cluster) throws Exception {
-    undo(List.copyOf(inForce.keySet()));
+    undo(active());
     mechanism.settle(cluster);
   }
 
   /** Those of which nobody knew before whether they bit say it now, each for itself. */
   @Override
   public @Nullable Object healAndTell(Cluster cluster) throws Exception {
-    var late = List.copyOf(inForce.values());
+    var late = active();
     heal(cluster);
     var told = new ArrayList<Object>();
     for (var injection : late) {
@@ -139,8 +179,8 @@ public final class FaultNemesis implements Nemesis {
       if (!bites.isEmpty()) {
         var one = new LinkedHashMap<String, Object>();
         one.put("f", kind.name());
-        if (injection.id() != null) {
-          one.put("id", injection.id());
+        if (injection.id != null) {
+          one.put("id", injection.id);
         }
         one.putAll(bites);
         told.add(one);

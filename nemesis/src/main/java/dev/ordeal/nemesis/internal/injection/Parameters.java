@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.internal.injection;
 
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.ForwardingCluster;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.history.Op;
@@ -25,6 +26,9 @@ public record Parameters(Map<?, ?> values, Selector selector) {
 
   /** The key of the links that a fault hits. */
   public static final String SHAPE = "shape";
+
+  /** The key of the nodes, separated by commas, that a fault must not target. */
+  public static final String EXEMPT = "exempt";
 
   static Parameters of(Op op, Selector selector) {
     if (op.value() instanceof Map<?, ?> values) {
@@ -71,13 +75,28 @@ public record Parameters(Map<?, ?> values, Selector selector) {
 
   /** The nodes that it hits. */
   public List<Node> nodes(Cluster cluster) {
-    return selector.nodes(text(TARGETS), cluster, random());
+    return selector.nodes(text(TARGETS), targeted(cluster), random()).stream()
+        .filter(node -> !isExempt(node))
+        .toList();
+  }
+
+  private boolean isExempt(Node node) {
+    return has(EXEMPT) && List.of(text(EXEMPT).split(",")).contains(node.name());
+  }
+
+  private Cluster targeted(Cluster cluster) {
+    return new ForwardingCluster(cluster) {
+      @Override
+      public List<Node> nodes() {
+        return cluster.nodes().stream().filter(node -> !isExempt(node)).toList();
+      }
+    };
   }
 
   /** The links that it hits: one draw of them after the other, the same draws each time. */
   public Supplier<Grudge> links(Cluster cluster) {
     var shape = text(SHAPE);
     var random = random();
-    return () -> selector.links(shape, cluster, random);
+    return () -> selector.links(shape, targeted(cluster), random);
   }
 }

@@ -40,20 +40,41 @@ public record CycleSchedule(Turns turns, Place place, long begunAt, @Nullable Tu
   @Override
   public Next next(Context context) {
     if (turn == null) {
-      return span(0, Optional.empty(), context)
-          .map(first -> new CycleSchedule(turns, place, context.time(), Turn.of(0, first)))
+      long first = turns.first();
+      return span(first, Optional.empty(), context)
+          .map(span -> new CycleSchedule(turns, place, context.time(), Turn.of(first, span)))
           .map(begun -> begun.next(context))
           .orElseGet(Exhausted::new);
     }
-    boolean isFree = context.free().contains(Op.NEMESIS);
-    if (turn.stage() == Stage.HEALING && isFree) {
-      return following(turn, context).next(context);
+    if (turn.stage() == Stage.INJECTING || turn.stage() == Stage.HEALING) {
+      return next(turn, context)
+          .filter(any -> turn.stage() == Stage.HEALING)
+          .map(following -> skip(turn.number() + 1, following, context))
+          .orElse(new Pending(Long.MAX_VALUE, this));
     }
     long due = begunAt + turn.due().toNanos();
-    if (turn.stage() != Stage.HEALING && due > context.time()) {
+    if (due > context.time()) {
       return new Pending(due, this);
     }
-    return isFree ? step(turn, due, context) : new Pending(Long.MAX_VALUE, this);
+    return context.free().contains(Op.NEMESIS)
+        ? step(turn, due, context)
+        : new Pending(Long.MAX_VALUE, this);
+  }
+
+  /** Skips the following turn if it is over before the present one is healed. */
+  private Next skip(long number, Span following, Context context) {
+    long over = begunAt + following.end().toNanos();
+    if (over > context.time()) {
+      return new Pending(over, this);
+    }
+    if (!context.free().contains(Op.NEMESIS)) {
+      return new Pending(Long.MAX_VALUE, this);
+    }
+    var fault = turns.fault(number, random(number, 1, context));
+    Op mark = fault.skipping(place.id(fault.words(), number));
+    return new Emit(
+        Timetable.due(mark, context.time(), context),
+        with(Turn.of(number, following).in(Stage.HEALING)));
   }
 
   private Next step(Turn now, long due, Context context) {
@@ -61,9 +82,9 @@ public record CycleSchedule(Turns turns, Place place, long begunAt, @Nullable Tu
     var id = place.id(fault.words(), now.number(), now.tries());
     return now.stage() == Stage.DUE
         ? new Emit(
-            Timetable.due(fault.injection(id, draw(fault, now, context)), due),
+            Timetable.due(fault.injection(id, draw(fault, now, context)), due, context),
             with(now.in(Stage.INJECTING)))
-        : new Emit(Timetable.due(fault.healing(id), due), with(now.in(Stage.HEALING)));
+        : new Emit(Timetable.due(fault.healing(id), due, context), with(now.in(Stage.HEALING)));
   }
 
   private Generator following(Turn now, Context context) {
@@ -93,12 +114,12 @@ public record CycleSchedule(Turns turns, Place place, long begunAt, @Nullable Tu
 
   @Override
   public Generator update(Context context, Op event) {
-    if (turn == null || !event.isNemesis() || !event.type().completes()) {
+    if (turn == null || !FaultOps.completes(event)) {
       return this;
     }
     var now = Duration.ofNanos(event.time() - begunAt);
     if (turn.stage() == Stage.INJECTING) {
-      return with(turn.injected(event, now, next(turn, context)));
+      return with(turn.injected(event, now, next(turn, context), turns.during()));
     } else if (turn.stage() == Stage.HEALING) {
       return turn.again(event, now, next(turn, context))
           .filter(this::mayTry)

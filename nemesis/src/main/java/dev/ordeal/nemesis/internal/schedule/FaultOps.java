@@ -1,8 +1,11 @@
 package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.internal.injection.Parameters;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fault as the nemesis ops that inject and heal it.
@@ -22,8 +25,35 @@ public record FaultOps(String words, String inject, String heal, Map<String, Str
     return Op.invoke(inject, value);
   }
 
+  /** Returns a copy that targets neither these nodes nor their links. */
+  public FaultOps exempting(List<String> nodes) {
+    var narrowed = new LinkedHashMap<>(aim);
+    if (!nodes.isEmpty()) {
+      narrowed.put(Parameters.EXEMPT, String.join(",", nodes));
+    }
+    return new FaultOps(words, inject, heal, narrowed);
+  }
+
+  /** Returns the op that records that the injection with this id is skipped. */
+  Op skipping(String id) {
+    var value = new LinkedHashMap<String, Object>();
+    value.put("id", id);
+    value.put("fault", inject);
+    return Op.invoke(ProgressMarks.SKIP, value);
+  }
+
+  /** Returns whether an event completes an injection or a heal. */
+  static boolean completes(Op event) {
+    return event.isNemesis() && event.type().completes() && !ProgressMarks.ALL.contains(event.f());
+  }
+
   /** Heals what was injected under this name. */
   Op healing(String id) {
     return Op.invoke(heal, Map.of("id", id));
+  }
+
+  /** Returns the id in the value of a nemesis op, or null if it has none. */
+  public static @Nullable Object id(Op op) {
+    return op.value() instanceof Map<?, ?> value ? value.get("id") : null;
   }
 }

@@ -6,7 +6,6 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A generator for exactly so long: then, what it has injected and not healed is healed, each by its
@@ -58,11 +57,11 @@ public record TimeLimit(
     left.remove(first.getKey());
     var heal = Op.invoke(first.getValue(), Map.of("id", first.getKey()));
     return new Emit(
-        Timetable.due(heal, context.time()), new TimeLimit(generator, nanos, until, heals, left));
+        Timetable.due(heal, until, context), new TimeLimit(generator, nanos, until, heals, left));
   }
 
   private Map<Object, String> after(Op op) {
-    Object id = id(op);
+    Object id = FaultOps.id(op);
     String heal = heals.get(op.f());
     if (id == null || heal == null && !open.containsKey(id)) {
       return open;
@@ -79,7 +78,7 @@ public record TimeLimit(
   @Override
   public Generator update(Context context, Op event) {
     Generator updated = generator.update(context, event);
-    Object id = id(event);
+    Object id = FaultOps.id(event);
     boolean isHit =
         event.isNemesis() && event.f().equals(ProgressMarks.HIT) && open.containsKey(id);
     if (!isHit) {
@@ -88,9 +87,5 @@ public record TimeLimit(
     var left = new LinkedHashMap<>(open);
     left.remove(id);
     return new TimeLimit(updated, nanos, end, heals, left);
-  }
-
-  private static @Nullable Object id(Op op) {
-    return op.value() instanceof Map<?, ?> value ? value.get("id") : null;
   }
 }

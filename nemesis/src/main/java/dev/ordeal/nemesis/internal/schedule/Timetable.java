@@ -3,11 +3,17 @@ package dev.ordeal.nemesis.internal.schedule;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Nemesis ops at times that are known from the beginning. */
 @FunctionalInterface
 public interface Timetable {
+  /** The key, in the value of an invocation, of how long after its planned time it began. */
+  String LATE = "late-ms";
 
   /**
    * The n-th op, with its time in nanoseconds since the beginning; none if there are no more.
@@ -22,9 +28,16 @@ public interface Timetable {
     return new Timed(table, Timed.NOT_BEGUN, 0);
   }
 
-  /** A nemesis op that is due at this time, which may have passed. */
-  static Op due(Op op, long time) {
-    return op.withProcess(Op.NEMESIS).withTime(time);
+  /** Returns a nemesis op that was planned for this time, with its lateness if it has any. */
+  static Op due(Op op, long time, Context context) {
+    Op due = op.withProcess(Op.NEMESIS).withTime(time);
+    long late = TimeUnit.NANOSECONDS.toMillis(context.time() - time);
+    if (late < 1 || !(op.value() instanceof Map<?, ?> input)) {
+      return due;
+    }
+    var value = new LinkedHashMap<Object, @Nullable Object>(input);
+    value.put(LATE, late);
+    return due.withValue(value);
   }
 
   /** The ops of a timetable from the n-th on. */
@@ -44,7 +57,7 @@ public interface Timetable {
         return new Pending(due, waiting);
       }
       return context.free().contains(Op.NEMESIS)
-          ? new Emit(Timetable.due(op.get(), due), new Timed(table, begun, n + 1))
+          ? new Emit(Timetable.due(op.get(), due, context), new Timed(table, begun, n + 1))
           : new Pending(Long.MAX_VALUE, waiting);
     }
 

@@ -82,7 +82,7 @@ public record TriggeredSchedule(Awaited plan, Place place, long turn, Stage stag
 
   private Next tell(String f, Map<String, Object> value, Stage next, Context context) {
     return context.free().contains(Op.NEMESIS)
-        ? new Emit(Timetable.due(Op.invoke(f, value), context.time()), in(next))
+        ? new Emit(Timetable.due(Op.invoke(f, value), context.time(), context), in(next))
         : new Pending(Long.MAX_VALUE, this);
   }
 

@@ -56,10 +56,10 @@ record Turn(long number, Span planned, int tries, Span span, Stage stage, boolea
    * After its injection is done. One that hit nobody comes again after a moment, and lasts as long
    * as ever, unless it would run into the next turn.
    */
-  Turn injected(Op info, Duration now, Optional<Span> following) {
+  Turn injected(Op info, Duration now, Optional<Span> following, Duration during) {
     var soon = new Span(now.plus(MOMENT), span.lasting());
     boolean isRoom = following.map(next -> soon.end().compareTo(next.from()) <= 0).orElse(true);
-    return hitNobody(info) && isRoom
+    return hitNobody(info) && isRoom && soon.from().compareTo(during) < 0
         ? new Turn(number, planned, tries, soon, Stage.DUE, false)
         : new Turn(number, planned, tries, span, Stage.IN_FORCE, isMiss(info, false));
   }

@@ -22,6 +22,9 @@ public interface Turns {
   /** The faults in words, which salt what is drawn for them. */
   String words();
 
+  /** Returns the number of the first turn. */
+  long first();
+
   /** The fault of a turn, counted from 0. */
   FaultOps fault(long turn, RandomGenerator random);
 

@@ -1,0 +1,65 @@
+package dev.ordeal.harness.interpreter;
+
+import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open nemesis calls that leave the nemesis free to begin others. An exclusive call may begin
+ * beside them, but completes after them, so that nothing of a fault follows the final heal.
+ */
+final class ConcurrentCalls {
+  private static final String ID = "id";
+
+  private final List<Call> open = new ArrayList<>();
+  private Call.@Nullable Answer exclusive;
+
+  void add(Call call) {
+    open.add(call);
+  }
+
+  /** Returns whether the call was open. */
+  boolean remove(Call call) {
+    return open.remove(call);
+  }
+
+  boolean isEmpty() {
+    return open.isEmpty();
+  }
+
+  List<Call> all() {
+    return List.copyOf(open);
+  }
+
+  /** Keeps the result of an exclusive call until {@link #release} returns it. */
+  void holdBack(Call.Answer answer) {
+    exclusive = answer;
+  }
+
+  /** Returns the result that was held back, once, when no concurrent call is open any more. */
+  Call.@Nullable Answer release() {
+    var released = open.isEmpty() ? exclusive : null;
+    if (released != null) {
+      exclusive = null;
+    }
+    return released;
+  }
+
+  /** Returns the completion with the {@code id} of its invocation, which pairs the two. */
+  static Op identified(Op completion, Op invocation) {
+    if (!(invocation.value() instanceof Map<?, ?> input) || input.get(ID) == null) {
+      return completion;
+    }
+    var value = new LinkedHashMap<Object, @Nullable Object>();
+    if (completion.value() instanceof Map<?, ?> result) {
+      value.putAll(result);
+    } else if (completion.value() != null) {
+      value.put("result", completion.value());
+    }
+    value.put(ID, input.get(ID));
+    return completion.withValue(value);
+  }
+}

@@ -1,0 +1,28 @@
+package dev.ordeal.nemesis;
+
+import dev.ordeal.harness.cluster.Cluster;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A plan that starts with the trial, and not with the workload's first success.
+ *
+ * @param plan the plan to start
+ */
+public record Immediate(Plan plan) implements Plan {
+  @Override
+  public Plan fittedTo(Cluster cluster, Consumer<String> leftOut) {
+    return new Immediate(plan.fittedTo(cluster, leftOut));
+  }
+
+  @Override
+  public String text() {
+    return "immediately: "
+        + PlanParts.text(plan, plan instanceof Together || plan instanceof Sequence);
+  }
+
+  @Override
+  public List<Plan> plans() {
+    return List.of(plan);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.ordeal.nemesis.internal.schedule;
+
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.history.Op;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Orders the ops of one part of a plan while the nemesis runs those of all parts concurrently. A
+ * heal waits for its own injection, the part ends when its ops have completed, and it does not see
+ * the completions of other parts.
+ *
+ * @param open the function of each op that has not completed, by its id
+ */
+public record OwnOps(Generator part, Map<Object, String> open) implements Generator {
+  /** Returns the part with its ops in order. */
+  public static Generator of(Generator part) {
+    return new OwnOps(part, Map.of());
+  }
+
+  @Override
+  public Next next(Context context) {
+    Next next = part.next(context);
+    if (next instanceof Emit emit) {
+      Object id = FaultOps.id(emit.op());
+      if (id != null && open.containsKey(id)) {
+        return new Pending(Long.MAX_VALUE, this);
+      }
+      var more = new HashMap<>(open);
+      if (id != null) {
+        more.put(id, emit.op().f());
+      }
+      return new Emit(emit.op(), new OwnOps(emit.rest(), more));
+    }
+    if (next instanceof Pending pending) {
+      return new Pending(pending.wake(), with(pending.rest()));
+    }
+    return open.isEmpty() ? next : new Pending(Long.MAX_VALUE, this);
+  }
+
+  @Override
+  public Generator update(Context context, Op event) {
+    if (!event.isNemesis() || !event.type().completes()) {
+      return with(part.update(context, event));
+    }
+    Object id = completed(event);
+    if (id == null) {
+      return event.f().equals(ProgressMarks.HIT) ? with(part.update(context, event)) : this;
+    }
+    var rest = new HashMap<>(open);
+    rest.remove(id);
+    return new OwnOps(part.update(context, event), rest);
+  }
+
+  /** A completion lacks the id only if the nemesis runs one op at a time. */
+  private @Nullable Object completed(Op event) {
+    Object id = FaultOps.id(event);
+    return open.entrySet().stream()
+        .filter(one -> one.getValue().equals(event.f()) && (id == null || id.equals(one.getKey())))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private OwnOps with(Generator changed) {
+    return changed == part ? this : new OwnOps(changed, open);
+  }
+}
