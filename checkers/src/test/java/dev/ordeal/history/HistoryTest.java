@@ -41,7 +41,25 @@ class HistoryTest {
   @Test
   void a_process_does_one_thing_at_a_time() {
     refuses("p0 invoke read\np0 invoke write 1", "op 1 (", "has read (op 0) open");
-    refuses("nemesis invoke cut\nnemesis invoke heal", "one thing at a time");
+  }
+
+  @Test
+  void overlapping_nemesis_ops_pair_by_function_and_id() {
+    var history =
+        History.parse(
+            """
+            nemesis invoke restart {id a}
+            nemesis invoke restart {id b}
+            nemesis invoke restart {id c}
+            nemesis invoke heal
+            nemesis info restart {id b}
+            nemesis info heal
+            nemesis info restart
+            """);
+
+    assertThat(List.of(history.partner(4), history.partner(5), history.partner(6)))
+        .containsExactly(1, 3, 0);
+    assertThat(history.partner(2)).isNegative();
   }
 
   @Test

@@ -1,18 +1,32 @@
 package dev.ordeal.nemesis;
 
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Workload;
+import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Clocks;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Phases.Phase;
+import dev.ordeal.results.RunStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,12 +34,104 @@ import org.junit.jupiter.api.io.TempDir;
 class EverythingTest {
   private static final Fault SLOW_SYNC = Fault.slowSync(Targets.all(), Duration.ofMillis(10));
 
+  private static final long SECOND = ofSeconds(1).toNanos();
+
   @TempDir private Path folder;
 
   @Test
   void it_goes_by_one_word() {
     assertThat(Plan.everything().text()).isEqualTo("everything");
     assertThat(Plan.parse("everything")).isEqualTo(Plan.everything());
+  }
+
+  @Test
+  void a_round_waits_until_the_main_functions_succeed_again() throws IOException {
+    // These nodes neither talk nor sync, so that the three faults would be repeated.
+    var plan =
+        Plan.everything()
+            .without(SLOW_SYNC)
+            .without(Fault.partition(Shape.RANDOM_HALVES))
+            .without(Fault.slow(Shape.MAJORITIES_RING, Duration.ofMillis(30)));
+    var healthy = kills(run(plan, op -> op.ok()));
+    long recovered = ofSeconds(16).toNanos();
+    var slow =
+        kills(
+            run(
+                plan,
+                op ->
+                    op.f().equals("write") && op.time() > SECOND * 9 && op.time() < recovered
+                        ? op.fail("no leader")
+                        : op.ok()));
+
+    assertThat(healthy).anyMatch(time -> time > SECOND * 10 && time < SECOND * 11);
+    // Six seconds late, and three more without faults.
+    assertThat(slow)
+        .noneMatch(time -> time > SECOND * 10 && time < SECOND * 19)
+        .anyMatch(time -> time > SECOND * 19 && time < SECOND * 20);
+  }
+
+  @Test
+  void exempt_nodes_and_their_links_are_never_targeted() throws IOException {
+    var plan = Plan.everything().exempting("n2", "n4");
+
+    var targets = targets(run(plan, op -> op.ok()));
+
+    assertThat(plan.text()).isEqualTo("everything exempting n2,n4");
+    assertThat(targets).contains("n1", "n3", "n5").doesNotContain("n2", "n4", "clients");
+  }
+
+  @Test
+  void a_single_target_is_paused_and_cut_off_from_its_clients() throws IOException {
+    var run = run(Plan.everything().exempting("n1", "n2", "n4", "n5"), op -> op.ok());
+
+    assertThat(targets(run)).contains("n3", "clients").doesNotContain("n1", "n2", "n4", "n5");
+    assertThat(Rehearsal.hits(run)).contains("9.000 pause n3");
+  }
+
+  @Test
+  void an_unknown_exempt_node_is_rejected() {
+    assertThatThrownBy(() -> run(Plan.everything().exempting("db"), op -> op.ok()))
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContaining("but it exempts [db]");
+  }
+
+  private Run run(Plan plan, Client client) throws IOException {
+    var ops =
+        Generators.mix(Generators.invoke("read").repeat(), Generators.invoke("write").repeat());
+    var workload =
+        new Workload(
+            "idle",
+            node -> client,
+            ops.stagger(Duration.ofMillis(20)),
+            Generators.nothing(),
+            "none",
+            history -> Verdict.valid());
+    try (var world = new World(folder.resolve("world"))) {
+      var stored =
+          RunStore.at(folder.resolve("runs")).withoutReports().create("plan", Instant.now());
+      return Rehearsal.in(folder)
+          .trial(plan)
+          .workload(workload)
+          .time(ofSeconds(21))
+          .on(world.cluster(), stored)
+          .run();
+    }
+  }
+
+  private static List<Long> kills(Run run) {
+    return Rehearsal.ops(run).stream().filter(op -> op.f().equals("kill")).map(Op::time).toList();
+  }
+
+  /** Returns the text of the nodes and links that the faults reported. */
+  private static String targets(Run run) {
+    return run.history().stream()
+        .filter(op -> op.isNemesis() && op.type() == Op.Type.INFO)
+        .flatMap(
+            op ->
+                op.value() instanceof Map<?, ?> result ? result.values().stream() : Stream.empty())
+        .filter(value -> value instanceof List || value instanceof Map)
+        .map(String::valueOf)
+        .collect(Collectors.joining(" "));
   }
 
   @Test

@@ -54,13 +54,14 @@ final class RandomPlans {
             () -> new Swizzle(ofNodes(), time(), time(), time(), bound()),
             this::script,
             Plan::calm,
-            () -> Plan.everything().without(fault()).without(fault()),
+            () -> Plan.everything().without(fault()).exempting("n2", "n3").without(fault()),
             () -> Plan.turnover(time()).without(fault()),
             () -> Plan.shifts(time()).without(fault()),
             () -> cycle(depth),
             () -> new Together(plans(depth)),
             () -> new Sequence(plans(depth)),
             () -> new Phases(phases(depth)),
+            () -> Plan.immediately(plan(depth - 1)),
             () -> new Triggered(trigger(), maybe(), plan(depth - 1), random.nextBoolean()));
     return kinds.get(random.nextInt(depth > 0 ? kinds.size() : 8)).get();
   }

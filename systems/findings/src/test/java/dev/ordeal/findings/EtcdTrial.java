@@ -15,6 +15,7 @@ import dev.ordeal.harness.client.http.HttpSession;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.Stores;
@@ -72,10 +73,12 @@ class EtcdTrial {
             () -> etcd.post("/v3/lease/keepalive").json(Map.of("ID", lease.get())).send());
   }
 
-  private static Client keys(HttpSession etcd) {
+  /** A local read, which etcd calls serializable, does not consult the leader. */
+  private static Client keys(HttpSession etcd, boolean readsLocally) {
     return Clients.store(
         key -> {
-          var range = etcd.post("/v3/kv/range").json(Map.of("key", base64(key))).readOnly();
+          var query = Map.of("key", base64(key), "serializable", readsLocally);
+          var range = etcd.post("/v3/kv/range").json(query).readOnly();
           var value = range.send().at("/kvs/0/value");
           return value == null
               ? null
@@ -100,7 +103,22 @@ class EtcdTrial {
 
   @Test
   void keys_are_linearizable(Trial trial) {
-    var keys = Http.within(ofSeconds(2)).connector(EtcdTrial::keys);
-    Seeds.asked(1).acquit(on(trial, Stores.of(keys).pace(200, 20).linearizable()));
+    Seeds.asked(1).acquit(on(trial, store(false)));
+  }
+
+  @Test
+  void keys_are_linearizable_under_everything(Trial trial) {
+    Seeds.asked(1).acquit(on(trial, store(false)).faults(Plan.everything()).time(ofSeconds(60)));
+  }
+
+  @Test
+  void local_reads_are_stale_under_everything(Trial trial) {
+    var local = on(trial, store(true)).faults(Plan.everything()).time(ofSeconds(60));
+    Seeds.asked(1).convict(local, "stale-read", 0.9);
+  }
+
+  private static Workload store(boolean readsLocally) {
+    var keys = Http.within(ofSeconds(2)).connector(etcd -> keys(etcd, readsLocally));
+    return Stores.of(keys).pace(200, 20).linearizable();
   }
 }

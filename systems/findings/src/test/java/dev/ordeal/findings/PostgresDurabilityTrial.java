@@ -16,6 +16,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Bank;
@@ -106,6 +107,24 @@ class PostgresDurabilityTrial {
     var bank = Bank.of(database).promising(Isolation.SNAPSHOT);
     Seeds.asked(1).convict(on(trial, "off").workload(bank).time(ofSeconds(24)), "lost-transfer");
     Seeds.asked(1).acquit(on(trial, "on").workload(bank));
+  }
+
+  @Tag("real")
+  @Test
+  void synchronous_commit_withstands_everything(Trial trial) {
+    Seeds.asked(1).acquit(underEverything(trial, "on"));
+  }
+
+  @Tag("real")
+  @Test
+  void asynchronous_commit_loses_appends_under_everything(Trial trial) {
+    Seeds.asked(1).convict(underEverything(trial, "off"), "lost-append", 0.9);
+  }
+
+  private static Trial underEverything(Trial trial, String synchronousCommit) {
+    return appends(trial, synchronousCommit, Isolation.SERIALIZABLE)
+        .faults(Plan.everything())
+        .time(ofSeconds(60));
   }
 
   private static Trial appends(Trial trial, String synchronousCommit, Isolation level) {
