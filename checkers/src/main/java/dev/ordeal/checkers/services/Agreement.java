@@ -30,13 +30,23 @@ final class Agreement {
         ClientOperation.in(reading, "decide").stream()
             .collect(groupingBy(ClientOperation::key, LinkedHashMap::new, toList()));
     var finals = new FinalReads(reading.plain(), -1);
+    Verdict undecided = null;
     for (List<ClientOperation> proposals : slots.values()) {
       var learned = proposals.stream().filter(proposal -> proposal.output() != null).toList();
       isAskedTwice |= learned.size() > 1;
       judge(new Sources(proposals), learned, findings);
-      learned.stream()
-          .findFirst()
-          .ifPresent(first -> forgotten(first, proposals, finals, findings));
+      if (!learned.isEmpty()) {
+        var responses = proposals.stream().filter(ClientOperation::isOk).toList();
+        var deciding =
+            finals.deciding(responses, ClientOperation::invoke, one -> one.output() != null);
+        forgotten(learned.get(0), deciding.reads(), findings);
+        if (deciding.isOutdated()) {
+          undecided = deciding.undecided("whether a decision is lost", "request succeeded");
+        }
+      }
+    }
+    if (findings.isEmpty() && undecided != null) {
+      return undecided;
     }
     return findings.isEmpty() && !isAskedTwice
         ? Verdict.unknown("no two learned the decision of one slot")
@@ -56,15 +66,8 @@ final class Agreement {
 
   /** A node may not know a decision yet, but it must by its deciding read. */
   private static void forgotten(
-      ClientOperation first,
-      List<ClientOperation> proposals,
-      FinalReads finals,
-      Findings findings) {
-    var responses = proposals.stream().filter(ClientOperation::isOk).toList();
-    finals
-        .deciding(responses, ClientOperation::invoke, one -> one.output() != null)
-        .reads()
-        .stream()
+      ClientOperation first, List<ClientOperation> deciding, Findings findings) {
+    deciding.stream()
         .filter(one -> one.output() == null && first.isBefore(one))
         .forEach(one -> findings.add(one.key(), changed(first, one)));
   }

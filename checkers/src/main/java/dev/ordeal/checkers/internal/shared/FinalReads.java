@@ -57,6 +57,11 @@ public final class FinalReads {
       return reads;
     }
 
+    /** Returns whether an incomplete read was not repeated before the recovery time ended. */
+    public boolean isOutdated() {
+      return isOutdated;
+    }
+
     /** Returns why there are no reads; the parameters are as for {@link FinalReads#undecided}. */
     public Verdict undecided(String question, String missing) {
       return isOutdated
