@@ -63,6 +63,10 @@ final class Describe {
   private static Map<String, String> options(Trial trial) {
     var options = Wording.of(trial.workload().checker().vocabulary()).options();
     options.put("recovery", trial.recovery().toString());
+    trial
+        .fragileNodes()
+        .map(nodes -> nodes.isEmpty() ? "all" : String.join(",", nodes))
+        .ifPresent(nodes -> options.put("expects-failed-restarts", nodes));
     return options;
   }
 

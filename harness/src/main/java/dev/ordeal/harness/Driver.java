@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Deaths;
 import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
@@ -15,12 +16,14 @@ import dev.ordeal.harness.interpreter.Setup;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FailedStart;
 import dev.ordeal.history.internal.shared.FinalHeal;
 import dev.ordeal.results.Journal;
 import dev.ordeal.results.RunFolder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -44,8 +47,10 @@ final class Driver {
   private final HistoryBuilder history = History.builder();
   private final List<String> problems = new ArrayList<>();
   private final Optional<Machines> machines;
+  private final NodeWatch nodes;
   private long began;
   private boolean isLossTold;
+  private volatile boolean isSettled;
   private @Nullable Journal journal;
   private @Nullable Interpreter used;
   private @Nullable HangGuard guard;
@@ -57,11 +62,15 @@ final class Driver {
     this.cluster = cluster;
     this.nemesis = nemesis;
     this.machines = cluster.capability(Machines.class);
+    this.nodes = new NodeWatch(trial, cluster);
   }
 
   void drive() throws InterruptedException {
     nemesis.requireSupport(cluster);
-    try (Journal opened = journal = folder.journal();
+    nodes.requireKnown(cluster.nodes());
+    setUp();
+    try (nodes;
+        Journal opened = journal = folder.journal();
         Interpreter interpreter = used = interpreter(opened);
         var line = ProgressLine.of(trial, interpreter::progress)) {
       if (!trial.isQuiet()) {
@@ -72,6 +81,25 @@ final class Driver {
       } catch (Throwable broken) {
         healAfter(broken, interpreter);
         throw broken;
+      }
+    }
+  }
+
+  private void setUp() throws InterruptedException {
+    for (Trial.SetupHook hook : trial.hooks()) {
+      try {
+        Bounded.interruptibly(
+            "the setup hook",
+            trial.patience(),
+            () -> {
+              hook.run(cluster.nodes());
+              return true;
+            });
+      } catch (InterruptedException interrupt) {
+        throw interrupt;
+      } catch (Exception | AssertionError failure) {
+        var cause = failure.getCause() == null ? "" : ", caused by " + failure.getCause();
+        throw new SetupFailure("the setup hook failed: " + failure + cause, failure);
       }
     }
   }
@@ -160,8 +188,8 @@ final class Driver {
   }
 
   private FinalHeal finalHeal() {
-    var nodes = Roles.serving(cluster).stream().map(Node::name).toList();
-    return new FinalHeal(trial.concurrency() < nodes.size() ? List.of() : nodes, trial.recovery());
+    var names = Roles.serving(cluster).stream().map(Node::name).toList();
+    return new FinalHeal(trial.concurrency() < names.size() ? List.of() : names, trial.recovery());
   }
 
   private void checkProgress() {
@@ -186,12 +214,17 @@ final class Driver {
   private final class Injector implements Setup.NemesisCall {
     @Override
     public @Nullable Object invoke(Op op) throws Exception {
+      nodes.begins(op);
       if (op.f().equals(Healing.HEAL)) {
-        return heal();
+        return heal(FinalHeal.isInput(op.value()));
       }
       var what = "the nemesis's " + op.f();
-      return unguarded(
-          () -> Bounded.interruptibly(what, trial.patience(), () -> nemesis.invoke(op, cluster)));
+      Object result =
+          unguarded(
+              () ->
+                  Bounded.interruptibly(what, trial.patience(), () -> nemesis.invoke(op, cluster)));
+      nodes.ended(op, result);
+      return result;
     }
 
     @Override
@@ -206,8 +239,15 @@ final class Driver {
     return guard == null ? bounded.call() : guard.resting(bounded);
   }
 
+  private @Nullable Object healAndSettle() throws Exception {
+    nodes.beginFinalHeal(trial.recovery());
+    Object result = nodes.settled(nemesis.healAndTell(cluster));
+    isSettled = true;
+    return result;
+  }
+
   /** One that hangs is not asked again: its thread may hold what the next would wait for. */
-  private @Nullable Object heal() throws Exception {
+  private @Nullable Object heal(boolean isFinal) throws Exception {
     if (hang != null) {
       throw hang;
     }
@@ -216,7 +256,9 @@ final class Driver {
       return unguarded(
           () -> {
             Bounded.undisturbed(
-                "the healing", trial.patience(), () -> told.set(nemesis.healAndTell(cluster)));
+                "the healing",
+                trial.patience(),
+                () -> told.set(isFinal ? healAndSettle() : nemesis.healAndTell(cluster)));
             return told.get();
           });
     } catch (Bounded.Hang hangs) {
@@ -233,7 +275,10 @@ final class Driver {
    */
   private void requireHealed() {
     try {
-      heal();
+      // What the final heal could not record must not pass for healed.
+      if (heal(!isSettled) instanceof Map<?, ?> late && late.containsKey(FailedStart.KEY)) {
+        throw new IllegalStateException("a node cannot start: " + late.get(FailedStart.KEY));
+      }
     } catch (Exception failure) {
       throw new IllegalStateException("the nemesis could not heal: " + failure, failure);
     }
@@ -251,6 +296,7 @@ final class Driver {
    * done when the trial broke must not look like the end that it did not come to.
    */
   private void healAfter(Throwable broken, Interpreter interpreter) {
+    nodes.beginFinalHeal(Duration.ZERO);
     // A trial that stands still would stand still in that as well.
     if (guard == null || !guard.hasFired()) {
       try {
@@ -262,7 +308,7 @@ final class Driver {
       }
     }
     try {
-      heal();
+      heal(false);
     } catch (Throwable failure) {
       problems.add("the nemesis could not heal: " + failure);
     }

@@ -2,6 +2,7 @@ package dev.ordeal.harness;
 
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.Settings;
@@ -9,12 +10,14 @@ import dev.ordeal.results.report.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +46,14 @@ public final class Trial {
     default void ended(Run run) {}
   }
 
+  /** Prepares a cluster whose nodes are all ready; see {@link Trial#setup}. */
+  @FunctionalInterface
+  public interface SetupHook {
+
+    /** Prepares the cluster with these nodes, for example by creating a schema. */
+    void run(List<Node> nodes) throws Exception;
+  }
+
   /** The system property that names the seed. */
   public static final String SEED_PROPERTY = "ordeal.seed";
 
@@ -63,6 +74,8 @@ public final class Trial {
   private Function<Map<String, String>, String> again = settings -> withProperties("", settings);
   private boolean quiet;
   private Observer observer = Observer.NONE;
+  private List<SetupHook> hooks = List.of();
+  private Optional<List<String>> fragileNodes = Optional.empty();
 
   private Trial(String name) {
     this.name = name;
@@ -88,6 +101,8 @@ public final class Trial {
     again = other.again;
     quiet = other.quiet;
     observer = other.observer;
+    hooks = other.hooks;
+    fragileNodes = other.fragileNodes;
   }
 
   /** A trial of this name, which its runs are stored under. */
@@ -131,6 +146,23 @@ public final class Trial {
   /** The faults it meets; none unless said. {@code -Dordeal.plan} goes before what is said. */
   public Trial faults(FaultPlan plan) {
     return with(trial -> trial.faults = plan);
+  }
+
+  /**
+   * Returns a copy that also runs this hook, after earlier ones. It runs once per run, when all
+   * nodes are ready and before clients and faults begin. It is not retried. If it throws or exceeds
+   * {@link #patience}, the run ends with a {@link dev.ordeal.harness.cluster.SetupFailure}.
+   */
+  public Trial setup(SetupHook hook) {
+    return with(trial -> trial.hooks = Stream.concat(hooks.stream(), Stream.of(hook)).toList());
+  }
+
+  /**
+   * Returns a copy in which these nodes, or all if none is named, may be unable to start again
+   * after a crash. By default that is the anomaly {@code failed-restart}; here it is a note.
+   */
+  public Trial expectsFailedRestarts(String... nodes) {
+    return with(trial -> trial.fragileNodes = Optional.of(List.of(nodes)));
   }
 
   /** How many clients work at a time; 10 unless said. */
@@ -265,6 +297,15 @@ public final class Trial {
           trial.faults = plan;
           trial.replay = Optional.empty();
         });
+  }
+
+  List<SetupHook> hooks() {
+    return hooks;
+  }
+
+  /** Returns the argument of {@link #expectsFailedRestarts}, if that was called. */
+  Optional<List<String>> fragileNodes() {
+    return fragileNodes;
   }
 
   int concurrency() {

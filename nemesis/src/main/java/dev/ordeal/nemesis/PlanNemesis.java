@@ -12,8 +12,10 @@ import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.faults.FaultKinds;
 import dev.ordeal.nemesis.internal.injection.Attempts;
 import dev.ordeal.nemesis.internal.injection.FaultNemesis;
+import dev.ordeal.nemesis.internal.injection.Holds;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Selector;
+import dev.ordeal.nemesis.internal.injection.Undo;
 import dev.ordeal.nemesis.internal.schedule.ProgressMarks;
 import dev.ordeal.nemesis.internal.triggers.Condition;
 import dev.ordeal.nemesis.internal.triggers.LeaderCondition;
@@ -60,7 +62,8 @@ final class PlanNemesis implements Nemesis {
         plan.faults().stream()
             .flatMap(fault -> Stream.of(fault.inject(), fault.heal()))
             .collect(Collectors.toSet());
-    FaultKinds.ALL.forEach(kind -> nemesis.add(new FaultNemesis(kind, SELECTOR), wanted));
+    var holds = new Holds();
+    FaultKinds.ALL.forEach(kind -> nemesis.add(new FaultNemesis(kind, SELECTOR, holds), wanted));
     var watching = new TriggerNemesis(words -> condition(Trigger.parse(words)));
     for (var own : List.of(watching, new ProgressMarks())) {
       nemesis.add(own, own.fs());
@@ -145,7 +148,7 @@ final class PlanNemesis implements Nemesis {
   @Override
   public @Nullable Object healAndTell(Cluster cluster) throws Exception {
     if (cluster.capability(VirtualTime.class).isEmpty()) {
-      liftAllAtOnce();
+      liftAllAtOnce(cluster);
     }
     var healed = new ArrayList<Object>();
     Attempts.each(
@@ -160,18 +163,14 @@ final class PlanNemesis implements Nemesis {
   }
 
   /** A restart may wait for a quorum, which needs another restart or the end of a partition. */
-  private void liftAllAtOnce() throws InterruptedException {
-    var lifts = new ArrayList<Thread>();
+  private void liftAllAtOnce(Cluster cluster) throws InterruptedException {
+    var lifts = new ArrayList<Undo.Step>();
     for (Nemesis nemesis : distinct()) {
       if (nemesis instanceof FaultNemesis kind) {
-        kind.lifts().forEach(lift -> lifts.add(new Thread(lift, "ordeal-final-heal")));
+        lifts.addAll(kind.lifts(cluster));
       }
     }
-    lifts.forEach(lift -> lift.setDaemon(true));
-    lifts.forEach(Thread::start);
-    for (Thread lift : lifts) {
-      lift.join();
-    }
+    Attempts.concurrently(lifts);
   }
 
   private Set<Nemesis> distinct() {

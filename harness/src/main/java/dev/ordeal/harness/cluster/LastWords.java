@@ -28,10 +28,14 @@ public final class LastWords {
     return node + " died though nobody killed it: it " + how + "; " + words;
   }
 
-  /** The frames of a stack trace say less than the exception above them. */
-  private static List<String> brief(List<String> lines) {
+  /** Returns the last lines of a log, without the frames of stack traces, which hide the cause. */
+  public static List<String> last(int count, List<String> lines) {
     var words = lines.stream().filter(line -> !FRAME.matcher(line).find()).toList();
-    return words.subList(Math.max(0, words.size() - LINES), words.size()).stream()
+    return words.subList(Math.max(0, words.size() - count), words.size());
+  }
+
+  private static List<String> brief(List<String> lines) {
+    return last(LINES, lines).stream()
         .map(String::strip)
         .map(line -> line.length() <= LINE_LENGTH ? line : line.substring(0, LINE_LENGTH) + " ...")
         .toList();

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -57,8 +58,31 @@ public interface Processes {
     return Ending.KILLED;
   }
 
-  /** Starts a killed node again on its durable data, and returns when it answers. */
+  /**
+   * Starts a killed node again on its durable data, and returns when it is ready. A real node that
+   * exits is launched again until the start timeout. The call also returns if the node is killed
+   * meanwhile, or if other faults of a trial are still active after the start timeout.
+   */
   void start(Node node);
+
+  /**
+   * Starts all these nodes, and only then waits for them, since a node may need the others to
+   * become ready. Tries every node, and then throws the first failure with the others attached.
+   */
+  default void startTogether(Collection<Node> nodes) {
+    var failures = new ArrayList<RuntimeException>();
+    for (Node node : nodes) {
+      try {
+        start(node);
+      } catch (RuntimeException failure) {
+        failures.add(failure);
+      }
+    }
+    if (!failures.isEmpty()) {
+      failures.stream().skip(1).forEach(failures.get(0)::addSuppressed);
+      throw failures.get(0);
+    }
+  }
 
   /** Stops all threads of a node, as SIGSTOP does; its connections stay. */
   void pause(Node node);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a trial records about its final phase, as the input of the final {@code heal}. Checkers are
@@ -52,6 +53,11 @@ public record FinalHeal(List<String> nodes, Duration recovery) {
       return Optional.of(new FinalHeal(names, Duration.ofMillis(millis)));
     }
     return Optional.empty();
+  }
+
+  /** Returns whether a value is the {@linkplain #input input} of a final heal. */
+  public static boolean isInput(@Nullable Object value) {
+    return value instanceof Map<?, ?> input && input.containsKey(RECOVERY);
   }
 
   /** Returns the input of the {@code heal} operation. */

@@ -10,7 +10,6 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Pressure;
 import dev.ordeal.harness.cluster.Probes;
-import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.Traffic;
@@ -28,6 +27,7 @@ import dev.ordeal.harness.internal.packets.NetworkNamespace;
 import dev.ordeal.harness.internal.packets.PacketNetwork;
 import dev.ordeal.harness.internal.packets.PacketProbes;
 import dev.ordeal.harness.internal.packets.PacketTraffic;
+import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,7 +58,7 @@ final class ContainerCluster extends RealCluster {
   private @Nullable PacketNetwork packets;
   private Optional<Traffic> packetTraffic = Optional.empty();
   private Optional<ContainerClocks> clocks = Optional.empty();
-  private volatile boolean closing;
+
   private volatile boolean closed;
 
   ContainerCluster(ContainerSettings settings, Site site) {
@@ -119,7 +119,9 @@ final class ContainerCluster extends RealCluster {
             name, new NodeContainer(fleet.of(name).engine(), name, container, log(name)));
         add(ProxiedNode.of(name, server.ports(), port -> server.clients(name, port)));
       }
-      InParallel.run("starting " + names(), nodes(), node -> startFirst(process(node), node));
+      var launcher = new ContainerLauncher();
+      InParallel.run("starting " + names(), nodes(), launcher::spawn);
+      supervise(launcher);
       if (settings.nodes().has(Option.PACKETS)) {
         packets = new PacketNetwork(mesh(), this::namespace, this::address);
         var ofClients = mesh().traffic(Set::of);
@@ -139,21 +141,70 @@ final class ContainerCluster extends RealCluster {
     return new ContainerLog(logFile(name));
   }
 
-  private void startFirst(NodeContainer container, Node node) {
-    clocks.ifPresent(clock -> clock.starting(node.name()));
-    container.create();
-    awaitReady(container, node);
-  }
+  private final class ContainerLauncher extends NodeLauncher {
+    @Override
+    protected void spawn(Node node) {
+      boolean isDirect = links().of(node.name()).direct();
+      clocks.ifPresent(clock -> clock.starting(node.name()));
+      process(node).start();
+      if (packets != null) {
+        packets.restarted();
+      }
+      if (!isDirect) {
+        admitClients(node);
+      }
+    }
 
-  private void awaitReady(NodeContainer container, Node node) {
-    var server = links().of(node.name());
-    Optional<HostPort> through =
-        server.direct() ? Optional.empty() : Optional.of(server.clients(node.name()));
-    new ContainerReadiness(
-            readyQuestion(node), container, settings, through, () -> closing, this::hint)
-        .await(() -> mesh().serveClients(node.name(), true));
-    container.ready();
-    clocks.ifPresent(clock -> clock.started(node));
+    @Override
+    protected Optional<Long> exitCode(Node node) {
+      return process(node).exitCode();
+    }
+
+    /** Uses the clients' proxy where the node itself cannot be reached from here. */
+    @Override
+    public boolean listens(Node node) {
+      var server = links().of(node.name());
+      return server.direct()
+          ? address(node.name())
+              .filter(host -> Listening.at(new HostPort(host, settings.program().port())))
+              .isPresent()
+          : Listening.behind(server.clients(node.name()));
+    }
+
+    @Override
+    public String port(Node node) {
+      return Integer.toString(settings.program().port());
+    }
+
+    @Override
+    public void admitClients(Node node) {
+      mesh().serveClients(node.name(), true);
+    }
+
+    @Override
+    public void ready(Node node) {
+      clocks.ifPresent(clock -> clock.started(node));
+      if (process(node).ready()) {
+        // A connection that was attempted while the node was down is retried only after seconds.
+        mesh().drop(node.name());
+      }
+    }
+
+    @Override
+    public void exited(Node node) {
+      process(node).finishLog();
+      disconnect(node);
+    }
+
+    @Override
+    protected String logText(Node node) {
+      return process(node).explanation();
+    }
+
+    @Override
+    public List<String> log(Node node) {
+      return process(node).lastLines();
+    }
   }
 
   private GenericContainer<?> container(
@@ -233,7 +284,12 @@ final class ContainerCluster extends RealCluster {
 
   @Override
   public void kill(Node node) {
+    ending(node);
     process(node).kill();
+    disconnect(node);
+  }
+
+  private void disconnect(Node node) {
     mesh().serveClients(node.name(), false);
     mesh().drop(node.name());
   }
@@ -245,29 +301,10 @@ final class ContainerCluster extends RealCluster {
 
   @Override
   public Ending stop(Node node) {
+    ending(node);
     var ending = process(node).stop(PATIENCE);
-    mesh().serveClients(node.name(), false);
-    mesh().drop(node.name());
+    disconnect(node);
     return ending;
-  }
-
-  @Override
-  protected void startDead(Node node) {
-    mesh();
-    clocks.ifPresent(clock -> clock.starting(node.name()));
-    process(node).startAgain();
-    if (packets != null) {
-      packets.restarted();
-    }
-    try {
-      awaitReady(process(node), node);
-    } catch (SetupFailure failure) {
-      // One that lives on half ready would pass for started the next time.
-      kill(node);
-      throw new IllegalStateException(failure.getMessage(), failure);
-    }
-    // Who dialled it while it was away would be asked again only after seconds.
-    mesh().drop(node.name());
   }
 
   @Override
@@ -355,8 +392,7 @@ final class ContainerCluster extends RealCluster {
     if (closed) {
       return;
     }
-    closing = true;
-    closeLogs();
+    stopSupervising();
     synchronized (this) {
       if (links != null) {
         links.close();

@@ -50,7 +50,7 @@ final class NodeContainer {
   }
 
   /** Creates and starts it; returns before it is ready. */
-  synchronized void create() {
+  private void create() {
     log.mark("start " + ++starts + " of " + name);
     try {
       engine.start(container);
@@ -74,8 +74,8 @@ final class NodeContainer {
     return String.valueOf(cause.getMessage()).strip();
   }
 
-  /** Starts it again, anew if it was removed; returns before it is ready. */
-  synchronized void startAgain() {
+  /** Starts it, in a new container if there is none; returns before it is ready. */
+  synchronized void start() {
     if (id() == null) {
       create();
       return;
@@ -142,13 +142,27 @@ final class NodeContainer {
     return exitCode().filter(code -> code == KILLED).isPresent() ? Ending.KILLED : Ending.BY_ITSELF;
   }
 
-  private Optional<Long> exitCode() {
-    return state().map(InspectContainerResponse.ContainerState::getExitCodeLong);
+  /** Returns its exit code, if it has ended. */
+  Optional<Long> exitCode() {
+    return state()
+        .filter(state -> !Boolean.TRUE.equals(state.getRunning()))
+        .map(InspectContainerResponse.ContainerState::getExitCodeLong);
   }
 
-  /** It has got ready: if it ends now, and nobody killed it, that is a death to tell. */
-  synchronized void ready() {
+  /** Waits for the rest of the log of a container that has ended. */
+  synchronized void finishLog() {
+    log.finish();
+  }
+
+  /** Returns the last lines of its log. */
+  List<String> lastLines() {
+    return LastWords.last(TAIL_LINES, log.tail(Integer.MAX_VALUE));
+  }
+
+  /** Notes that an exit from now on is unexpected; returns whether this start was a restart. */
+  synchronized boolean ready() {
     wasReady = true;
+    return starts > 1;
   }
 
   /** A line for each of its ends, after it had got ready, that nobody asked for. */

@@ -1,13 +1,13 @@
 package dev.ordeal.harness.cluster.containers;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.ExposedPort;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.running.NodeAction;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.internal.ports.Listening;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -46,8 +46,9 @@ public final class RunningContainers {
 
   private RunningBackend backend() {
     var addresses =
-        containers.stream().<Supplier<String>>map(container -> () -> address(container.get()));
-    var start = on((engine, id) -> engine.startContainerCmd(id).exec());
+        containers.stream()
+            .<Supplier<String>>map(container -> () -> address(container.get()).toString());
+    var start = on(RunningContainers::start);
     return RunningBackend.at(addresses.toList())
         .readyWhen(this::isListening)
         .kills(on((engine, id) -> engine.killContainerCmd(id).exec()), start)
@@ -57,21 +58,31 @@ public final class RunningContainers {
             on((engine, id) -> engine.unpauseContainerCmd(id).exec()));
   }
 
-  /** The engine accepts connections for a program that does not listen yet. */
+  private static void start(DockerClient engine, String id) {
+    try {
+      engine.startContainerCmd(id).exec();
+    } catch (NotModifiedException alreadyRunning) {
+      // A restart policy of the container was faster.
+    }
+  }
+
+  /**
+   * The engine accepts connections for a program that does not listen yet. The check bypasses the
+   * clients' proxy, which a fault may have cut.
+   */
   private boolean isListening(Node node) {
-    var proxy = node.address();
-    return Listening.behind(new HostPort(proxy.getHostString(), proxy.getPort()));
+    return Listening.behind(address(container(node)));
   }
 
   /** A restart maps its ports anew, of which Testcontainers hears nothing. */
-  private String address(ContainerState container) {
+  private HostPort address(ContainerState container) {
     var ports = container.getCurrentContainerInfo().getNetworkSettings().getPorts().getBindings();
     var mapped = ports.get(ExposedPort.tcp(port));
     var outside =
         mapped == null || mapped.length == 0
-            ? container.getMappedPort(port)
-            : Arrays.asList(mapped).get(0).getHostPortSpec();
-    return container.getHost() + ":" + outside;
+            ? container.getMappedPort(port).intValue()
+            : Integer.parseInt(mapped[0].getHostPortSpec());
+    return new HostPort(container.getHost(), outside);
   }
 
   private NodeAction on(BiConsumer<DockerClient, String> command) {

@@ -274,9 +274,18 @@ final class NodeProcess {
 
   /** How its process ended, if it has. */
   synchronized Optional<String> end() {
+    return exitCode().map(code -> "ended with exit code " + code);
+  }
+
+  synchronized Optional<Long> exitCode() {
     return process == null || process.isAlive()
         ? Optional.empty()
-        : Optional.of("ended with exit code " + process.exitValue());
+        : Optional.of((long) process.exitValue());
+  }
+
+  /** Returns the last lines that it printed since its start. */
+  synchronized List<String> lastLines() {
+    return LastWords.last(TAIL_LINES, log.tail(startedAt, Integer.MAX_VALUE));
   }
 
   /** Whether what it printed since its start says that its port is taken. */

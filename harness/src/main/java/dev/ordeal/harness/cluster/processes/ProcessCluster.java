@@ -16,7 +16,6 @@ import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.links.LinkLayout;
 import dev.ordeal.harness.cluster.links.LinkMesh;
 import dev.ordeal.harness.cluster.links.TcpProbes;
-import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.nodes.DataFolders;
 import dev.ordeal.harness.internal.nodes.DirectConnections;
@@ -31,7 +30,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -46,8 +44,6 @@ import org.jspecify.annotations.Nullable;
 /** Child processes, and the proxies between them. */
 final class ProcessCluster extends RealCluster {
   static final String BACKEND = "processes";
-  private static final int PORTS_TRIED = 5;
-  private static final Duration POLL = Duration.ofMillis(50);
 
   private final ProcessSettings settings;
   private final Homes homes;
@@ -112,7 +108,7 @@ final class ProcessCluster extends RealCluster {
               name, homes.ports(), port -> mesh().listening(LinkMesh.CLIENTS, name, port)));
     }
     nodes().forEach(this::spawn);
-    nodes().forEach(this::awaitFirstStart);
+    supervise(new ProcessLauncher());
   }
 
   private ToxiproxyServer startServer() {
@@ -201,45 +197,86 @@ final class ProcessCluster extends RealCluster {
             : peer -> mesh().listening(name, peer, port));
   }
 
-  /** A port may have been taken since it was probed: then another one is as good. */
-  private void awaitFirstStart(Node node) {
-    for (int attempt = 1; ; attempt++) {
-      var failure = readiness(node, () -> {}).await();
-      if (failure.isEmpty()) {
-        ready(node);
-        return;
-      }
-      if (attempt == PORTS_TRIED || !process(node).portTaken()) {
-        throw failure.get();
-      }
-      process(node).kill();
-      homes.give(node.name());
-      homes
-          .ports()
-          .forEach(port -> mesh().moveTo(node.name(), port, homes.upstream(node.name(), port)));
-      spawn(node);
+  private final class ProcessLauncher extends NodeLauncher {
+    /** Another program on a dead node's port would pass for the node. */
+    @Override
+    public Optional<String> obstacle(Node node) {
+      return homes.allOf(node.name()).stream()
+          .filter(Listening::at)
+          .findFirst()
+          .map(port -> "another program listens on its port " + port);
     }
-  }
 
-  private void ready(Node node) {
-    process(node).ready();
-    clocks.ifPresent(clock -> clock.started(node));
-  }
+    @Override
+    protected void spawn(Node node) {
+      ProcessCluster.this.spawn(node);
+    }
 
-  private Readiness readiness(Node node, Runnable listens) {
-    return new Readiness(
-        readyQuestion(node),
-        home(node.name()),
-        process(node),
-        settings.nodes(),
-        () -> closing,
-        this::hint,
-        listens);
+    @Override
+    protected Optional<Long> exitCode(Node node) {
+      return process(node).exitCode();
+    }
+
+    @Override
+    public boolean listens(Node node) {
+      return Listening.at(home(node.name()));
+    }
+
+    @Override
+    public String port(Node node) {
+      return home(node.name()).toString();
+    }
+
+    @Override
+    public void admitClients(Node node) {
+      mesh().serveClients(node.name(), true);
+    }
+
+    @Override
+    public void ready(Node node) {
+      process(node).ready();
+      clocks.ifPresent(clock -> clock.started(node));
+    }
+
+    @Override
+    public void exited(Node node) {
+      mesh().serveClients(node.name(), false);
+    }
+
+    @Override
+    public boolean relocate(Node node) {
+      boolean isTaken = process(node).portTaken();
+      if (isTaken) {
+        String name = node.name();
+        homes.give(name);
+        homes.ports().forEach(port -> mesh().moveTo(name, port, homes.upstream(name, port)));
+      }
+      return isTaken;
+    }
+
+    @Override
+    public Optional<String> harnessTrouble(Node node) {
+      return process(node).portTaken()
+              && !homes.allOf(node.name()).stream().allMatch(Listening::isFree)
+          ? Optional.of("one of its ports is in use")
+          : super.harnessTrouble(node);
+    }
+
+    @Override
+    protected String logText(Node node) {
+      return process(node).explanation();
+    }
+
+    @Override
+    public List<String> log(Node node) {
+      return process(node).lastLines();
+    }
   }
 
   /** Clients are refused from the signal on, not only when the end of the process was seen. */
   @Override
   public void kill(Node node) {
+    ending(node);
     process(node).signalKill();
     mesh().serveClients(node.name(), false);
     process(node).kill();
@@ -247,49 +284,17 @@ final class ProcessCluster extends RealCluster {
 
   @Override
   public void killTogether(Collection<Node> together) {
+    together.forEach(this::ending);
     together.forEach(node -> process(node).signalKill());
     together.forEach(this::kill);
   }
 
   @Override
   public Ending stop(Node node) {
+    ending(node);
     var ending = process(node).stop(node.name(), PATIENCE);
     mesh().serveClients(node.name(), false);
     return ending;
-  }
-
-  /** Its own port may still be in somebody's hands for a moment: it must be that port again. */
-  @Override
-  protected void startDead(Node node) {
-    long deadline = System.nanoTime() + settings.nodes().startTimeout().toNanos();
-    awaitFreePort(node, deadline);
-    while (true) {
-      spawn(node);
-      // Before it listens, its proxy would take requests that nobody reads.
-      var failure = readiness(node, () -> mesh().serveClients(node.name(), true)).await();
-      if (failure.isEmpty()) {
-        ready(node);
-        return;
-      }
-      // One that lives on half ready would pass for started the next time.
-      kill(node);
-      if (!process(node).portTaken() || System.nanoTime() - deadline > 0) {
-        throw new IllegalStateException(failure.get().getMessage(), failure.get());
-      }
-    }
-  }
-
-  /** Whoever listens on a dead node's port would pass for the node, once that is started. */
-  private void awaitFreePort(Node node, long deadline) {
-    for (HostPort listen : homes.allOf(node.name())) {
-      while (Listening.at(listen)) {
-        if (System.nanoTime() - deadline > 0) {
-          throw new IllegalStateException(
-              node.name() + " cannot start: another program listens on its port " + listen);
-        }
-        Waiting.pause(POLL);
-      }
-    }
   }
 
   @Override
@@ -336,7 +341,7 @@ final class ProcessCluster extends RealCluster {
   @Override
   public void close() {
     closing = true;
-    closeLogs();
+    stopSupervising();
     synchronized (this) {
       try {
         killAll();

@@ -83,11 +83,15 @@ final class ClientLinks implements Network, AutoCloseable {
     mesh.serveClients(name, false);
   }
 
-  /** A node has started again, perhaps elsewhere. */
-  void started(String name, HostPort home) {
+  /** Points the proxy of a node at its address, which a restart may have changed. */
+  void moved(String name, HostPort home) {
     if (!home.equals(homes.put(name, home))) {
       mesh.moveTo(name, home);
     }
+  }
+
+  /** Lets clients through to a node that accepts connections. */
+  void started(String name) {
     mesh.serveClients(name, true);
   }
 

@@ -11,13 +11,15 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Pressure;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Processes;
-import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.nodes.Launcher;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
+import dev.ordeal.harness.internal.nodes.Supervision;
+import dev.ordeal.harness.internal.nodes.Supervisor;
 import dev.ordeal.harness.internal.ports.Listening;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,15 +28,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes that were there before, and stay when it closes. */
 final class RunningCluster implements Cluster {
   static final String BACKEND = "running";
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
   private static final Set<Class<?>> NEED_A_START =
       Set.of(Disks.class, Clocks.class, Jvms.class, Pressure.class, Storage.class);
 
@@ -43,16 +44,21 @@ final class RunningCluster implements Cluster {
   private final List<String> names;
   private final Addresses addresses;
   private final Capabilities capabilities = new Capabilities();
-  private List<Node> nodes = List.of();
-  private @Nullable ClientLinks links;
+  private final Supervisor supervisor;
+  private final ToldProcesses processes;
+  private volatile List<Node> nodes = List.of();
+  private volatile @Nullable ClientLinks links;
 
   RunningCluster(RunningSettings settings, Site site) {
     this.settings = settings;
     this.site = site;
     this.names = IntStream.rangeClosed(1, settings.nodes().count()).mapToObj(i -> "n" + i).toList();
     this.addresses = new Addresses(settings.addresses());
-    var processes = new ToldProcesses(settings.ways(), this::ended, this::started);
+    this.supervisor =
+        new Supervisor(this::nodes, new RunningLauncher(), settings.nodes().startTimeout());
+    this.processes = new ToldProcesses(settings.ways(), this::ended, supervisor);
     capabilities
+        .with(Supervision.class, () -> supervisor)
         .with(Processes.class, () -> processes)
         .withAny(Network.class, this::links)
         .withAny(Probes.class, () -> links().map(there -> there.probes(settings.nodes().probe())))
@@ -73,7 +79,7 @@ final class RunningCluster implements Cluster {
       found.add(new RunningNode(name, links().map(there -> there.proxy(name))));
     }
     nodes = List.copyOf(found);
-    nodes.forEach(this::awaitReady);
+    supervisor.awaitFirstStart();
   }
 
   private Optional<ClientLinks> links() {
@@ -88,30 +94,57 @@ final class RunningCluster implements Cluster {
     links().ifPresent(there -> there.ended(node.name()));
   }
 
-  private void started(Node node) {
-    links().ifPresent(there -> there.started(node.name(), address(node.name())));
-    awaitReady(node);
-  }
+  /** Nodes that the user starts: their exits and logs are unknown. */
+  private final class RunningLauncher implements Launcher {
+    private final Set<String> launched = ConcurrentHashMap.newKeySet();
 
-  private void awaitReady(Node node) {
-    long deadline = System.nanoTime() + settings.nodes().startTimeout().toNanos();
-    var question = new ReadyQuestion(node, settings.nodes().readyWhen());
-    while (true) {
-      var home = links().map(there -> there.home(node.name()));
-      boolean isListening = home.map(Listening::at).orElse(true);
-      if (isListening && question.saysYes(deadline)) {
-        return;
+    @Override
+    public void launch(Node node) {
+      launched.add(node.name());
+      processes.launch(node);
+    }
+
+    @Override
+    public boolean alive(Node node) {
+      return processes.alive(node);
+    }
+
+    @Override
+    public Optional<String> end(Node node) {
+      return Optional.empty();
+    }
+
+    /** A node may listen elsewhere after a restart. */
+    @Override
+    public boolean listens(Node node) {
+      var there = links;
+      if (there != null && launched.contains(node.name())) {
+        there.moved(node.name(), address(node.name()));
+        launched.remove(node.name());
       }
-      if (System.nanoTime() - deadline > 0) {
-        throw new SetupFailure(
-            isListening
-                ? node.name() + " is not ready: " + question.no()
-                : node.name()
-                    + " does not run: nothing accepts a connection at "
-                    + home.orElseThrow()
-                    + "; start it before the trial, or correct its address");
-      }
-      LockSupport.parkNanos(POLL_NANOS);
+      return there == null || Listening.at(there.home(node.name()));
+    }
+
+    @Override
+    public String port(Node node) {
+      return links().map(there -> there.home(node.name()).toString()).orElse("in this JVM");
+    }
+
+    @Override
+    public void admitClients(Node node) {
+      links().ifPresent(there -> there.started(node.name()));
+    }
+
+    @Override
+    public ReadyQuestion question(Node node) {
+      return new ReadyQuestion(node, settings.nodes().readyWhen());
+    }
+
+    @Override
+    public String explanation(Node node) {
+      return links().filter(there -> !Listening.at(there.home(node.name()))).isPresent()
+          ? "; start it before the trial, or correct its address"
+          : "";
     }
   }
 
@@ -145,6 +178,7 @@ final class RunningCluster implements Cluster {
   /** The folder for data was for nodes that need one. */
   @Override
   public void close() {
+    supervisor.close();
     links().ifPresent(ClientLinks::close);
     links = null;
     try {

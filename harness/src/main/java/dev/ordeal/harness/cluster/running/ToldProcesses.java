@@ -3,6 +3,9 @@ package dev.ordeal.harness.cluster.running;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.running.RunningSettings.Way;
+import dev.ordeal.harness.internal.nodes.Supervisor;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +15,7 @@ import java.util.function.Consumer;
 final class ToldProcesses implements Processes {
   private final Map<Deed, Way> ways;
   private final Consumer<Node> ended;
-  private final Consumer<Node> started;
+  private final Supervisor supervisor;
   private final Map<String, Way> down = new ConcurrentHashMap<>();
   private final Map<String, Way> paused = new ConcurrentHashMap<>();
 
@@ -20,12 +23,12 @@ final class ToldProcesses implements Processes {
    * Knows these ways.
    *
    * @param ended is told of a node that has ended
-   * @param started is told of one that was started again, and returns when it answers
+   * @param supervisor starts nodes by {@link #launch}, and waits for them
    */
-  ToldProcesses(Map<Deed, Way> ways, Consumer<Node> ended, Consumer<Node> started) {
+  ToldProcesses(Map<Deed, Way> ways, Consumer<Node> ended, Supervisor supervisor) {
     this.ways = ways;
     this.ended = ended;
-    this.started = started;
+    this.supervisor = supervisor;
   }
 
   @Override
@@ -74,22 +77,33 @@ final class ToldProcesses implements Processes {
 
   @Override
   public void kill(Node node) {
+    supervisor.ending(node);
     end("killing", Deed.KILL, node);
   }
 
   @Override
   public Ending stop(Node node) {
+    supervisor.ending(node);
     resume(node);
     end("stopping", Deed.STOP, node);
     return Ending.BY_ITSELF;
   }
 
   @Override
-  public synchronized void start(Node node) {
+  public void start(Node node) {
+    startTogether(List.of(node));
+  }
+
+  @Override
+  public void startTogether(Collection<Node> nodes) {
+    supervisor.start(nodes);
+  }
+
+  /** Runs the user's action that starts a node; it is not repeated for a node that is slow. */
+  synchronized void launch(Node node) {
     var way = down.get(node.name());
     if (way != null) {
       act("starting", way.back(), node);
-      started.accept(node);
       down.remove(node.name());
     }
   }

@@ -1,20 +1,29 @@
 package dev.ordeal.harness.cluster.simulated;
 
 import dev.ordeal.harness.client.Rpc;
+import dev.ordeal.harness.cluster.LastWords;
 import dev.ordeal.harness.cluster.Logs;
 import dev.ordeal.harness.cluster.Node;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A node over all its lives: what it is called, its disk, its log, its clients' connections. */
 final class Member implements Node {
+  /** A crash within this time after a restart counts as a failure of that restart. */
+  static final long START_NANOS = 1_000_000_000L;
+
+  private static final int TAIL_LINES = 12;
+
   private final SimulatedCluster cluster;
   private final SimulatedNode.Factory factory;
   private final int index;
@@ -27,6 +36,18 @@ final class Member implements Node {
   private @Nullable Life life;
   private int lives;
   private long eventNanos;
+  private long startedAt;
+  private @Nullable String restartCrash;
+  private final Deque<String> tail = new ArrayDeque<>();
+
+  /** The program threw from its {@code start} method. */
+  static final class CrashAtStart extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+
+    CrashAtStart(String message, Throwable cause) {
+      super(message, cause);
+    }
+  }
 
   Member(SimulatedCluster cluster, SimulatedNode.Factory factory, int index, SimulatedLog log) {
     this.cluster = cluster;
@@ -92,6 +113,20 @@ final class Member implements Node {
   /** Writes what was done to it. */
   void mark(String what) {
     log.write(cluster.now(), what);
+    if (tail.size() == TAIL_LINES) {
+      tail.remove();
+    }
+    tail.add(what);
+  }
+
+  /** Returns the last lines of its log since its last start. */
+  List<String> tail() {
+    return LastWords.last(TAIL_LINES, tail.stream().flatMap(String::lines).toList());
+  }
+
+  /** Returns how it crashed, if it is down because its last restart failed. */
+  Optional<String> restartCrash() {
+    return Optional.ofNullable(restartCrash);
   }
 
   Logs.Following follow(Consumer<String> line) {
@@ -106,17 +141,23 @@ final class Member implements Node {
     var born = new Life(this, cluster, factory.create(name), random);
     life = born;
     mark("-- start");
+    tail.clear();
+    startedAt = cluster.now();
+    restartCrash = null;
     try {
       born.begin();
     } catch (RuntimeException | AssertionError | StackOverflowError crash) {
       crash(crash);
-      throw new IllegalStateException(
+      throw new CrashAtStart(
           name + " crashed while it started: " + crash + "; its log has the stack trace", crash);
     }
   }
 
   /** The program threw: the node is dead until someone starts it. */
   void crash(Throwable cause) {
+    if (life != null && lives > 1 && cluster.now() - startedAt <= START_NANOS) {
+      restartCrash = "crashed while it started: " + cause;
+    }
     end("crash: " + trace(cause));
   }
 

@@ -18,6 +18,7 @@ import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.nodes.Supervision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ final class SimulatedCluster implements Cluster {
   private final Site site;
   private final Simulation simulation = new Simulation();
   private final SimulatedProcesses processes = new SimulatedProcesses(this);
+  private final SimulatedRestarts restarts = new SimulatedRestarts(this, simulation);
   private final Capabilities capabilities;
   private final Links links;
   private final SeededRandom clientRandom;
@@ -79,6 +81,7 @@ final class SimulatedCluster implements Cluster {
         .with(Storage.class, () -> new SimulatedStorage(this))
         .with(Logs.class, () -> (node, line) -> member(node).follow(line))
         .with(Processes.class, () -> processes)
+        .with(Supervision.class, () -> restarts)
         .with(Leadership.class, () -> processes);
   }
 
@@ -144,6 +147,10 @@ final class SimulatedCluster implements Cluster {
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
+  }
+
+  SimulatedRestarts restarts() {
+    return restarts;
   }
 
   boolean closed() {

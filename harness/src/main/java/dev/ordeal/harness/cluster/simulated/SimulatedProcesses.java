@@ -31,7 +31,7 @@ final class SimulatedProcesses implements Processes, Leadership {
       if (cluster.closed()) {
         throw new IllegalStateException(node.name() + " cannot start: its cluster is closed");
       }
-      member.start();
+      cluster.restarts().start(member);
     }
   }
 

@@ -1,8 +1,12 @@
 package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.Waiting;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Asks a user's function whether a node is ready, and remembers why it is not. */
@@ -34,16 +38,25 @@ public final class ReadyQuestion {
    * Asks, on a thread of its own, since what a user wrote may hang.
    *
    * @param deadline until when it has to answer, as {@link System#nanoTime} tells it
+   * @param isMoot ends the wait early
    */
-  public boolean saysYes(long deadline) {
+  public boolean saysYes(long deadline, BooleanSupplier isMoot) {
     var said = new CompletableFuture<Boolean>();
     var thread = new Thread(() -> said.complete(ask()), "ordeal-ready-" + node.name());
     thread.setDaemon(true);
     thread.start();
-    said.completeOnTimeout(false, Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
-    boolean ready = said.join();
-    thread.interrupt();
-    return ready;
+    try {
+      do {
+        try {
+          return Waiting.get(said, TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+        } catch (TimeoutException | ExecutionException notYet) {
+          // The check goes on.
+        }
+      } while (System.nanoTime() - deadline < 0 && !isMoot.getAsBoolean());
+      return false;
+    } finally {
+      thread.interrupt();
+    }
   }
 
   private boolean ask() {

@@ -17,12 +17,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,11 +37,12 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
   private final List<Node> nodes = new CopyOnWriteArrayList<>();
   private final Capabilities capabilities = new Capabilities();
   private final FileLogs logs;
-  private final Map<String, Object> starting = new ConcurrentHashMap<>();
+
   private final List<Path> scratch = new CopyOnWriteArrayList<>();
   private final NodeSettings settings;
   private final Optional<SelfDeclaredLeader> declared;
   private volatile @Nullable FuseDisks disks;
+  private volatile @Nullable Supervisor supervisor;
 
   /** A cluster of such nodes, none of which is there yet. */
   protected RealCluster(String backend, Site site, NodeSettings settings) {
@@ -64,16 +65,6 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
         .leader()
         .<Leadership>map(ask -> () -> ask.apply(nodes()))
         .or(() -> declared.map(said -> () -> said.last().filter(this::alive)));
-  }
-
-  /** What a node is asked that accepts connections, to know whether it is ready. */
-  protected final ReadyQuestion readyQuestion(Node node) {
-    Predicate<Node> printed =
-        settings
-            .readyLine()
-            .<Predicate<Node>>map(line -> new PrintedLine(line, logFile(node.name())))
-            .orElse(any -> true);
-    return new ReadyQuestion(node, printed.and(settings.readyWhen()));
   }
 
   /** Where it is. */
@@ -102,19 +93,102 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
     return others;
   }
 
-  /** Two who start a node at once would start two. */
-  @Override
-  public final void start(Node node) {
-    synchronized (starting.computeIfAbsent(node.name(), name -> new Object())) {
-      if (!alive(node)) {
-        declared.ifPresent(leader -> leader.starts(node));
-        startDead(node);
-      }
-    }
+  /** Waits until all nodes, which have been launched, are ready; the launcher restarts them. */
+  protected final void supervise(Launcher launcher) {
+    var created = new Supervisor(this::nodes, launcher, settings.startTimeout());
+    supervisor = created;
+    created.awaitFirstStart();
   }
 
-  /** Starts a node that does not run, and that nobody else starts. */
-  protected abstract void startDead(Node node);
+  private Supervisor supervisor() {
+    var created = supervisor;
+    if (created == null) {
+      throw new IllegalStateException("the cluster is not open yet");
+    }
+    return created;
+  }
+
+  @Override
+  public final void start(Node node) {
+    startTogether(List.of(node));
+  }
+
+  @Override
+  public final void startTogether(Collection<Node> together) {
+    supervisor().start(together);
+  }
+
+  /** Must precede every kill or stop, so that the node is not launched again. */
+  protected final void ending(Node node) {
+    supervisor().ending(node);
+  }
+
+  /** The part of a launcher that processes and containers share. */
+  protected abstract class NodeLauncher implements Launcher {
+    /** The exit codes by which a shell or an engine reports that it cannot run a program. */
+    private static final Set<Long> NOT_EXECUTABLE = Set.of(126L, 127L);
+
+    /** Creates the launcher of this cluster. */
+    protected NodeLauncher() {}
+
+    /** Launches the node's process or container. */
+    protected abstract void spawn(Node node);
+
+    /** Returns the exit code of a node that has ended. */
+    protected abstract Optional<Long> exitCode(Node node);
+
+    /** Returns the end of the node's log as text, for a failure. */
+    protected abstract String logText(Node node);
+
+    @Override
+    public final void launch(Node node) {
+      declared.ifPresent(leader -> leader.starts(node));
+      spawn(node);
+    }
+
+    @Override
+    public final Optional<String> end(Node node) {
+      return exitCode(node).map(code -> "ended with exit code " + code);
+    }
+
+    @Override
+    public final boolean alive(Node node) {
+      return RealCluster.this.alive(node);
+    }
+
+    @Override
+    public final ReadyQuestion question(Node node) {
+      Predicate<Node> printed =
+          settings
+              .readyLine()
+              .<Predicate<Node>>map(line -> new PrintedLine(line, logFile(node.name())))
+              .orElse(any -> true);
+      return new ReadyQuestion(node, printed.and(settings.readyWhen()));
+    }
+
+    @Override
+    public final String explanation(Node node) {
+      String text = logText(node);
+      return hint(text) + "; " + text;
+    }
+
+    @Override
+    public Optional<String> harnessTrouble(Node node) {
+      var mounted = disks;
+      var server = mounted == null ? null : mounted.process();
+      if (server != null && !server.isAlive()) {
+        return Optional.of("the file system of withDisks() has ended");
+      } else if (!hint(logText(node)).isEmpty()) {
+        return Optional.of("the file system of withDisks() does not support it");
+      } else if (exitCode(node).filter(NOT_EXECUTABLE::contains).isPresent()) {
+        return Optional.of("a program or library is missing or not executable");
+      } else if (settings.has(NodeSettings.Option.CLOCKS)
+          && log(node).stream().anyMatch(line -> line.startsWith("libfaketime"))) {
+        return Optional.of("libfaketime, which withClocks() preloads, reported an error");
+      }
+      return broken();
+    }
+  }
 
   /** The log of a node. */
   protected final Path logFile(String name) {
@@ -163,6 +237,8 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
   public final <C> Optional<C> capability(Class<C> kind) {
     if (kind == Processes.class || kind == Deaths.class) {
       return Optional.of(kind.cast(this));
+    } else if (kind == Supervision.class) {
+      return Optional.ofNullable(supervisor).map(kind::cast);
     } else if (kind == Logs.class) {
       return Optional.of(kind.cast(logs));
     } else if (kind == Leadership.class) {
@@ -173,8 +249,9 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
     return capabilities.get(kind);
   }
 
-  /** Nobody is told of lines any more. */
-  protected final void closeLogs() {
+  /** Stops launching nodes and following their logs; the first step of closing. */
+  protected final void stopSupervising() {
+    Optional.ofNullable(supervisor).ifPresent(Supervisor::close);
     logs.close();
   }
 

@@ -23,6 +23,17 @@ public final class Listening {
     }
   }
 
+  /** Returns whether a server could bind this address even without {@code SO_REUSEADDR}. */
+  public static boolean isFree(HostPort address) {
+    try (var probe = new Socket()) {
+      probe.setReuseAddress(false);
+      probe.bind(new InetSocketAddress(address.host(), address.port()));
+      return true;
+    } catch (IOException inUse) {
+      return false;
+    }
+  }
+
   /** Whether somebody listens behind a proxy, which accepts for who does not, and hangs up. */
   public static boolean behind(HostPort proxy) {
     try (var probe = new Socket()) {

@@ -295,7 +295,7 @@ class ProcessBackendTest {
   }
 
   @Test
-  void a_restart_that_never_gets_ready_leaves_nobody_who_passes_for_started() {
+  void a_restart_that_never_gets_ready_fails_and_leaves_the_node_running() {
     var starts = new AtomicInteger();
     var once =
         ProcessBackend.of(
@@ -310,7 +310,7 @@ class ProcessBackendTest {
       var n1 = cluster.nodes().get(0);
       processes.kill(n1);
       assertThatThrownBy(() -> processes.start(n1)).hasMessageContaining("was not ready");
-      assertThat(processes.alive(n1)).isFalse();
+      assertThat(processes.alive(n1)).as("a slow node may finish its recovery").isTrue();
     }
   }
 
@@ -355,11 +355,12 @@ class ProcessBackendTest {
     var starts = new AtomicInteger();
     var once =
         ProcessBackend.of(
-            1,
-            place ->
-                starts.incrementAndGet() == 1
-                    ? TestNodes.command().apply(place)
-                    : List.of("/bin/sh", "-c", "echo disk on fire; exit 9"));
+                1,
+                place ->
+                    starts.incrementAndGet() == 1
+                        ? TestNodes.command().apply(place)
+                        : List.of("/bin/sh", "-c", "echo disk on fire; exit 9"))
+            .startTimeout(Duration.ofSeconds(5));
     try (var cluster = once.open(site)) {
       var processes = cluster.capability(Processes.class).orElseThrow();
       processes.kill(cluster.nodes().get(0));

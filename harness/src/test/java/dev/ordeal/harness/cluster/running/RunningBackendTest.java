@@ -59,8 +59,8 @@ class RunningBackendTest {
     assertThatThrownBy(() -> backend.open(site()))
         .isInstanceOf(SetupFailure.class)
         .hasMessage(
-            "n1 does not run: nothing accepts a connection at 127.0.0.1:%d; start it before the"
-                + " trial, or correct its address",
+            "n1 was not ready within 0.05 s: its port 127.0.0.1:%d does not accept a connection;"
+                + " start it before the trial, or correct its address",
             port);
   }
 

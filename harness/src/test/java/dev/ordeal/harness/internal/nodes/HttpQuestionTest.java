@@ -48,7 +48,7 @@ class HttpQuestionTest {
   private static String ask(String path, InetSocketAddress address) {
     var question = new ReadyQuestion(new At(address), new HttpQuestion(path));
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-    return question.saysYes(deadline) ? "ready" : question.no();
+    return question.saysYes(deadline, () -> false) ? "ready" : question.no();
   }
 
   @Test

@@ -12,11 +12,13 @@ import dev.ordeal.nemesis.internal.injection.ChosenNodes;
 import dev.ordeal.nemesis.internal.injection.Effect;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
 import dev.ordeal.nemesis.internal.injection.Mechanism;
+import dev.ordeal.nemesis.internal.injection.Outage;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Undo;
 import dev.ordeal.nemesis.internal.text.TimeText;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +116,9 @@ public final class DiskFaults {
     private final Map<String, List<Parameters>> inForce = new HashMap<>();
 
     /** Whoever had such a disk may end of it only after it was healed. */
-    private final Map<String, Node> hit = new ConcurrentSkipListMap<>();
+    private final Map<String, Node> hit = new ConcurrentSkipListMap<>(Comparator.reverseOrder());
+
+    private volatile Optional<Outage> lastOutage = Optional.empty();
 
     Spoiling(String what, Change change, String counted, ToLongFunction<DiskEvidence> count) {
       this(what, change, change, counted, count);
@@ -144,9 +148,11 @@ public final class DiskFaults {
       }
       var counts = DiskCounts.from(disks, chosen.nodes());
       undo.biteAtHeal(() -> counts.met(count, counted));
+      var outage = undo.outage(chosen.processes());
+      lastOutage = Optional.of(outage);
+      undo.add(() -> outage.startDead(chosen.nodes()));
       for (Node node : chosen.nodes()) {
         hit.put(node.name(), node);
-        undo.add(() -> chosen.processes().start(node));
         undo.add(() -> end(disks, node, parameters));
         begin(disks, node, parameters);
       }
@@ -170,13 +176,7 @@ public final class DiskFaults {
 
     @Override
     public void settle(Cluster cluster) {
-      cluster
-          .capability(Processes.class)
-          .ifPresent(
-              processes ->
-                  hit.values().stream()
-                      .filter(node -> !processes.alive(node))
-                      .forEach(processes::start));
+      lastOutage.ifPresent(outage -> outage.startDead(List.copyOf(hit.values())));
     }
   }
 }

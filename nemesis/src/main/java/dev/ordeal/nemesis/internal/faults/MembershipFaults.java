@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.internal.injection.Mechanism;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Undo;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -81,7 +82,9 @@ public final class MembershipFaults {
     /** Only who has left may be ended: else the system would lose a member that it counts on. */
     private static void erase(Node node, Cluster cluster, Undo undo) {
       var processes = cluster.capability(Processes.class).orElseThrow();
-      undo.add(() -> processes.start(node));
+      var outage = undo.outage(processes);
+      undo.add(() -> outage.end(List.of(node)));
+      outage.hold(List.of(node));
       processes.kill(node);
       cluster.capability(Storage.class).orElseThrow().erase(node);
     }

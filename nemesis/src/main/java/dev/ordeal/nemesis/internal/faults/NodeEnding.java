@@ -9,10 +9,12 @@ import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.ChosenNodes;
 import dev.ordeal.nemesis.internal.injection.Effect;
 import dev.ordeal.nemesis.internal.injection.Mechanism;
+import dev.ordeal.nemesis.internal.injection.Outage;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Undo;
 import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,12 +50,33 @@ record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, Bite> s
     if (chosen.isEmpty()) {
       return Effect.nobody(verb(), parameters);
     }
-    chosen.nodes().forEach(node -> undo.add(() -> chosen.processes().start(node)));
-    return new Effect(chosen.done(), strike.apply(new Strike(chosen, cluster, undo)));
+    var outage = undo.outage(chosen.processes());
+    var begun = new Strike(chosen, cluster, undo, outage, new ArrayList<>());
+    undo.add(begun::heal);
+    // Nodes are killed all at once, but stopped one by one.
+    outage.hold(deed == Deed.KILL ? chosen.nodes() : List.of());
+    return new Effect(chosen.done(), strike.apply(begun));
   }
 
   /** One injection. */
-  record Strike(ChosenNodes chosen, Cluster cluster, Undo undo) {
+  record Strike(
+      ChosenNodes chosen, Cluster cluster, Undo undo, Outage outage, List<BackgroundTask> tasks) {
+
+    /** A task may be waiting for a node that needs the others, so these are started first. */
+    private void heal() {
+      tasks.forEach(BackgroundTask::end);
+      try {
+        outage.end(nodes());
+      } finally {
+        tasks.forEach(BackgroundTask::stop);
+      }
+    }
+
+    /** Starts a node, unless another fault holds it down. */
+    void start(Node node) {
+      outage.start(List.of(node));
+    }
+
     List<Node> nodes() {
       return chosen.nodes();
     }
@@ -75,7 +98,7 @@ record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, Bite> s
     /** Does more to a node, until that is done or it is healed. */
     void goOn(String what, Node node, Duration first, BackgroundTask.Step step) {
       var task = new BackgroundTask(cluster, what + "-" + node.name(), step);
-      undo.add(task::stop);
+      tasks.add(task);
       undo.note("gave up", () -> task.givenUp().orElse(""));
       task.begin(first);
     }

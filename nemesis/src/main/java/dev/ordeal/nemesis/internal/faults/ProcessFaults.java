@@ -27,7 +27,9 @@ public final class ProcessFaults {
       FaultKind.of(
           "kill targets",
           "restart",
-          () -> new Blow(Deed.KILL, always(Processes::kill), Processes::start, NodeProbe::gone));
+          () ->
+              new Blow(
+                  Deed.KILL, always(Processes::kill), ProcessFaults::restart, NodeProbe::gone));
 
   /** Nodes are paused, and go on. */
   public static final FaultKind PAUSE =
@@ -35,16 +37,27 @@ public final class ProcessFaults {
           "pause targets",
           "resume",
           () ->
-              new Blow(Deed.PAUSE, always(Processes::pause), Processes::resume, NodeProbe::silent));
+              new Blow(
+                  Deed.PAUSE, always(Processes::pause), ProcessFaults::resume, NodeProbe::silent));
 
   /** Nodes end by themselves, and are started again. One that must be killed does not count. */
   public static final FaultKind STOP =
       FaultKind.of(
           "stop targets",
           "start",
-          () -> new Blow(Deed.STOP, ProcessFaults::stop, Processes::start, NodeProbe::gone));
+          () -> new Blow(Deed.STOP, ProcessFaults::stop, ProcessFaults::restart, NodeProbe::gone));
 
   private ProcessFaults() {}
+
+  private static void restart(ChosenNodes chosen, Undo undo) {
+    var outage = undo.outage(chosen.processes());
+    undo.add(() -> outage.end(chosen.nodes()));
+    outage.hold(chosen.nodes());
+  }
+
+  private static void resume(ChosenNodes chosen, Undo undo) {
+    chosen.nodes().forEach(node -> undo.add(() -> chosen.processes().resume(node)));
+  }
 
   private static BiFunction<Processes, Node, Optional<String>> always(
       BiConsumer<Processes, Node> hit) {
@@ -69,13 +82,13 @@ public final class ProcessFaults {
    * Does one thing to the processes of nodes.
    *
    * @param hit does it to a node; answers in words why it does not count, if so
-   * @param back takes it back
+   * @param back registers the steps that take it back
    * @param look looks whether it bites, when all are hit
    */
   private record Blow(
       Deed deed,
       BiFunction<Processes, Node, Optional<String>> hit,
-      BiConsumer<Processes, Node> back,
+      BiConsumer<ChosenNodes, Undo> back,
       BiFunction<NodeProbe, Node, Bite> look)
       implements Mechanism {
 
@@ -95,8 +108,8 @@ public final class ProcessFaults {
         return Effect.nobody(verb(), parameters);
       }
       var bites = new ArrayList<Bite>();
+      back.accept(chosen, undo);
       for (Node node : chosen.nodes()) {
-        undo.add(() -> back.accept(chosen.processes(), node));
         hit.apply(chosen.processes(), node).ifPresent(why -> bites.add(new Bite(false, why)));
       }
       chosen.nodes().forEach(node -> bites.add(look.apply(chosen.probe(), node)));

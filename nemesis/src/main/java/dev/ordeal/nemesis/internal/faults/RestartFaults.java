@@ -1,7 +1,6 @@
 package dev.ordeal.nemesis.internal.faults;
 
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
@@ -45,7 +44,7 @@ public final class RestartFaults {
           node,
           Duration.ZERO,
           () -> {
-            strike.processes().start(node);
+            strike.start(node);
             return Optional.empty();
           });
     }
@@ -55,7 +54,7 @@ public final class RestartFaults {
   private static Bite crashLoop(NodeEnding.Strike strike) {
     var bite = strike.killTogether();
     for (Node node : strike.nodes()) {
-      var loop = new CrashLoop(node, strike.processes());
+      var loop = new CrashLoop(node, strike);
       strike.undo().note("crashes", () -> node.name() + ": " + loop.crashes());
       strike.goOn("crash-loop", node, MOMENT, loop);
     }
@@ -74,23 +73,27 @@ public final class RestartFaults {
   /** One node that crashes again and again; whose last start may have been cut short. */
   private static final class CrashLoop implements BackgroundTask.Step {
     private final Node node;
-    private final Processes processes;
+    private final NodeEnding.Strike strike;
     private int crashes = 1;
 
-    CrashLoop(Node node, Processes processes) {
+    CrashLoop(Node node, NodeEnding.Strike strike) {
       this.node = node;
-      this.processes = processes;
+      this.strike = strike;
     }
 
     @Override
     public synchronized Optional<Duration> take() {
-      if (processes.alive(node)) {
-        processes.kill(node);
-        crashes++;
+      if (strike.processes().alive(node)) {
+        strike.outage().takeDown(node, this::crash);
       } else {
-        processes.start(node);
+        strike.start(node);
       }
       return Optional.of(MOMENT);
+    }
+
+    private synchronized void crash() {
+      strike.processes().kill(node);
+      crashes++;
     }
 
     synchronized int crashes() {
@@ -116,13 +119,17 @@ public final class RestartFaults {
 
     Optional<String> stopNext() {
       isDown = true;
-      return ProcessFaults.stop(strike.processes(), node());
+      var complaints = new ArrayList<String>();
+      Node node = node();
+      Runnable stop = () -> ProcessFaults.stop(strike.processes(), node).ifPresent(complaints::add);
+      strike.outage().takeDown(node, stop);
+      return complaints.stream().findFirst();
     }
 
     @Override
     public synchronized Optional<Duration> take() {
       if (isDown) {
-        strike.processes().start(node());
+        strike.start(node());
         isDown = false;
         return Optional.of(MOMENT);
       }

@@ -1,6 +1,10 @@
 package dev.ordeal.nemesis.internal.injection;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Tries all, even if one fails: what is to be healed must not wait for what cannot be. */
@@ -11,6 +15,49 @@ public final class Attempts {
   /** Something that may fail. */
   public interface Attempt<T> {
     void on(T item) throws Exception;
+  }
+
+  /**
+   * Runs each step on a thread of its own, and ignores failures. A step that fails is repeated
+   * while others are in their first attempt, since those may be waiting for it.
+   */
+  public static void concurrently(List<Undo.Step> steps) throws InterruptedException {
+    var tried = new CountDownLatch(steps.size());
+    var threads = new ArrayList<Thread>();
+    for (Undo.Step step : steps) {
+      var thread = new Thread(() -> insist(step, tried), "ordeal-final-heal");
+      thread.setDaemon(true);
+      thread.start();
+      threads.add(thread);
+    }
+    for (Thread thread : threads) {
+      thread.join();
+    }
+  }
+
+  private static void insist(Undo.Step step, CountDownLatch tried) {
+    boolean isDone;
+    try {
+      isDone = succeeds(step);
+    } finally {
+      tried.countDown();
+    }
+    try {
+      while (!isDone && !tried.await(1, TimeUnit.SECONDS)) {
+        isDone = succeeds(step);
+      }
+    } catch (InterruptedException end) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static boolean succeeds(Undo.Step step) {
+    try {
+      step.run();
+      return true;
+    } catch (Exception failure) {
+      return false;
+    }
   }
 
   /** Tries each; then throws the first failure, with the others attached. */

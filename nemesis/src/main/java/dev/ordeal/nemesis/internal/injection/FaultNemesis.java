@@ -23,6 +23,7 @@ public final class FaultNemesis implements Nemesis {
   private final FaultKind kind;
   private final Mechanism mechanism;
   private final Selector selector;
+  private final Holds holds;
   private final Map<Object, Injection> inForce = new LinkedHashMap<>();
   private long nameless;
 
@@ -30,8 +31,10 @@ public final class FaultNemesis implements Nemesis {
    * Has done nothing yet.
    *
    * @param selector finds the nodes and links that it is to hit
+   * @param holds shared by all kinds of fault in a plan
    */
-  public FaultNemesis(FaultKind kind, Selector selector) {
+  public FaultNemesis(FaultKind kind, Selector selector, Holds holds) {
+    this.holds = holds;
     this.kind = kind;
     this.mechanism = kind.mechanism().get();
     this.selector = selector;
@@ -40,10 +43,11 @@ public final class FaultNemesis implements Nemesis {
   /** What was injected, and the way back. */
   private static final class Injection {
     private final @Nullable Object id;
-    private final Undo undo = new Undo();
+    private final Undo undo;
     private volatile Map<String, Object> done = Map.of();
 
-    Injection(@Nullable Object id) {
+    Injection(@Nullable Object id, Undo undo) {
+      this.undo = undo;
       this.id = id;
     }
 
@@ -75,7 +79,7 @@ public final class FaultNemesis implements Nemesis {
   }
 
   private Effect inject(Parameters parameters, Cluster cluster) throws Exception {
-    var injection = new Injection(parameters.id());
+    var injection = new Injection(parameters.id(), new Undo(holds));
     synchronized (injection) {
       register(injection);
       Effect effect = mechanism.inject(parameters, cluster, injection.undo);
@@ -106,19 +110,14 @@ public final class FaultNemesis implements Nemesis {
   }
 
   /**
-   * Returns a task for each active injection that takes it back. The injections stay registered, so
-   * that {@link #healAndTell} reports them, and repeats a step that failed.
+   * Returns tasks that take back the active injections and may run concurrently. The injections
+   * stay registered, so that {@link #healAndTell} reports them, and repeats a step that failed.
    */
-  public List<Runnable> lifts() {
-    return active().stream().<Runnable>map(injection -> () -> lift(injection)).toList();
-  }
-
-  private static void lift(Injection injection) {
-    try {
-      injection.takeBack();
-    } catch (Exception repeatedLater) {
-      // The step may depend on another fault's heal.
-    }
+  public List<Undo.Step> lifts(Cluster cluster) {
+    var lifts = new ArrayList<Undo.Step>();
+    active().forEach(injection -> lifts.add(injection::takeBack));
+    lifts.add(() -> mechanism.settle(cluster));
+    return lifts;
   }
 
   /** Takes these back, the last first; answers the nodes that they had hit, if any. */

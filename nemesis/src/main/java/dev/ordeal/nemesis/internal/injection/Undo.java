@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.injection;
 
+import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.nemesis.internal.evidence.Bite;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,6 +15,17 @@ public final class Undo {
   private final Deque<Step> steps = new ArrayDeque<>();
   private final List<Map.Entry<String, Supplier<String>>> notes = new ArrayList<>();
   private final List<Supplier<Bite>> looks = new ArrayList<>();
+
+  private final Holds holds;
+
+  Undo(Holds holds) {
+    this.holds = holds;
+  }
+
+  /** Returns a new outage, by which the injection ends and starts nodes. */
+  public Outage outage(Processes processes) {
+    return new Outage(holds, processes);
+  }
 
   /** One step back. */
   public interface Step {

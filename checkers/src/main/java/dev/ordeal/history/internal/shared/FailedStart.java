@@ -1,0 +1,91 @@
+package dev.ordeal.history.internal.shared;
+
+import dev.ordeal.history.History;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node that could not be started again when every fault was healed, as the completion of the
+ * final heal records it. Failures of the harness itself are never recorded in this way.
+ *
+ * @param exited whether the node ended by itself; otherwise it ran but did not become ready
+ * @param reason completes a sentence that begins with the node's name
+ * @param log the last lines of its log
+ * @param alsoDown other nodes that were down although their start did not fail
+ * @param expected whether the trial declared that this node may fail to start
+ */
+public record FailedStart(
+    String node,
+    boolean exited,
+    String reason,
+    List<String> log,
+    List<String> alsoDown,
+    boolean expected) {
+
+  /** The key of the list of failed starts in the value of the final heal's completion. */
+  public static final String KEY = "failed-starts";
+
+  /** Copies the lists. */
+  public FailedStart {
+    log = List.copyOf(log);
+    alsoDown = List.copyOf(alsoDown);
+  }
+
+  /** Returns the failed starts that the final heal recorded; none for older runs. */
+  public static List<FailedStart> in(History history) {
+    var heal = FinalHeal.position(history);
+    var found = new ArrayList<FailedStart>();
+    if (heal.isPresent()
+        && history.value(heal.getAsInt()) instanceof Map<?, ?> value
+        && value.get(KEY) instanceof List<?> entries) {
+      for (Object entry : entries) {
+        if (entry instanceof Map<?, ?> data && data.get("node") instanceof String node) {
+          found.add(parse(node, data));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Returns whether a process is known to use a node that could not start. */
+  public static IntPredicate ofProcesses(History history) {
+    var failed = in(history).stream().map(FailedStart::node).toList();
+    var nodes = FinalHeal.in(history).map(FinalHeal::nodes).orElse(List.of());
+    return process -> !nodes.isEmpty() && failed.contains(nodes.get(process % nodes.size()));
+  }
+
+  private static FailedStart parse(String node, Map<?, ?> data) {
+    return new FailedStart(
+        node,
+        Boolean.TRUE.equals(data.get("exited")),
+        String.valueOf(data.get("reason")),
+        strings(data.get("log")),
+        strings(data.get("also-down")),
+        Boolean.TRUE.equals(data.get("expected")));
+  }
+
+  private static List<String> strings(@Nullable Object value) {
+    return value instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of();
+  }
+
+  /** Returns a copy that is declared expected, or not. */
+  public FailedStart withExpected(boolean isExpected) {
+    return new FailedStart(node, exited, reason, log, alsoDown, isExpected);
+  }
+
+  /** Returns this as plain data for the history. */
+  public Map<String, Object> data() {
+    var data = new LinkedHashMap<String, Object>();
+    data.put("node", node);
+    data.put("exited", exited);
+    data.put("expected", expected);
+    data.put("also-down", alsoDown);
+    data.put("reason", reason);
+    data.put("log", log);
+    return data;
+  }
+}

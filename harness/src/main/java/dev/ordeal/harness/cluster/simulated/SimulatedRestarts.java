@@ -1,0 +1,64 @@
+package dev.ordeal.harness.cluster.simulated;
+
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.internal.nodes.Supervision;
+import dev.ordeal.history.internal.shared.FailedStart;
+import java.time.Duration;
+import java.util.List;
+
+/** Finds the simulated nodes that still crash at their restart when every fault is healed. */
+final class SimulatedRestarts implements Supervision {
+  private final SimulatedCluster cluster;
+  private final VirtualTime time;
+  private boolean isFinalHeal;
+
+  SimulatedRestarts(SimulatedCluster cluster, VirtualTime time) {
+    this.cluster = cluster;
+    this.time = time;
+  }
+
+  /** Starts a node that is down. In the final heal, a crash is left to {@link #settle}. */
+  void start(Member member) {
+    try {
+      member.start();
+    } catch (Member.CrashAtStart crash) {
+      if (!isFinalHeal) {
+        throw crash;
+      }
+    }
+  }
+
+  @Override
+  public void beginFinalHeal(Duration recovery) {
+    isFinalHeal = true;
+  }
+
+  @Override
+  public List<FailedStart> settle() {
+    var members = cluster.nodes().stream().map(cluster::member).toList();
+    var suspects = members.stream().filter(one -> one.restartCrash().isPresent()).toList();
+    suspects.forEach(this::start);
+    long limit = time.now() + Member.START_NANOS;
+    while (time.now() < limit && suspects.stream().anyMatch(one -> one.life() != null)) {
+      time.runNext(limit);
+    }
+    var alsoDown =
+        members.stream()
+            .filter(one -> one.life() == null && one.restartCrash().isEmpty())
+            .map(Node::name)
+            .toList();
+    return suspects.stream()
+        .flatMap(
+            one ->
+                one.restartCrash().stream()
+                    .map(
+                        why -> new FailedStart(one.name(), true, why, one.tail(), alsoDown, false)))
+        .toList();
+  }
+
+  @Override
+  public void endTrial() {
+    isFinalHeal = false;
+  }
+}

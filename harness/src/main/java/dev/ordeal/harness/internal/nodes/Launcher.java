@@ -1,0 +1,64 @@
+package dev.ordeal.harness.internal.nodes;
+
+import dev.ordeal.harness.cluster.Node;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The steps of a node's start that depend on the backend. A {@link Supervisor} calls them, for
+ * different nodes concurrently. An exception means that the harness failed, and not the node.
+ */
+public interface Launcher {
+
+  /** Returns what the launch has to wait for, such as another program on the node's port. */
+  default Optional<String> obstacle(Node node) {
+    return Optional.empty();
+  }
+
+  /** Launches a node that does not run, and returns before it is ready. */
+  void launch(Node node);
+
+  /** Returns whether the node's process exists. */
+  boolean alive(Node node);
+
+  /** Returns how the node's process ended, if it is known to have: "ended with exit code 3". */
+  Optional<String> end(Node node);
+
+  /** Returns whether the node accepts connections. */
+  boolean listens(Node node);
+
+  /** Returns the port that {@link #listens} tries, for messages. */
+  String port(Node node);
+
+  /** Lets clients through to a node that accepts connections. */
+  void admitClients(Node node);
+
+  /** Returns the readiness check for one launch of the node. */
+  ReadyQuestion question(Node node);
+
+  /** Finishes the start of a node that is ready. */
+  default void ready(Node node) {}
+
+  /** Cleans up after a node that ended before it was ready. */
+  default void exited(Node node) {}
+
+  /** Gives new ports to a node whose first start found one taken; returns whether it did. */
+  default boolean relocate(Node node) {
+    return false;
+  }
+
+  /** Returns how the harness or the machine caused the node's last launch to fail, if it did. */
+  default Optional<String> harnessTrouble(Node node) {
+    return Optional.empty();
+  }
+
+  /** Returns the text that follows the reason of a failed start: hints, the log, the command. */
+  default String explanation(Node node) {
+    return "";
+  }
+
+  /** Returns the last lines that the node has printed. */
+  default List<String> log(Node node) {
+    return List.of();
+  }
+}

@@ -1,0 +1,264 @@
+package dev.ordeal.harness.internal.nodes;
+
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.nodes.StartFailure.Kind;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One start of one node, on a thread of its own. It launches the node, and again with backoff
+ * whenever the node exits, until the node is ready, the start is cancelled, or it has failed.
+ */
+final class NodeStart {
+  private static final Duration POLL = Duration.ofMillis(10);
+  private static final long FIRST_BACKOFF = Duration.ofMillis(100).toNanos();
+  private static final long LONGEST_BACKOFF = Duration.ofSeconds(2).toNanos();
+  private static final long PROBATION = Duration.ofSeconds(3).toNanos();
+  private static final int RELOCATIONS = 4;
+
+  /** The occasion of a start. */
+  enum Mode {
+    /** An exit is retried only while another node's start may remove its cause. */
+    FIRST,
+    /** An exit is retried until the start timeout. */
+    RESTART,
+    /** The node died after it was ready, so it must now stay up for a while to count as ready. */
+    REVIVAL
+  }
+
+  private final Node node;
+  private final Mode mode;
+  private final Launcher launcher;
+  private final StartTimer timer;
+  private final BooleanSupplier allAreStuck;
+  private final long began = System.nanoTime();
+  private final CompletableFuture<Optional<StartFailure>> result = new CompletableFuture<>();
+  private volatile @Nullable ReadyQuestion question;
+  private volatile @Nullable String obstacle;
+  private volatile @Nullable Exit lastExit;
+
+  private record Exit(long launched, StartFailure failure) {}
+
+  /**
+   * Creates a start that has not begun.
+   *
+   * @param allAreStuck whether every pending start of the cluster {@linkplain #isStuck is stuck}
+   */
+  NodeStart(
+      Node node, Mode mode, Launcher launcher, StartTimer timer, BooleanSupplier allAreStuck) {
+    this.node = node;
+    this.mode = mode;
+    this.launcher = launcher;
+    this.timer = timer;
+    this.allAreStuck = allAreStuck;
+  }
+
+  void begin() {
+    var thread = new Thread(this::run, "ordeal-start-" + node.name());
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  Node node() {
+    return node;
+  }
+
+  Mode mode() {
+    return mode;
+  }
+
+  CompletableFuture<Optional<StartFailure>> result() {
+    return result;
+  }
+
+  boolean isPending() {
+    return !result.isDone();
+  }
+
+  /** Returns why this start has failed; empty if it is pending, was cancelled, or succeeded. */
+  Optional<StartFailure> failure() {
+    return result.getNow(Optional.empty());
+  }
+
+  /** Returns why this start has failed, or why it is still pending. */
+  Optional<StartFailure> failureSoFar() {
+    if (!isPending()) {
+      return failure();
+    }
+    var blocked = obstacle;
+    if (blocked != null) {
+      return Optional.of(StartFailure.ofHarness(node.name(), blocked, null));
+    }
+    return decisiveExit().or(() -> Optional.of(notReady()));
+  }
+
+  /** Returns whether the node has exited under the present conditions. */
+  boolean isStuck() {
+    return decisiveExit().isPresent();
+  }
+
+  private Optional<StartFailure> decisiveExit() {
+    return Optional.ofNullable(lastExit)
+        .filter(exit -> timer.isQuietSince(exit.launched()))
+        .map(Exit::failure);
+  }
+
+  /** Ends this start without a failure. When it returns, the start does nothing to the node. */
+  synchronized void cancel() {
+    result.complete(Optional.empty());
+  }
+
+  private synchronized boolean unlessCancelled(Runnable step) {
+    if (!isPending()) {
+      return false;
+    }
+    step.run();
+    return true;
+  }
+
+  private void run() {
+    try {
+      supervise();
+    } catch (RuntimeException | Error thrown) {
+      fail(StartFailure.ofHarness(node.name(), thrown.toString(), thrown));
+    }
+  }
+
+  private void supervise() {
+    boolean isLaunched = mode == Mode.FIRST || launcher.alive(node);
+    long backoff = FIRST_BACKOFF;
+    int relocations = 0;
+    for (; isLaunched || launch(); isLaunched = false) {
+      long launched = isLaunched ? began : System.nanoTime();
+      var exit = awaitReady(launched);
+      if (exit.isEmpty() || !unlessCancelled(() -> launcher.exited(node))) {
+        return;
+      }
+      if (mode == Mode.FIRST && relocations < RELOCATIONS && launcher.relocate(node)) {
+        relocations++;
+      } else {
+        lastExit = new Exit(launched, failure(Kind.EXITED, exit.get()));
+        backOff(backoff);
+        backoff = Math.min(LONGEST_BACKOFF, 2 * backoff);
+      }
+    }
+  }
+
+  /** Returns whether the node was launched. */
+  private boolean launch() {
+    while (isPending()) {
+      var blocked = launcher.obstacle(node);
+      obstacle = blocked.orElse(null);
+      if (blocked.isEmpty()) {
+        return unlessCancelled(() -> launcher.launch(node));
+      }
+      if (timer.isTimedOut(began)) {
+        fail(StartFailure.ofHarness(node.name(), blocked.get(), null));
+      }
+      Waiting.pause(POLL);
+    }
+    return false;
+  }
+
+  /** Returns how the node exited; empty if this start is over. */
+  private Optional<String> awaitReady(long launched) {
+    question = null;
+    while (isPending()) {
+      boolean isReady = isReady(launched);
+      // Another program may have responded on the port of a node that could not take it.
+      var end = launcher.end(node);
+      if (end.isPresent()) {
+        return Optional.of(end.get() + " before it was ready");
+      }
+      if (isReady) {
+        return confirm();
+      }
+      if (timer.isRecoveryOver(launched)) {
+        fail(notReady());
+      }
+      Waiting.pause(POLL);
+    }
+    return Optional.empty();
+  }
+
+  private boolean isReady(long launched) {
+    if (!launcher.listens(node)) {
+      return false;
+    }
+    var asked = question;
+    if (asked == null) {
+      unlessCancelled(() -> launcher.admitClients(node));
+      asked = launcher.question(node);
+      question = asked;
+    }
+    return asked.saysYes(
+        System.nanoTime() + timer.timeout().toNanos(),
+        () -> !isPending() || timer.isRecoveryOver(launched) || launcher.end(node).isPresent());
+  }
+
+  /** Completes the start of a node that is ready; returns how it exited, if it did instead. */
+  private Optional<String> confirm() {
+    long ready = System.nanoTime();
+    while (mode == Mode.REVIVAL && isPending() && System.nanoTime() - ready < PROBATION) {
+      Waiting.pause(POLL);
+      var end = launcher.end(node);
+      if (end.isPresent()) {
+        return Optional.of(end.get() + " right after it was ready");
+      }
+    }
+    unlessCancelled(
+        () -> {
+          launcher.ready(node);
+          timer.reset();
+          result.complete(Optional.empty());
+        });
+    return Optional.empty();
+  }
+
+  private void backOff(long nanos) {
+    long from = System.nanoTime();
+    while (isPending() && System.nanoTime() - from < nanos) {
+      if (mayGiveUp()) {
+        decisiveExit().ifPresent(this::fail);
+      }
+      Waiting.pause(POLL);
+    }
+  }
+
+  /** A failure is final at the first start and in the final heal, so others get to finish. */
+  private boolean mayGiveUp() {
+    return mode == Mode.FIRST
+        ? allAreStuck.getAsBoolean()
+        : timer.isTimedOut(began) && (!timer.isFinalHeal() || allAreStuck.getAsBoolean());
+  }
+
+  private StartFailure notReady() {
+    var asked = question;
+    String port = "its port " + launcher.port(node);
+    String missing =
+        asked == null
+            ? port + " does not accept a connection"
+            : port + " accepts connections, but " + asked.no();
+    double seconds = timer.limit().toMillis() / 1e3;
+    return failure(Kind.NOT_READY, "was not ready within " + seconds + " s: " + missing);
+  }
+
+  private StartFailure failure(Kind kind, String reason) {
+    var trouble = launcher.harnessTrouble(node);
+    return new StartFailure(
+        node.name(),
+        trouble.isPresent() ? Kind.HARNESS : kind,
+        reason + trouble.map(why -> " (" + why + ")").orElse(""),
+        launcher.explanation(node),
+        launcher.log(node),
+        null);
+  }
+
+  private void fail(StartFailure failure) {
+    result.complete(Optional.of(failure));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.ordeal.harness.internal.nodes;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a node did not start.
+ *
+ * @param reason completes a sentence that begins with the node's name
+ * @param explanation follows the reason: hints, the log and the command
+ * @param thrown what a step of the backend threw, if that is the reason
+ */
+record StartFailure(
+    String node,
+    Kind kind,
+    String reason,
+    String explanation,
+    List<String> log,
+    @Nullable Throwable thrown) {
+
+  /** The kinds of failure, the most likely root cause first. */
+  enum Kind {
+    /** The harness or the machine is at fault, and nothing is known of the system. */
+    HARNESS,
+    /** The node ended by itself. */
+    EXITED,
+    /** The node runs, but is not ready. */
+    NOT_READY
+  }
+
+  static StartFailure ofHarness(String node, String reason, @Nullable Throwable thrown) {
+    return new StartFailure(node, Kind.HARNESS, "cannot start: " + reason, "", List.of(), thrown);
+  }
+
+  String message() {
+    return node + " " + reason + explanation;
+  }
+}

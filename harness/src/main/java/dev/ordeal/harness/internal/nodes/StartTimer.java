@@ -1,0 +1,79 @@
+package dev.ordeal.harness.internal.nodes;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures the time that counts against the starts in one cluster. A node may depend on links and
+ * on other nodes, so this <em>quiet</em> time begins anew when the last fault is healed and when
+ * another node becomes ready. Instants are those of {@link System#nanoTime}.
+ */
+final class StartTimer {
+  private final Duration timeout;
+  private long changed = System.nanoTime();
+  private boolean hasFaults;
+  private @Nullable Duration recovery;
+
+  StartTimer(Duration timeout) {
+    this.timeout = timeout;
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  synchronized void reset() {
+    changed = System.nanoTime();
+  }
+
+  synchronized void faultsActive(boolean active) {
+    if (recovery == null && hasFaults != active) {
+      hasFaults = active;
+      reset();
+    }
+  }
+
+  synchronized boolean hasFaults() {
+    return hasFaults;
+  }
+
+  synchronized void beginFinalHeal(Duration recoveryTime) {
+    recovery = recoveryTime;
+    hasFaults = false;
+    reset();
+  }
+
+  synchronized void endTrial() {
+    recovery = null;
+    hasFaults = false;
+  }
+
+  synchronized boolean isFinalHeal() {
+    return recovery != null;
+  }
+
+  /** Returns whether all time since an instant was quiet. */
+  synchronized boolean isQuietSince(long instant) {
+    return !hasFaults && instant - changed >= 0;
+  }
+
+  /** Returns whether a whole start timeout of quiet time has passed since an instant. */
+  boolean isTimedOut(long since) {
+    return quiet(since).compareTo(timeout) > 0;
+  }
+
+  /** Returns whether, in the final heal, the recovery time has passed as well. */
+  synchronized boolean isRecoveryOver(long since) {
+    return recovery != null && quiet(since).compareTo(limit()) > 0;
+  }
+
+  /** Returns how long a node that runs has to become ready. */
+  synchronized Duration limit() {
+    return recovery == null ? timeout : timeout.plus(recovery);
+  }
+
+  private synchronized Duration quiet(long since) {
+    long now = System.nanoTime();
+    return Duration.ofNanos(hasFaults ? 0 : Math.min(now - since, now - changed));
+  }
+}

@@ -1,0 +1,30 @@
+package dev.ordeal.harness.internal.nodes;
+
+import dev.ordeal.history.internal.shared.FailedStart;
+import java.time.Duration;
+import java.util.List;
+
+/** The capability by which a trial tells a cluster's node lifecycle which phase it is in. */
+public interface Supervision {
+
+  /** Reports whether any fault is active. Time under a fault does not count against a start. */
+  default void faultsActive(boolean active) {}
+
+  /**
+   * Begins the final heal. From now on, a start that fails because of the node throws nothing and
+   * is not repeated; {@link #settle} returns it. Idempotent.
+   *
+   * @param recovery the time beyond the start timeout for a node that runs but is not ready
+   */
+  void beginFinalHeal(Duration recovery);
+
+  /**
+   * Waits until every node that was restarted is up or has failed for good, and returns the latter.
+   *
+   * @throws IllegalStateException if the harness is why a node cannot start
+   */
+  List<FailedStart> settle();
+
+  /** Ends the trial; the cluster may serve another one. */
+  void endTrial();
+}

@@ -1,0 +1,253 @@
+package dev.ordeal.harness.internal.nodes;
+
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.nodes.NodeStart.Mode;
+import dev.ordeal.harness.internal.nodes.StartFailure.Kind;
+import dev.ordeal.history.internal.shared.FailedStart;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The lifecycle of the real nodes of one cluster, whatever the backend. All nodes of a request are
+ * launched before any is waited for, since a node may need the others to become ready. Each {@link
+ * NodeStart} runs in the background, and callers only wait for it. Thread-safe.
+ */
+public final class Supervisor implements Supervision {
+  private static final long LOOK = Duration.ofMillis(20).toNanos();
+
+  private final Supplier<List<Node>> nodes;
+  private final Launcher launcher;
+  private final StartTimer timer;
+
+  /** The latest start of each node that should be up. A node that was ended on purpose has none. */
+  private final Map<String, NodeStart> starts = new ConcurrentSkipListMap<>();
+
+  private boolean closed;
+
+  /** Creates the supervisor of these nodes, of which none has been started. */
+  public Supervisor(Supplier<List<Node>> nodes, Launcher launcher, Duration startTimeout) {
+    this.nodes = nodes;
+    this.launcher = launcher;
+    this.timer = new StartTimer(startTimeout);
+  }
+
+  /**
+   * Waits until all nodes, which the caller has launched for the first time, are ready.
+   *
+   * @throws SetupFailure if one is not
+   */
+  public void awaitFirstStart() {
+    List<NodeStart> all = nodes.get().stream().map(node -> register(node, Mode.FIRST)).toList();
+    long began = System.nanoTime();
+    all.forEach(NodeStart::begin);
+    while (!areDone(all) && !timer.isTimedOut(began)) {
+      if (!failures(all, NodeStart::failure).isEmpty()) {
+        break;
+      }
+    }
+    var failures = failures(all, NodeStart::failureSoFar);
+    all.forEach(NodeStart::cancel);
+    raise(failures, SetupFailure::new);
+    if (isClosed()) {
+      throw new SetupFailure("the cluster was closed before its nodes were ready");
+    }
+  }
+
+  /**
+   * Starts those of the nodes that are not up, and waits for them. It also returns for a node that
+   * is ended again meanwhile, and after the start timeout while faults are active; the start then
+   * continues in the background.
+   *
+   * @throws IllegalStateException if a node is not ready after a start timeout without faults
+   */
+  public void start(Collection<Node> wanted) {
+    boolean isFinalHeal = timer.isFinalHeal();
+    var all = wanted.stream().map(this::ensureStarted).toList();
+    var failures = await(all);
+    raise(isFinalHeal ? ofHarness(failures) : failures, IllegalStateException::new);
+  }
+
+  /** Cancels the start of a node that the caller is about to end. */
+  public void ending(Node node) {
+    NodeStart start;
+    synchronized (this) {
+      start = starts.remove(node.name());
+    }
+    if (start != null) {
+      start.cancel();
+    }
+  }
+
+  /** Cancels all starts, and rejects further ones. */
+  public void close() {
+    synchronized (this) {
+      closed = true;
+    }
+    starts.values().forEach(NodeStart::cancel);
+  }
+
+  @Override
+  public void faultsActive(boolean active) {
+    timer.faultsActive(active);
+  }
+
+  @Override
+  public synchronized void beginFinalHeal(Duration recovery) {
+    if (!timer.isFinalHeal()) {
+      timer.beginFinalHeal(recovery);
+      starts.values().stream()
+          .filter(start -> start.failure().isPresent())
+          .forEach(start -> begin(start.node(), Mode.RESTART));
+      reviveDead();
+    }
+  }
+
+  @Override
+  public List<FailedStart> settle() {
+    await(List.copyOf(starts.values()));
+    reviveDead();
+    var failures = await(List.copyOf(starts.values()));
+    raise(ofHarness(failures), IllegalStateException::new);
+    var failed = failures.stream().map(StartFailure::node).toList();
+    var alsoDown =
+        nodes.get().stream()
+            .filter(node -> !failed.isEmpty() && !failed.contains(node.name()))
+            .filter(node -> !launcher.alive(node))
+            .map(Node::name)
+            .toList();
+    return failures.stream()
+        .map(
+            one ->
+                new FailedStart(
+                    one.node(),
+                    one.kind() == Kind.EXITED,
+                    one.reason(),
+                    one.log(),
+                    alsoDown,
+                    false))
+        .toList();
+  }
+
+  @Override
+  public void endTrial() {
+    timer.endTrial();
+  }
+
+  /** Starts the nodes that became ready after a restart, and then died. */
+  private synchronized void reviveDead() {
+    starts.values().stream()
+        .filter(start -> start.mode() == Mode.RESTART)
+        .filter(start -> !start.isPending() && start.failure().isEmpty())
+        .filter(start -> !launcher.alive(start.node()))
+        .forEach(start -> begin(start.node(), Mode.REVIVAL));
+  }
+
+  private synchronized NodeStart ensureStarted(Node node) {
+    var latest = starts.get(node.name());
+    return closed || latest == null || isObsolete(latest) ? begin(node, Mode.RESTART) : latest;
+  }
+
+  /** The final heal spends the start timeout on a node only once. */
+  private boolean isObsolete(NodeStart start) {
+    return !start.isPending()
+        && start
+            .failure()
+            .map(failure -> !timer.isFinalHeal() || failure.thrown() != null)
+            .orElseGet(() -> !launcher.alive(start.node()));
+  }
+
+  private NodeStart begin(Node node, Mode mode) {
+    var start = register(node, mode);
+    start.begin();
+    return start;
+  }
+
+  private synchronized NodeStart register(Node node, Mode mode) {
+    if (closed) {
+      throw new IllegalStateException("the cluster is closed");
+    }
+    if (nodes.get().stream().noneMatch(known -> known.name().equals(node.name()))) {
+      throw new IllegalArgumentException(node.name() + " is no node of this cluster");
+    }
+    var start = new NodeStart(node, mode, launcher, timer, this::allAreStuck);
+    starts.put(node.name(), start);
+    return start;
+  }
+
+  private synchronized boolean isClosed() {
+    return closed;
+  }
+
+  private boolean allAreStuck() {
+    return starts.values().stream().filter(NodeStart::isPending).allMatch(NodeStart::isStuck);
+  }
+
+  /** Waits for starts, and returns their failures. In the final heal, they end by themselves. */
+  private List<StartFailure> await(List<NodeStart> all) {
+    long began = System.nanoTime();
+    while (!areDone(all)) {
+      if (timer.isFinalHeal()) {
+        continue;
+      }
+      if (timer.isTimedOut(began)) {
+        return failures(all, NodeStart::failureSoFar);
+      }
+      // A nemesis that runs one op at a time cannot heal its faults while it waits here.
+      if (timer.hasFaults() && System.nanoTime() - began > timer.timeout().toNanos()) {
+        break;
+      }
+    }
+    return failures(all, NodeStart::failure);
+  }
+
+  /** Waits a moment for the starts to end, and returns whether they have. */
+  private static boolean areDone(List<NodeStart> all) {
+    var results = all.stream().map(NodeStart::result).toArray(CompletableFuture<?>[]::new);
+    try {
+      Waiting.get(CompletableFuture.allOf(results), LOOK);
+      return true;
+    } catch (TimeoutException | ExecutionException notYet) {
+      return false;
+    }
+  }
+
+  private static List<StartFailure> failures(
+      List<NodeStart> all, Function<NodeStart, Optional<StartFailure>> failure) {
+    return all.stream()
+        .flatMap(start -> failure.apply(start).stream())
+        .sorted(Comparator.comparing(StartFailure::kind).thenComparing(StartFailure::node))
+        .toList();
+  }
+
+  private static List<StartFailure> ofHarness(List<StartFailure> failures) {
+    return failures.stream().filter(failure -> failure.kind() == Kind.HARNESS).toList();
+  }
+
+  /** Throws the first failure, if there is one, with the others attached. */
+  private static void raise(
+      List<StartFailure> failures, Function<String, RuntimeException> exception) {
+    if (failures.isEmpty()) {
+      return;
+    }
+    var first = failures.get(0);
+    if (first.thrown() instanceof Error error) {
+      throw error;
+    }
+    var raised =
+        first.thrown() instanceof RuntimeException own ? own : exception.apply(first.message());
+    failures.stream().skip(1).forEach(one -> raised.addSuppressed(exception.apply(one.message())));
+    throw raised;
+  }
+}

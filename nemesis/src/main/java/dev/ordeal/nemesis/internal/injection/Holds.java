@@ -1,0 +1,27 @@
+package dev.ordeal.nemesis.internal.injection;
+
+import dev.ordeal.harness.cluster.Node;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Records which injections of one nemesis hold which nodes down. Thread-safe. */
+public final class Holds {
+  private final Set<Hold> holds = ConcurrentHashMap.newKeySet();
+
+  private record Hold(Outage holder, String node) {}
+
+  /** Creates a record in which no node is held down. */
+  public Holds() {}
+
+  void add(Outage holder, Node node) {
+    holds.add(new Hold(holder, node.name()));
+  }
+
+  void remove(Outage holder, Node node) {
+    holds.remove(new Hold(holder, node.name()));
+  }
+
+  boolean isHeld(Node node) {
+    return holds.stream().anyMatch(hold -> hold.node().equals(node.name()));
+  }
+}
