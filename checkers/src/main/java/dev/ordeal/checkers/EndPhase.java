@@ -1,5 +1,7 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
@@ -42,11 +44,17 @@ public final class EndPhase {
   /** Whether no fault was injected, or the last thing that the nemesis did was to end one. */
   public static boolean isCalm(History history) {
     for (int at = history.size() - 1; at >= 0; at--) {
-      if (history.process(at) == Op.NEMESIS && !TriggersOf.isTrigger(history.f(at))) {
-        return history.type(at) == Type.INFO && ends(history, at);
+      if (history.process(at) == Op.NEMESIS && !PlanMarks.isMark(history.f(at))) {
+        return history.type(at) == Type.INFO && ends(history, at) && !hasActiveFault(history);
       }
     }
     return true;
+  }
+
+  /** Faults with an id are healed one by one, so the last heal may have left others active. */
+  private static boolean hasActiveFault(History history) {
+    return FaultTimeline.inferred(history).faults().stream()
+        .anyMatch(fault -> !fault.id().isEmpty() && !fault.isHealed());
   }
 
   /** Who kills processes ends that by a start; to others it is the start of a fault. */

@@ -1,24 +1,21 @@
 package dev.ordeal.checkers;
 
-import dev.ordeal.checkers.Evidence.Tally;
+import dev.ordeal.checkers.internal.evidence.Holders;
+import dev.ordeal.checkers.internal.evidence.RunEvidence;
+import dev.ordeal.checkers.internal.evidence.UnaskedNodes;
+import dev.ordeal.checkers.internal.liveness.NodeLiveness;
+import dev.ordeal.checkers.internal.liveness.NodeResponses;
+import dev.ordeal.checkers.internal.recovery.NodeRecovery;
+import dev.ordeal.checkers.internal.recovery.RecoveryMeter;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.timeline.internal.shared.RecordedFaults;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Op;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The evidence that a history itself gives: what was done, and which faults it met. */
 public final class EvidenceOf {
-  /** Enough to tell what is common from what is not. */
-  private static final int ERRORS_MAX = 100_000;
-
-  private static final Gap NOBODY = new Gap(Gap.Cause.OTHER, "No client did anything.");
-
-  private static final int TYPES = Op.Type.values().length;
-
   private EvidenceOf() {}
 
   /** As below, with nothing expected beyond the default. */
@@ -41,21 +38,7 @@ public final class EvidenceOf {
    */
   public static Evidence history(
       History history, Map<String, String> faultKinds, Expectations expected) {
-    var injections = Injection.of(history, faultKinds);
-    var tallies = tallies(history);
-    var gaps = new ArrayList<Gap>();
-    if (tallies.isEmpty()) {
-      gaps.add(NOBODY);
-    }
-    gaps.addAll(Successes.of(history, faultKinds, injections).gaps(tallies, expected));
-    var faults = new FaultTallies(history, faultKinds, injections);
-    faultKinds.keySet().forEach(kind -> faults.gap(kind).ifPresent(gaps::add));
-    TriggersOf.gaps(history).forEach(text -> gaps.add(new Gap(Gap.Cause.OTHER, text)));
-    var standstill = new Standstill(AvailabilityOf.history(history, injections, expected.exempt()));
-    gaps.addAll(standstill.gaps());
-    var notes = new ArrayList<>(SuspiciousEndings.of(history));
-    notes.addAll(standstill.notes());
-    return new Evidence(tallies, faults.all(), List.of(), notes).and(Evidence.missing(gaps));
+    return RunEvidence.planned(FaultTimeline.of(history, faultKinds), expected);
   }
 
   /**
@@ -66,26 +49,7 @@ public final class EvidenceOf {
    * to judge, that nothing succeeded after a fault, and what probes of ours did not see.
    */
   public static Evidence recorded(History history) {
-    var roles = new RecordedFaults(history);
-    var injections = Injection.of(history, roles);
-    var tallies = tallies(history);
-    var faults = new FaultTallies(history, roles.kinds(), injections);
-    var gaps = new ArrayList<>(faults.leaveUnprobed(injections));
-    var standstill = new Standstill(AvailabilityOf.history(history, injections, Set.of()));
-    if (tallies.isEmpty()) {
-      gaps.add(NOBODY);
-    } else {
-      gaps.addAll(standstill.gaps());
-      gaps.addAll(standstill.silences(roles.momentary()));
-    }
-    var notes = new ArrayList<>(standstill.notes());
-    notes.addAll(standstill.unmet(faults.unmet()));
-    notes.addAll(Successes.of(history, Map.of(), List.of()).nevers());
-    if (roles.kinds().isEmpty() && !roles.others().isEmpty()) {
-      notes.add(
-          "The nemesis began no fault, but did this: " + String.join(", ", roles.others()) + ".");
-    }
-    return new Evidence(tallies, faults.all(), List.of(), notes).and(Evidence.missing(gaps));
+    return RunEvidence.imported(history);
   }
 
   /** Which functions of the nemesis inject in such a history, each with one that heals it. */
@@ -134,59 +98,22 @@ public final class EvidenceOf {
       Expectations expected,
       List<String> nodes,
       Duration recovery) {
-    var responses = new NodeResponses(history, faultKinds, nodes, expected.exempt());
+    var timeline = FaultTimeline.of(history, faultKinds);
+    var responses = new NodeResponses(timeline, nodes, expected.exempt());
     var unasked = UnaskedNodes.gap(history, nodes).stream().toList();
     var observed =
         verdict
-            .withEvidence(history(history, faultKinds, expected))
+            .withEvidence(RunEvidence.planned(timeline, expected))
             .withEvidence(new Evidence(Map.of(), Map.of(), unasked));
     var complete =
-        RecoveryOf.cluster(history, faultKinds, responses)
-            .addedTo(NodeLiveness.addedTo(observed, history, faultKinds, responses, recovery));
+        RecoveryMeter.measure(timeline, nodes.size() > 1)
+            .withNodes(NodeRecovery.of(timeline, responses))
+            .addedTo(NodeLiveness.addedTo(observed, timeline, responses, recovery));
     return expected
         .lease()
         .filter(any -> !nodes.isEmpty())
-        .map(lease -> Holders.of(history, Injection.of(history, faultKinds), lease, nodes))
+        .map(lease -> Holders.of(timeline, lease, nodes))
         .map(holders -> complete.withEvidence(holders.evidence()))
         .orElse(complete);
-  }
-
-  private static Map<String, Tally> tallies(History history) {
-    var counts = new LinkedHashMap<String, int[]>();
-    for (int at = 0; at < history.size(); at++) {
-      if (isInvocation(history, at)) {
-        int outcome = history.outcome(at).ordinal();
-        counts.computeIfAbsent(history.f(at), any -> new int[TYPES])[outcome]++;
-      }
-    }
-    var tallies = new LinkedHashMap<String, Tally>();
-    counts.forEach(
-        (f, by) -> {
-          int ok = by[Op.Type.OK.ordinal()];
-          int fail = by[Op.Type.FAIL.ordinal()];
-          int info = by[Op.Type.INFO.ordinal()];
-          tallies.put(f, new Tally(ok + fail + info, ok, fail, info));
-        });
-    return tallies;
-  }
-
-  private static boolean isInvocation(History history, int at) {
-    return history.type(at) == Op.Type.INVOKE && history.process(at) != Op.NEMESIS;
-  }
-
-  private static String times(int number) {
-    return number == 1 ? "once" : number + " times";
-  }
-
-  /** What operations failed of most often, as far as anybody said. */
-  static String mostOften(List<Object> errors) {
-    var counts = new LinkedHashMap<String, Integer>();
-    errors.stream()
-        .limit(ERRORS_MAX)
-        .forEach(error -> counts.merge(String.valueOf(error), 1, Integer::sum));
-    return counts.entrySet().stream()
-        .max(Map.Entry.comparingByValue())
-        .map(most -> times(most.getValue()) + ": " + most.getKey())
-        .orElse("");
   }
 }

@@ -1,5 +1,7 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.List;
@@ -20,18 +22,16 @@ public record FaultSpan(
 
   /** The faults of a history, in the order in which they began. */
   public static List<FaultSpan> of(History history) {
-    return Injection.of(history, new RecordedFaults(history)).stream()
-        .map(injection -> of(history, injection))
-        .toList();
+    return FaultTimeline.inferred(history).faults().stream().map(FaultSpan::of).toList();
   }
 
-  private static FaultSpan of(History history, Injection injection) {
+  private static FaultSpan of(AppliedFault fault) {
     return new FaultSpan(
-        injection.kind(),
-        history.time(injection.begin()),
-        history.time(injection.done()),
-        injection.isHealed() ? history.time(injection.healing(history)) : Long.MAX_VALUE,
-        injection.isHealed() ? history.time(injection.end()) : Long.MAX_VALUE,
-        history.get(injection.done()));
+        fault.kind(),
+        fault.began().time(),
+        fault.applied().time(),
+        fault.healing().time(),
+        fault.healed().time(),
+        fault.injection());
   }
 }

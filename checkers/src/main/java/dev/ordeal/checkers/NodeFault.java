@@ -1,12 +1,13 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a fault did to one node, as the nemesis told it. Times are nanoseconds since the trial
@@ -51,9 +52,9 @@ public record NodeFault(
    */
   public static List<NodeFault> of(History history, Collection<String> nodes) {
     var faults = new ArrayList<NodeFault>();
-    for (FaultSpan fault : FaultSpan.of(history)) {
+    for (AppliedFault fault : FaultTimeline.inferred(history).faults()) {
       for (String node : nodes) {
-        if (isHit(node, fault.injection().value(), nodes.size())) {
+        if (fault.targets().hit(node, nodes.size())) {
           faults.add(of(fault, node));
         }
       }
@@ -61,48 +62,19 @@ public record NodeFault(
     return faults;
   }
 
-  private static NodeFault of(FaultSpan fault, String node) {
+  private static NodeFault of(AppliedFault fault, String node) {
     return new NodeFault(
         node,
         BY_KIND.getOrDefault(fault.kind(), How.DISTURBED),
-        fault.asked(),
-        fault.done(),
-        fault.healing(),
-        fault.healed(),
+        fault.began().time(),
+        fault.applied().time(),
+        fault.healing().time(),
+        fault.healed().time(),
         fault.injection());
   }
 
   /** Whether something that lasted from here to there may have met it. */
   public boolean meets(long from, long to) {
     return asked <= to && healed >= from;
-  }
-
-  /**
-   * Whether a fault met a node: it is named among those that were hit, or it does not hear most
-   * others, or they not it.
-   *
-   * @param info what the nemesis reported of the fault
-   * @param nodes how many there are
-   */
-  static boolean isHit(String node, @Nullable Object info, int nodes) {
-    if (!(info instanceof Map<?, ?> done)) {
-      return false;
-    }
-    if (done.get("nodes") instanceof List<?> hit) {
-      return hit.contains(node);
-    }
-    return done.values().stream()
-        .filter(Map.class::isInstance)
-        .map(Map.class::cast)
-        .anyMatch(deaf -> isCutOff(node, deaf, nodes));
-  }
-
-  private static boolean isCutOff(String node, Map<?, ?> deaf, int nodes) {
-    long unheard = deaf.get(node) instanceof Collection<?> speakers ? speakers.size() : 0;
-    long unhearing =
-        deaf.values().stream()
-            .filter(speakers -> speakers instanceof Collection<?> all && all.contains(node))
-            .count();
-    return 2 * Math.max(unheard, unhearing) > nodes - 1;
   }
 }

@@ -16,24 +16,18 @@ public record Phase(Part part, String kind) {
   /** The parts; an operation belongs to all that its beginning lies in. */
   public enum Part {
     /** The whole trial. */
-    ANYTIME("ever ok"),
+    ANYTIME,
     /** Before the first fault was injected. */
-    BEFORE("ok before the first fault"),
+    BEFORE,
     /** While a fault was in force; an operation must end there, too. */
-    DURING("ok during a fault"),
+    DURING,
     /** When a fault had come and gone, and no fault was in force. */
-    AFTER("ok after a fault was healed"),
+    AFTER,
     /** After everything was healed, when the final generator runs. */
-    END("ok in the end, after everything was healed");
+    END;
 
     /** How a gap ends when no operation lay in the phase at all. */
     public static final String UNTRIED = ": nobody tried.";
-
-    private final String words;
-
-    Part(String words) {
-      this.words = words;
-    }
 
     /**
      * Returns the part that the sentence of a stored gap is about, if any.
@@ -50,8 +44,6 @@ public record Phase(Part part, String kind) {
           .map(Gap::part);
     }
   }
-
-  private static final String DURING_KIND = "ok during ";
 
   /** The whole trial. */
   public static final Phase ANYTIME = new Phase(Part.ANYTIME, "");
@@ -100,10 +92,5 @@ public record Phase(Part part, String kind) {
       }
     }
     throw new IllegalArgumentException("no phase is called " + word);
-  }
-
-  /** As the end of a sentence: {@code ok during kill}. */
-  String words() {
-    return kind.isEmpty() ? part.words : DURING_KIND + kind;
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.timeline.internal.shared.NemesisValue;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
@@ -103,8 +104,9 @@ public final class Progress implements Checker {
       return withoutEnd(history);
     }
     Op heal = history.get(begin.getAsInt());
-    if (heal.value() instanceof Map<?, ?> map && map.containsKey("failed")) {
-      return Verdict.unknown("the heal failed: " + map.get("failed"));
+    var failure = NemesisValue.of(heal.value()).failure();
+    if (failure.isPresent()) {
+      return Verdict.unknown("the heal failed: " + failure.get());
     }
     return judge(history, heal);
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
@@ -39,13 +40,13 @@ public final class TriggersOf {
   }
 
   /**
-   * Whether the nemesis did something there: that it watches for something, and that this came,
-   * harms nobody.
+   * Returns whether the op at a position completes an injection or a heal. Marks of the plan, such
+   * as a trigger or a skipped turn, do not.
    */
   public static boolean isFault(History history, int at) {
     return history.process(at) == Op.NEMESIS
         && history.type(at) == Op.Type.INFO
-        && !isTrigger(history.f(at));
+        && !PlanMarks.isMark(history.f(at));
   }
 
   /** Whether the nemesis only says by this that it waits for something, or that it came. */
@@ -78,20 +79,6 @@ public final class TriggersOf {
           triggers.add(new Trigger(what.get(0), what.get(1), ids.size(), times));
         });
     return triggers;
-  }
-
-  /** A sentence for each that never happened. */
-  static List<String> gaps(History history) {
-    return history(history).stream()
-        .filter(trigger -> trigger.hits().isEmpty())
-        .map(
-            trigger ->
-                "What the plan waited for never happened: "
-                    + trigger.when()
-                    + "; so this was not done: "
-                    + trigger.plan()
-                    + ".")
-        .toList();
   }
 
   private static String text(Op op, String key) {

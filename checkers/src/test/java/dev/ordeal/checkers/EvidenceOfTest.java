@@ -116,9 +116,9 @@ class EvidenceOfTest {
         5s nemesis info %1$s {bit true, probe "3 writes refused"}
         """;
     assertThat(of(two.formatted("join")).faults())
-        .isEqualTo(Map.of("cut", new FaultTally(2, 2, 1, 1)));
+        .isEqualTo(Map.of("cut", new FaultTally(2, 2, 2, 1)));
     assertThat(of(two.formatted("heal")).faults())
-        .isEqualTo(Map.of("cut", new FaultTally(2, 0, 1, 0)));
+        .isEqualTo(Map.of("cut", new FaultTally(2, 0, 2, 0)));
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Recovery.Comeback;
 import dev.ordeal.checkers.Recovery.Healed;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;
@@ -29,7 +31,7 @@ class RecoveryFuzzTest {
     for (long seed = 0; seed < HISTORIES; seed++) {
       History history = random(new SplittableRandom(seed));
       Recovery recovery = RecoveryOf.history(history, KINDS);
-      var injections = Injection.of(history, KINDS);
+      var injections = FaultTimeline.of(history, KINDS).faults();
       for (int i = 0; i < injections.size(); i++) {
         Healed healed = recovery.faults().get(i);
         Optional<Duration> after = healed.firstOk().map(Comeback::after);
@@ -55,12 +57,15 @@ class RecoveryFuzzTest {
 
   /** Ticks that are calm, from when it is healed and asked for to the first ok. */
   private static Optional<Duration> firstOk(
-      History history, List<Injection> injections, Injection fault) {
+      History history, List<AppliedFault> injections, AppliedFault fault) {
     if (!fault.isHealed()) {
       return Optional.empty();
     }
-    long asked = isInFlight(history, fault.end()) ? history.time(fault.end()) : -1;
-    for (int at = fault.end() + 1; at < history.size(); at++) {
+    long asked =
+        isInFlight(history, fault.healed().position())
+            ? history.time(fault.healed().position())
+            : -1;
+    for (int at = fault.healed().position() + 1; at < history.size(); at++) {
       boolean isClient = history.process(at) != Op.NEMESIS;
       if (isClient && asked < 0) {
         asked = history.time(at);
@@ -86,15 +91,15 @@ class RecoveryFuzzTest {
     return false;
   }
 
-  private static boolean isStorm(History history, List<Injection> injections, long time) {
+  private static boolean isStorm(History history, List<AppliedFault> injections, long time) {
     return injections.stream()
         .anyMatch(
             one ->
-                history.time(one.begin()) <= time
-                    && (!one.isHealed() || time < history.time(one.end())));
+                history.time(one.began().position()) <= time
+                    && (!one.isHealed() || time < history.time(one.healed().position())));
   }
 
-  private static long began(History history, List<Injection> injections) {
+  private static long began(History history, List<AppliedFault> injections) {
     return history
         .operations()
         .filter(
@@ -102,8 +107,8 @@ class RecoveryFuzzTest {
                 injections.stream()
                     .anyMatch(
                         one ->
-                            one.begin() < operation.invoke().index()
-                                && operation.invoke().index() < one.end()))
+                            one.began().position() < operation.invoke().index()
+                                && operation.invoke().index() < one.healed().position()))
         .count();
   }
 

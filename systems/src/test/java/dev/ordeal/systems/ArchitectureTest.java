@@ -11,7 +11,10 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.ordeal.checkers.AvailabilityOf;
 import dev.ordeal.checkers.Checkers;
+import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.RecoveryOf;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -161,13 +164,16 @@ class ArchitectureTest {
     }
   }
 
-  /** But for the list that has all checkers by name, and so knows the packages that know it. */
+  /** The facades are exempt: they forward to packages that use the types beside them. */
   @Test
   void the_packages_of_the_checkers_form_no_cycle() {
     var classes =
         CLASSES
             .that(resideIn(packages("checkers")))
-            .that(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(Checkers.class)));
+            .that(
+                DescribedPredicate.not(
+                    JavaClass.Predicates.belongToAnyOf(
+                        Checkers.class, EvidenceOf.class, AvailabilityOf.class, RecoveryOf.class)));
     slices().matching("dev.ordeal.(**)").should().beFreeOfCycles().check(classes);
   }
 

@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.routes;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.FaultSpan;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
@@ -137,8 +137,8 @@ record Reachability(Mesh mesh, long within) {
     Attempt first = silence.tries.get(0);
     Stream<Op> broken =
         silence.rest.faults().stream()
-            .max(Comparator.comparingLong(FaultSpan::done))
-            .map(FaultSpan::injection)
+            .max(Comparator.comparingLong(fault -> fault.applied().time()))
+            .map(AppliedFault::injection)
             .stream();
     Attempt last = silence.last();
     var witness =

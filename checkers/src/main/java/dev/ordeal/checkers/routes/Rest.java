@@ -1,18 +1,17 @@
 package dev.ordeal.checkers.routes;
 
-import dev.ordeal.checkers.FaultSpan;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A time in which no link and no node changed, so that it is known who could reach whom.
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param deaf the nodes that no client could ask
  * @param faults those that were in force, in the order in which they began
  */
-record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<FaultSpan> faults) {
+record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFault> faults) {
   private static final String CLIENTS = "clients";
   private static final Set<String> STOPS =
       Set.of("kill", "stop", "power-loss", "torn-write", "pause");
@@ -36,7 +35,7 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<FaultSpan> 
 
   /** All of them, in their order. */
   static List<Rest> of(History history, Mesh mesh) {
-    List<FaultSpan> faults = FaultSpan.of(history);
+    List<AppliedFault> faults = FaultTimeline.inferred(history).faults();
     var rests = new ArrayList<Rest>();
     long since = 0;
     for (Change change : changes(history, faults)) {
@@ -52,14 +51,14 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<FaultSpan> 
     return rests;
   }
 
-  private static List<Change> changes(History history, List<FaultSpan> faults) {
+  private static List<Change> changes(History history, List<AppliedFault> faults) {
     var changes = new ArrayList<Change>();
-    for (FaultSpan fault : faults) {
+    for (AppliedFault fault : faults) {
       if (isKnown(fault)) {
-        changes.add(new Change(fault.asked(), fault.done()));
-        changes.add(new Change(fault.healing(), restarted(history, fault)));
+        changes.add(new Change(fault.began().time(), fault.applied().time()));
+        changes.add(new Change(fault.healing().time(), restarted(history, fault)));
       } else {
-        changes.add(new Change(fault.asked(), restarted(history, fault)));
+        changes.add(new Change(fault.began().time(), restarted(history, fault)));
       }
     }
     changes.sort(Comparator.comparingLong(Change::begin));
@@ -69,18 +68,18 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<FaultSpan> 
   /**
    * Returns when a fault's heal was over: a node that still refuses connections has not come back.
    */
-  private static long restarted(History history, FaultSpan fault) {
-    return stopped(fault).orElse(List.of()).stream()
+  private static long restarted(History history, AppliedFault fault) {
+    return fault.targets().nodes().stream()
         .mapToLong(node -> accepts(history, node, fault))
-        .reduce(fault.healed(), Math::max);
+        .reduce(fault.healed().time(), Math::max);
   }
 
-  private static long accepts(History history, @Nullable Object node, FaultSpan fault) {
+  private static long accepts(History history, String node, AppliedFault fault) {
     boolean hasRefused = false;
     for (int at = fault.injection().index(); at < history.size(); at++) {
       if (history.process(at) == Op.NEMESIS
           || !history.type(at).completes()
-          || history.time(history.partner(at)) <= fault.healed()) {
+          || history.time(history.partner(at)) <= fault.healed().time()) {
         continue;
       }
       // A client that could not even be opened does not record its node.
@@ -88,64 +87,40 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<FaultSpan> 
       if (history.cause(at) == FailureCause.NOT_SENT) {
         hasRefused |= from == null || from.equals(node);
       } else if (from != null && from.equals(node)) {
-        return hasRefused ? history.time(at) : fault.healed();
+        return hasRefused ? history.time(at) : fault.healed().time();
       }
     }
-    return hasRefused ? Long.MAX_VALUE : fault.healed();
+    return hasRefused ? Long.MAX_VALUE : fault.healed().time();
   }
 
-  private static boolean isKnown(FaultSpan fault) {
+  private static boolean isKnown(AppliedFault fault) {
     return fault.kind().equals("partition")
-        ? !broken(fault).isEmpty()
-        : STOPS.contains(fault.kind()) && stopped(fault).isPresent();
+        ? !fault.targets().links().isEmpty()
+        : STOPS.contains(fault.kind()) && !fault.targets().nodes().isEmpty();
   }
 
-  private static Rest between(long begin, long end, Mesh mesh, List<FaultSpan> faults) {
+  private static Rest between(long begin, long end, Mesh mesh, List<AppliedFault> faults) {
     var inForce =
-        faults.stream().filter(one -> one.done() <= begin && one.healing() >= end).toList();
-    var stopped = new HashSet<Object>();
-    var broken = new HashSet<List<Object>>();
-    for (FaultSpan fault : inForce) {
-      stopped(fault).ifPresent(stopped::addAll);
-      broken.addAll(broken(fault));
+        faults.stream()
+            .filter(one -> one.applied().time() <= begin && one.healing().time() >= end)
+            .toList();
+    var stopped = new HashSet<String>();
+    var broken = new HashSet<Link>();
+    for (AppliedFault fault : inForce) {
+      stopped.addAll(fault.targets().nodes());
+      broken.addAll(fault.targets().links());
     }
     var deaf = new HashSet<String>();
     for (String node : mesh.neighbours().keySet()) {
       boolean isCutOff =
-          broken.contains(List.of(CLIENTS, node)) || broken.contains(List.of(node, CLIENTS));
+          broken.contains(new Link(CLIENTS, node)) || broken.contains(new Link(node, CLIENTS));
       if (isCutOff || stopped.contains(node)) {
         deaf.add(node);
       }
     }
     Mesh whole =
-        mesh.with((from, to) -> !stopped.contains(from) && !broken.contains(List.of(from, to)));
+        mesh.with((from, to) -> !stopped.contains(from) && !broken.contains(new Link(from, to)));
     return new Rest(begin, end, whole, deaf, inForce);
-  }
-
-  /** The nodes that did nothing, if the fault names any. */
-  private static Optional<Collection<?>> stopped(FaultSpan fault) {
-    return fault.injection().value() instanceof Map<?, ?> done
-            && done.get("nodes") instanceof Collection<?> nodes
-        ? Optional.of(nodes)
-        : Optional.empty();
-  }
-
-  /** The links that carried nothing, each as who spoke and who did not hear it. */
-  private static Set<List<Object>> broken(FaultSpan fault) {
-    var broken = new HashSet<List<Object>>();
-    if (fault.injection().value() instanceof Map<?, ?> done) {
-      for (Object shape : done.values()) {
-        if (shape instanceof Map<?, ?> unheard) {
-          unheard.forEach(
-              (node, speakers) -> {
-                if (node != null && speakers instanceof Collection<?> all) {
-                  all.forEach(speaker -> broken.add(List.of(speaker, node)));
-                }
-              });
-        }
-      }
-    }
-    return broken;
   }
 
   /** The way from one node to another that carried all that time; empty if none did. */

@@ -29,6 +29,7 @@ final class EdnExport {
   private final History history;
   private final Appendable out;
   private int lines;
+  private int openNemesisOps;
 
   private EdnExport(History history, Appendable out) {
     this.history = history;
@@ -52,6 +53,13 @@ final class EdnExport {
     Object value = op.value();
     if (lines != at) {
       own.put("index", (long) at);
+    }
+    if (op.isNemesis()) {
+      // Every op of Jepsen's nemesis is an info, which is ambiguous if ops overlap.
+      if (op.type() == Type.INVOKE && openNemesisOps > 0) {
+        own.put("type", "invoke");
+      }
+      openNemesisOps += op.type() == Type.INVOKE ? 1 : -1;
     }
     if (repeatsInput(op)) {
       value = history.value(history.partner(at));

@@ -22,9 +22,8 @@ import org.jspecify.annotations.Nullable;
  * that has no times at all. Only an op that is marked as tied keeps the time of the one before it,
  * and so does every op of a file that was ordered by its times: nothing else is known of those.
  *
- * <p>A process that goes on after an info gets a fresh number, above all numbers of the file. The
- * nemesis of Jepsen says info twice: what it will do, then what it did; the first becomes the
- * invocation. What it never reported is completed, without a value, when it begins the next.
+ * <p>A process that goes on after an info gets a fresh number, above all numbers of the file.
+ * {@link ImportedNemesis} pairs the ops of the nemesis.
  *
  * <p>A file of completions alone, as Elle's own tests have them, gets invocations that claim no
  * order: each begins when the completion before it of the same process has come, or at the start.
@@ -43,7 +42,7 @@ final class Importer {
   private boolean areTiesKept;
   private int casAnswers;
   private int marks;
-  private @Nullable String nemesisOpen;
+  private final ImportedNemesis nemesis = new ImportedNemesis();
 
   Importer(ImportOptions options) {
     this.options = options;
@@ -98,7 +97,7 @@ final class Importer {
     Clock clock = Clock.of(ops);
     Optional<LineOrder.By> order = new LineOrder(ops, clock, jitter).settle(options.order());
     areTiesKept |= order.filter(LineOrder.By.TIME::equals).isPresent();
-    if (ops.stream().noneMatch(op -> op.type() == Type.INVOKE)) {
+    if (ops.stream().noneMatch(op -> op.type() == Type.INVOKE && op.process() != Op.NEMESIS)) {
       ops = withInvocations();
     }
     fresh = clients.fresh();
@@ -155,7 +154,7 @@ final class Importer {
   private void place(RecordedOp op, long recorded, HistoryBuilder builder) {
     long time = time(op, recorded, builder);
     if (op.process() == Op.NEMESIS) {
-      nemesis(op, time, builder);
+      nemesis.add(op, time, builder);
       return;
     }
     int process = clients.number(op.process());
@@ -202,15 +201,6 @@ final class Importer {
       return key == null || key instanceof List ? false : List.of(key, false);
     }
     return false;
-  }
-
-  private void nemesis(RecordedOp op, long time, HistoryBuilder builder) {
-    boolean reports = op.f().equals(nemesisOpen) && op.type() != Type.INVOKE;
-    if (!reports && nemesisOpen != null) {
-      builder.add(new Op(Op.UNPLACED, time, Op.NEMESIS, Type.INFO, nemesisOpen, null, null));
-    }
-    builder.add(op.op(time, Op.NEMESIS, reports ? Type.INFO : Type.INVOKE));
-    nemesisOpen = reports ? null : op.f();
   }
 
   private List<RecordedOp> withInvocations() {

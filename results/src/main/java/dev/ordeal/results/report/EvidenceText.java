@@ -5,7 +5,6 @@ import dev.ordeal.checkers.Availability.Tries;
 import dev.ordeal.checkers.AvailabilityOf;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.FaultTally;
-import dev.ordeal.checkers.Evidence.Span;
 import dev.ordeal.checkers.Evidence.Tally;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Phase.Part;
@@ -41,50 +40,6 @@ final class EvidenceText {
               + (tally.info() == 0 ? "" : ", " + tally.info() + " info"));
     }
     return texts.isEmpty() ? "none" : String.join("; ", texts);
-  }
-
-  static String faults(Evidence evidence) {
-    var texts = new ArrayList<String>();
-    for (Map.Entry<String, FaultTally> entry : evidence.faults().entrySet()) {
-      FaultTally tally = entry.getValue();
-      texts.add(
-          ValueText.escape(entry.getKey(), NAME_WIDTH)
-              + ": "
-              + (tally.unprobed().isEmpty() ? counts(tally) : times(tally)));
-    }
-    return texts.isEmpty() ? "none" : String.join("; ", texts);
-  }
-
-  private static String counts(FaultTally tally) {
-    return tally.applied()
-        + " applied, "
-        + tally.bit()
-        + " bit, "
-        + tally.healed()
-        + " healed, "
-        + tally.inFlight()
-        + " operations in flight";
-  }
-
-  /** Of what nobody probed it is only known when it was there. */
-  private static String times(FaultTally tally) {
-    List<Span> spans = tally.unprobed();
-    Span first = spans.get(0);
-    String from = OpLines.seconds(first.from().toNanos());
-    String when =
-        first
-            .to()
-            .map(to -> from + " to " + OpLines.seconds(to.toNanos()))
-            .orElse("since " + from + ", never healed");
-    if (spans.size() == 1) {
-      return when + ", unprobed";
-    }
-    int left = spans.size() - tally.healed();
-    return spans.size()
-        + " times, first "
-        + when
-        + (left == 0 ? "" : ", " + left + " never healed")
-        + ", unprobed";
   }
 
   /**
@@ -180,6 +135,12 @@ final class EvidenceText {
               .map(part -> cure(part, false));
       case NOTHING_AFTER_FAULT ->
           Optional.of("heal the fault, and let clients go on until something succeeds again");
+      case HARDLY_EXERCISED ->
+          Optional.of(
+              "leave more time between faults, or find out why clients do not recover; if it may"
+                  + " keep failing: .expectsNothingOf(\""
+                  + gap.function()
+                  + "\")");
       case NODE_NOT_REACHED ->
           Optional.of("check the address that the connector uses for that node");
       case NODE_NOT_RECOVERED ->

@@ -42,8 +42,9 @@ public final class FailureText {
     Anomaly first = verdict.anomalies().get(0);
     headline(screen, info, history, verdict);
     screen.cause(prefix(verdict), first.because());
-    var faults = FaultsInForce.of(history, info.faults().kinds(), first);
-    Screen below = below(info, history, verdict, faults);
+    var summary = new FaultSummary(info, history);
+    var faults = FaultsInForce.of(summary.timeline(), first);
+    Screen below = below(info, summary, verdict, faults);
     var closing = new Screen();
     VerdictText.closing(closing, info, conclusion, dir);
     int under = below.height() + closing.height();
@@ -88,14 +89,16 @@ public final class FailureText {
   }
 
   private static Screen below(
-      RunInfo info, History history, Verdict verdict, FaultsInForce faults) {
+      RunInfo info, FaultSummary summary, Verdict verdict, FaultsInForce faults) {
+    History history = summary.timeline().history();
     var below = new Screen();
     explain(below, verdict.anomalies().get(0));
     below.paragraph("isolation:   ", IsolationText.of(verdict), 1);
     below.paragraph("faults then: ", faults.text(), 2);
     below.paragraph("clients:     ", clients(info, verdict.anomalies().get(0).witness()), 1);
     below.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), 2);
-    below.paragraph("faults:      ", EvidenceText.faults(verdict.evidence()), 3);
+    below.paragraph("faults:      ", summary.text(verdict.evidence()), 3);
+    below.paragraph("heal failed: ", summary.failedHeal(), 2);
     below.paragraph("triggers:    ", EvidenceText.triggers(history), 2);
     // A client that ends operations wrongly accuses a sound system.
     SuspiciousEndings.of(history).stream()

@@ -33,7 +33,10 @@ public final class IncompleteText {
         "%s, on %d operations".formatted(conclusion.outcome().word(), FailureText.told(verdict)),
         1);
     screen.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), 2);
-    screen.paragraph("faults:      ", EvidenceText.faults(verdict.evidence()), 3);
+    screen.paragraph(
+        "faults:      ",
+        new FaultSummary(info, History.builder().build()).text(verdict.evidence()),
+        3);
     screen.paragraph("cure:        ", "restore the file, or run the trial again", 1);
     VerdictText.closing(screen, info, conclusion, dir);
     return screen.text();

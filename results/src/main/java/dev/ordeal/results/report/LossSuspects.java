@@ -1,9 +1,9 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
-import dev.ordeal.results.report.FaultsInForce.Fault;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -20,18 +20,18 @@ import java.util.stream.Stream;
  * @param faults the suspects
  * @param seen the successful operations of the witness from which the suspects were counted
  */
-record LossSuspects(List<Fault> faults, List<Op> seen) {
+record LossSuspects(List<AppliedFault> faults, List<Op> seen) {
   static final LossSuspects NONE = new LossSuspects(List.of(), List.of());
 
   private static final int MOST = 3;
 
   /** Finds the suspects among faults in their order; none if the anomaly is no data loss. */
-  static LossSuspects of(History history, Anomaly anomaly, List<Fault> all) {
+  static LossSuspects of(History history, Anomaly anomaly, List<AppliedFault> all) {
     if (!anomaly.isDataLoss()) {
       return NONE;
     }
     Op read = anomaly.breaks();
-    var before = all.stream().filter(fault -> fault.begin() <= read.time()).toList();
+    var before = all.stream().filter(fault -> fault.began().time() <= read.time()).toList();
     List<Op> oks =
         anomaly.witness().stream()
             .filter(op -> !op.isNemesis() && op.type() == Op.Type.OK && op.index() < read.index())
@@ -41,31 +41,31 @@ record LossSuspects(List<Fault> faults, List<Op> seen) {
       return NONE;
     }
     // The witness does not say which of its operations is the lost write: the first or a later one.
-    var crashed = oks.stream().filter(op -> after(history, op, before).get(0).loses()).toList();
+    var crashed = oks.stream().filter(op -> after(history, op, before).get(0).isCrash()).toList();
     List<Op> seen =
         crashed.isEmpty()
             ? List.of(oks.get(0))
             : List.of(crashed.get(0), crashed.get(crashed.size() - 1));
-    var suspects = new LinkedHashSet<Fault>();
+    var suspects = new LinkedHashSet<AppliedFault>();
     seen.forEach(op -> suspects.addAll(after(history, op, before)));
     return new LossSuspects(suspects.stream().limit(MOST).toList(), seen);
   }
 
   /** Returns the suspects for what one operation saw. A crash may precede its response. */
-  private static List<Fault> after(History history, Op ok, List<Fault> faults) {
+  private static List<AppliedFault> after(History history, Op ok, List<AppliedFault> faults) {
     int invocation =
         ok.index() >= 0 && ok.index() < history.size() ? history.partner(ok.index()) : -1;
     long began = invocation < 0 ? ok.time() : history.time(invocation);
     var kinds = new HashSet<String>();
-    var crashes = new ArrayList<Fault>();
-    for (Fault fault : faults) {
-      if (fault.loses() && fault.injected().time() >= began && kinds.add(fault.injected().f())) {
+    var crashes = new ArrayList<AppliedFault>();
+    for (AppliedFault fault : faults) {
+      if (fault.isCrash() && fault.injection().time() >= began && kinds.add(fault.kind())) {
         crashes.add(fault);
       }
     }
     return crashes.isEmpty()
         ? faults.stream()
-            .filter(fault -> fault.isSeen() && fault.isInForce(began, Long.MAX_VALUE))
+            .filter(fault -> !fault.isIneffective() && fault.overlaps(began, Long.MAX_VALUE))
             .limit(1)
             .toList()
         : crashes;
@@ -73,6 +73,6 @@ record LossSuspects(List<Fault> faults, List<Op> seen) {
 
   /** Returns the operations and the injections. */
   List<Op> ops() {
-    return Stream.concat(seen.stream(), faults.stream().map(Fault::injected)).toList();
+    return Stream.concat(seen.stream(), faults.stream().map(AppliedFault::injection)).toList();
   }
 }

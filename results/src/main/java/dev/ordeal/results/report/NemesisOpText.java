@@ -1,5 +1,7 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.NemesisValue;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,9 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What an op of the nemesis did, in the words of the plan: {@code n1 n2 | n3}, not as a map. */
 final class NemesisOpText {
-  private static final String BIT = "bit";
-  private static final String PROBE = "probe";
-  private static final Set<?> UNTOLD = Set.of(BIT, PROBE, "draw");
+
   private static final String NODES = "nodes";
   private static final String HEALED = "healed";
 
@@ -25,8 +25,17 @@ final class NemesisOpText {
 
   /** Whom it hit and how, and, as far as there is room, what the probe saw of it. */
   static String of(Op op, int width) {
+    var value = NemesisValue.of(op.value());
+    return of(op, seen(value.observation().orElse(""), !value.tookEffect().orElse(true)), width);
+  }
+
+  /** Describes a fault with the final result of its probes, which may come with its heal. */
+  static String of(AppliedFault fault, int width) {
+    return of(fault.injection(), seen(fault.probe().observation(), fault.isIneffective()), width);
+  }
+
+  private static String of(Op op, String seen, int width) {
     String done = done(op, width);
-    String seen = seen(op);
     int room = width - done.length() - (done.isEmpty() ? 2 : 3);
     if (seen.isEmpty() || room < Math.min(LEAST_SEEN, seen.length())) {
       return done;
@@ -43,7 +52,7 @@ final class NemesisOpText {
     var parts = new ArrayList<String>();
     map.forEach(
         (name, value) -> {
-          if (!UNTOLD.contains(name)) {
+          if (NemesisValue.describesFault(String.valueOf(name), op.type().completes())) {
             parts.add(part(String.valueOf(name), value, width));
           }
         });
@@ -102,14 +111,8 @@ final class NemesisOpText {
         : ValueText.of(value, width);
   }
 
-  private static String seen(Op op) {
-    Object probe = op.value() instanceof Map<?, ?> map ? map.get(PROBE) : null;
-    String seen = probe instanceof String text ? ValueText.escape(text, Screen.COLUMNS * 2) : "";
-    return Boolean.FALSE.equals(bit(op)) && !seen.isEmpty() ? "not seen to bite: " + seen : seen;
-  }
-
-  /** Whether it was seen to bite, as far as the op says. */
-  static @Nullable Object bit(Op op) {
-    return op.value() instanceof Map<?, ?> map ? map.get(BIT) : null;
+  private static String seen(String observation, boolean isIneffective) {
+    String seen = ValueText.escape(observation, Screen.COLUMNS * 2);
+    return isIneffective && !seen.isEmpty() ? "not confirmed: " + seen : seen;
   }
 }

@@ -1,7 +1,7 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.TriggersOf;
+import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -124,7 +124,7 @@ final class OpLines {
   }
 
   private static boolean isTrigger(Op op) {
-    return op.isNemesis() && TriggersOf.isTrigger(op.f());
+    return op.isNemesis() && PlanMarks.isMark(op.f());
   }
 
   /** Ops in columns. */

@@ -59,7 +59,7 @@ final class PageAnomalies {
     data.put("bars", bars(anomaly));
     data.put(
         "suspects",
-        suspects.faults().stream().map(fault -> PageOps.micros(fault.begin())).toList());
+        suspects.faults().stream().map(fault -> PageOps.micros(fault.began().time())).toList());
     data.put("cycle", cycle(anomaly, cycles));
     data.put(
         "notation", Notation.printAligned(anomaly.witness().stream().limit(MOST_OPS).toList()));

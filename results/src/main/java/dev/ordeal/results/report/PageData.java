@@ -5,8 +5,8 @@ import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.history.History;
-import dev.ordeal.results.report.FaultsInForce.Fault;
 import dev.ordeal.results.report.HeldValues.Held;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo;
@@ -29,7 +29,8 @@ final class PageData {
   private final History history;
   private final Optional<Conclusion> conclusion;
   private final List<Anomaly> anomalies;
-  private final List<Fault> faults;
+  private final FaultSummary summary;
+  private final List<AppliedFault> faults;
   private PagePart part = PagePart.BEST;
 
   PageData(RunInfo info, History history, Optional<Conclusion> conclusion) {
@@ -37,7 +38,8 @@ final class PageData {
     this.history = history;
     this.conclusion = conclusion;
     this.anomalies = verdict().map(Verdict::anomalies).orElse(List.of());
-    this.faults = FaultsInForce.faults(history, info.faults().kinds(), Long.MAX_VALUE);
+    this.summary = new FaultSummary(info, history);
+    this.faults = summary.timeline().faults();
   }
 
   /** The same of a part. */
@@ -155,7 +157,7 @@ final class PageData {
     evidence.notes().forEach(note -> fact(facts, "note", note));
     conclusion.ifPresent(one -> one.suppressed().forEach(text -> fact(facts, "also", text)));
     fact(facts, "operations", EvidenceText.operations(evidence));
-    fact(facts, "faults", EvidenceText.faults(evidence));
+    fact(facts, "faults", summary.text(evidence));
     fact(facts, "served", EvidenceText.served(evidence, history, info.faults().kinds()));
     fact(facts, "triggers", EvidenceText.triggers(history));
     return facts;

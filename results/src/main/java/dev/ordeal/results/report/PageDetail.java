@@ -1,10 +1,10 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.results.report.FaultsInForce.Fault;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -46,12 +46,12 @@ final class PageDetail {
   }
 
   /** The positions of the invocations to show, in order. */
-  List<Integer> shown(List<Anomaly> anomalies, List<Fault> faults) {
+  List<Integer> shown(List<Anomaly> anomalies, List<AppliedFault> faults) {
     int[] all = history.invocations().toArray();
     var times = new TreeSet<Long>();
     anomalies.forEach(anomaly -> anomaly.witness().forEach(op -> times.add(op.time())));
     if (times.isEmpty()) {
-      faults.forEach(fault -> times.add(fault.begin()));
+      faults.forEach(fault -> times.add(fault.began().time()));
     }
     return nearest(all, times);
   }

@@ -30,6 +30,7 @@ public final class VerdictText {
   private static final int GAPS = 5;
   private static final int CURES = 4;
   private static final int NOTES = 3;
+  private static final int FAULT_LINES = 7;
 
   private static final int PROBLEMS = 2;
   private static final int LAST_OPS = 6;
@@ -94,7 +95,8 @@ public final class VerdictText {
     screen.paragraph("certificate: ", figures(verdict), 2);
     screen.paragraph("parts:       ", parts(verdict), 1);
     screen.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), 2);
-    screen.paragraph("faults:      ", EvidenceText.faults(verdict.evidence()), 3);
+    screen.paragraph(
+        "faults:      ", new FaultSummary(info, history).text(verdict.evidence()), FAULT_LINES);
     screen.paragraph("triggers:    ", EvidenceText.triggers(history), 2);
     var closing = new Screen();
     closing(closing, info, conclusion, dir);

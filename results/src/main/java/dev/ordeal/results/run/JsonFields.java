@@ -23,13 +23,14 @@ final class JsonFields {
     this.values = values;
   }
 
-  /** The fields of a whole document whose {@code version} is this one. */
-  static JsonFields ofDocument(Map<String, @Nullable Object> values, int version) {
+  /** Returns the fields of a document of version 1 (the default) up to {@code newest}. */
+  static JsonFields ofDocument(Map<String, @Nullable Object> values, int newest) {
     var fields = new JsonFields("", values);
-    long found = fields.number("version");
-    if (found != version) {
+    long found = fields.plain("version") == null ? 1 : fields.number("version");
+    if (found < 1 || found > newest) {
       throw new IllegalArgumentException(
-          "its version is " + found + "; this Ordeal reads version " + version);
+          "its version is %d, but this Ordeal reads versions 1 to %d%s"
+              .formatted(found, newest, found > newest ? ": use a newer Ordeal" : ""));
     }
     return fields;
   }

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The files {@code run.json} and {@code verdict.json}: their form, and reading strangers' ones. */
 public final class RunJson {
-  static final int VERSION = 1;
+  /** The version of the run folder. Since version 2, the ops of the nemesis may overlap. */
+  static final int VERSION = 2;
+
   private static final int INFO_BYTES = 4 << 20;
   private static final int CONCLUSION_BYTES = 64 << 20;
   private static final int FEWER_ANOMALIES = 100;

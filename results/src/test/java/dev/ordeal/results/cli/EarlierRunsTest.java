@@ -19,6 +19,9 @@ class EarlierRunsTest {
   private static final String SOUND = "register/2026-12-19T20.10.54.310Z";
   private static final String BROKEN = "register/2026-12-19T20.10.55.600Z";
 
+  /** Stored by commit 44d2ffe2, with faults of a plan. */
+  private static final String COUNTER = "BroadcastCounterTrial.simulated/2026-12-25T19.46.54.371Z";
+
   @TempDir private Path store;
   private final StringWriter out = new StringWriter();
   private final Terminal terminal = new Terminal(out, out);
@@ -45,7 +48,8 @@ class EarlierRunsTest {
   void they_are_listed_with_their_outcomes() {
     assertThat(ordeal("list")).isZero();
     assertThat(out.toString().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
-        .containsExactly(
+        .containsExactlyInAnyOrder(
+            COUNTER.replace('/', ' ') + " 7424816911 invalid 907 2",
             "register 2026-12-19T20.10.54.310Z 7 valid 103 6",
             "register 2026-12-19T20.10.55.600Z 7 invalid 64 0");
   }
@@ -55,7 +59,7 @@ class EarlierRunsTest {
     assertThat(ordeal("show", SOUND)).isZero();
     assertThat(out.toString())
         .startsWith("register is VALID: 103 operations")
-        .contains("cut: 3 applied, 3 bit, 3 healed, 37 operations in flight");
+        .contains("cut: 3 applied, 3 confirmed, ", " of 37 operations interrupted");
     assertThat(ordeal("show", BROKEN)).isEqualTo(1);
     assertThat(out.toString()).startsWith("register is INVALID: stale-read in 64 operations");
   }
@@ -67,6 +71,31 @@ class EarlierRunsTest {
     assertThat(ordeal("recheck", BROKEN, "--write")).isEqualTo(1);
     assertThat(out.toString()).contains("the stored outcome is the same: invalid");
     assertThat(ordeal("show", BROKEN)).isEqualTo(1);
+  }
+
+  @Test
+  void a_run_with_a_plan_is_shown_rechecked_and_reported() throws IOException {
+    assertThat(ordeal("show", COUNTER)).isEqualTo(1);
+    assertThat(out.toString()).contains("3 x lost-increment", "2 applied, 2 confirmed");
+    assertThat(ordeal("recheck", COUNTER)).isEqualTo(1);
+    assertThat(out.toString()).contains("the stored outcome is the same: invalid");
+    ordeal("report", COUNTER);
+    assertThat(Files.readString(store.resolve(COUNTER).resolve("report.html")))
+        .contains("lost-increment", "\"bit\":true");
+  }
+
+  @Test
+  void a_missing_version_is_the_first_and_a_newer_one_is_rejected() throws IOException {
+    Path file = store.resolve(SOUND).resolve("run.json");
+    String stored = Files.readString(file);
+    assertThat(stored).contains("\"version\": 1,");
+
+    Files.writeString(file, stored.replace("\"version\": 1,", ""));
+    assertThat(ordeal("show", SOUND)).isZero();
+
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 3,"));
+    assertThat(ordeal("show", SOUND)).isGreaterThan(1);
+    assertThat(out.toString()).contains("its version is 3", "versions 1 to 2: use a newer Ordeal");
   }
 
   private int ordeal(String command, String... args) {

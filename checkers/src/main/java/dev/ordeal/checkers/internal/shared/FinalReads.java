@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.internal.shared;
 
 import dev.ordeal.checkers.EndPhase;
-import dev.ordeal.checkers.TriggersOf;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
@@ -87,7 +87,7 @@ public final class FinalReads {
     isFaultFree = EndPhase.isCalm(history);
     for (int at = 0; at < history.size(); at++) {
       if (history.process(at) == Op.NEMESIS) {
-        if (!TriggersOf.isTrigger(history.f(at))) {
+        if (!PlanMarks.isMark(history.f(at))) {
           lastFault = at;
           start = Long.MAX_VALUE;
         }

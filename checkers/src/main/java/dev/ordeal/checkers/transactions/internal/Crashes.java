@@ -1,43 +1,33 @@
 package dev.ordeal.checkers.transactions.internal;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.TriggersOf;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The faults of a history in which a node lost its memory or its disk. */
 public final class Crashes {
-  private static final Set<String> OF_DISKS =
-      Set.of("power-loss", "torn-write", "lose-disk", "replace");
-  private static final Set<String> OF_PROCESSES =
-      Set.of("kill", "stop", "bounce", "crash-loop", "rolling-restart");
+  /** In the order in which they were applied. */
+  private final List<AppliedFault> faults;
 
-  private final History history;
-  private final List<Op> all;
-
-  /** Finds the crashes of a history. */
+  /** Selects the crashes from the fault timeline of a history. */
   public Crashes(History history) {
-    this.history = history;
-    all =
-        IntStream.range(0, history.size())
-            .filter(at -> TriggersOf.isFault(history, at))
-            .mapToObj(history::get)
-            .filter(op -> OF_DISKS.contains(op.f()) || OF_PROCESSES.contains(op.f()))
-            .filter(op -> !(op.value() instanceof Map<?, ?> result && result.containsKey("failed")))
+    faults =
+        FaultTimeline.inferred(history).faults().stream()
+            .filter(AppliedFault::isCrash)
+            .sorted(Comparator.comparingInt(fault -> fault.applied().position()))
             .toList();
   }
 
   /** Returns the completions of the crashes, in the order of the history. */
   public List<Op> all() {
-    return all;
+    return faults.stream().map(AppliedFault::injection).toList();
   }
 
   /**
@@ -45,12 +35,15 @@ public final class Crashes {
    * disk, or else the first of all.
    */
   public Optional<Op> between(int from, int to) {
-    List<Op> some =
-        all.stream().filter(op -> op.index() > from && history.partner(op.index()) < to).toList();
+    List<AppliedFault> some =
+        faults.stream()
+            .filter(one -> one.applied().position() > from && one.began().position() < to)
+            .toList();
     return some.stream()
-        .filter(op -> OF_DISKS.contains(op.f()))
+        .filter(AppliedFault::losesDiskData)
         .findFirst()
-        .or(() -> some.stream().findFirst());
+        .or(() -> some.stream().findFirst())
+        .map(AppliedFault::injection);
   }
 
   /** Returns a phrase such as {@code the power-loss at 2.500s}. */

@@ -1,0 +1,42 @@
+package dev.ordeal.checkers.internal;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** Describes the most frequent of many errors or observations. */
+public final class Frequencies {
+  /** A larger sample does not change which one is the most frequent. */
+  private static final int SAMPLE = 100_000;
+
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+
+  private record Group(String example, int size) {}
+
+  private Frequencies() {}
+
+  /** Returns a phrase such as {@code 3 times: refused}; empty if there are no items. */
+  public static String mostOften(List<?> items) {
+    return mostOften(items, text -> text);
+  }
+
+  /** Like {@link #mostOften}, but counts texts that differ only in their numbers as equal. */
+  public static String mostOftenAlike(List<?> items) {
+    return mostOften(items, text -> NUMBER.matcher(text).replaceAll("0"));
+  }
+
+  private static String mostOften(List<?> items, UnaryOperator<String> key) {
+    Map<String, Group> groups = new LinkedHashMap<>();
+    for (Object item : items.subList(0, Math.min(SAMPLE, items.size()))) {
+      String text = String.valueOf(item);
+      groups.merge(
+          key.apply(text), new Group(text, 1), (old, one) -> new Group(old.example, old.size + 1));
+    }
+    return groups.values().stream()
+        .reduce((most, next) -> next.size > most.size ? next : most)
+        .map(most -> (most.size == 1 ? "once" : most.size + " times") + ": " + most.example)
+        .orElse("");
+  }
+}

@@ -1,0 +1,89 @@
+package dev.ordeal.checkers.internal.evidence;
+
+import dev.ordeal.checkers.internal.Frequencies;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FailedStep;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.timeline.internal.shared.KindRecord;
+import dev.ordeal.history.Notation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/** Notes on faults that did not happen as planned. They do not change the outcome. */
+final class FaultNotes {
+  /** A shortfall is worth a note if it concerns at least one in this many faults of a kind. */
+  private static final int SHARE = 3;
+
+  private FaultNotes() {}
+
+  /** Returns the notes, the most important first. */
+  static List<String> of(FaultTimeline timeline) {
+    var notes = new ArrayList<>(failedHeals(timeline));
+    var kinds = timeline.kinds().keySet().stream().map(timeline::ofKind).toList();
+    kinds.forEach(kind -> unconfirmed(kind).ifPresent(notes::add));
+    kinds.forEach(kind -> unapplied(kind).ifPresent(notes::add));
+    return notes;
+  }
+
+  private static List<String> failedHeals(FaultTimeline timeline) {
+    var byKind = new LinkedHashMap<String, List<FailedStep>>();
+    for (FailedStep step : timeline.failedHeals()) {
+      byKind.computeIfAbsent(step.kind(), any -> new ArrayList<>()).add(step);
+    }
+    return byKind.values().stream().map(FaultNotes::failedHeal).toList();
+  }
+
+  private static String failedHeal(List<FailedStep> steps) {
+    FailedStep first = steps.get(0);
+    String what = first.kind().isEmpty() ? "final heal" : first.f() + " after " + first.kind();
+    String when = steps.size() == 1 ? "at" : steps.size() + " times, first at";
+    return sentence(
+        "The %s failed %s %s: %s"
+            .formatted(what, when, Notation.moment(first.at().time()), first.reason()));
+  }
+
+  /** If none was confirmed, that is a gap. */
+  private static Optional<String> unconfirmed(KindRecord kind) {
+    var observations =
+        kind.applied().stream()
+            .filter(AppliedFault::isIneffective)
+            .map(fault -> fault.probe().observation())
+            .toList();
+    int confirmed = kind.confirmed().size();
+    if (confirmed == 0 || observations.size() * SHARE < kind.applied().size()) {
+      return Optional.empty();
+    }
+    var reasons = observations.stream().filter(text -> !text.isEmpty()).toList();
+    return Optional.of(
+        sentence(
+            "Only %d of %d %s faults took effect%s"
+                .formatted(confirmed, kind.applied().size(), kind.kind(), because(reasons))));
+  }
+
+  /** If none was applied, that is a gap. */
+  private static Optional<String> unapplied(KindRecord kind) {
+    int applied = kind.applied().size();
+    int planned = kind.planned();
+    if (applied == 0 || (planned - applied) * SHARE < planned) {
+      return Optional.empty();
+    }
+    var reasons = new ArrayList<String>();
+    reasons.addAll(Collections.nCopies(kind.skipped(), "the previous one was still being healed"));
+    kind.missed().forEach(step -> reasons.add(step.reason()));
+    return Optional.of(
+        sentence(
+            "Only %d of %d planned %s faults were applied%s"
+                .formatted(applied, planned, kind.kind(), because(reasons))));
+  }
+
+  private static String because(List<String> reasons) {
+    return reasons.isEmpty() ? "" : "; " + Frequencies.mostOftenAlike(reasons);
+  }
+
+  private static String sentence(String text) {
+    return text.endsWith(".") || text.endsWith("?") ? text : text + ".";
+  }
+}

@@ -1,0 +1,130 @@
+package dev.ordeal.checkers.internal.evidence;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.ordeal.checkers.Evidence.FaultTally;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.internal.recovery.Spans;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FailedStep;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.timeline.internal.shared.FaultWindows;
+import dev.ordeal.checkers.timeline.internal.shared.KindRecord;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Counts the faults of each kind, and finds the kinds for which there is no evidence. */
+final class FaultTallies {
+  private final FaultTimeline timeline;
+  private final boolean requiresProbes;
+  private final Map<String, FaultTally> all = new LinkedHashMap<>();
+
+  /**
+   * Counts the faults of a timeline.
+   *
+   * @param requiresProbes whether a kind without probes is a gap; if not, only its times are kept
+   */
+  FaultTallies(FaultTimeline timeline, boolean requiresProbes) {
+    this.timeline = timeline;
+    for (String name : timeline.kinds().keySet()) {
+      KindRecord kind = timeline.ofKind(name);
+      all.put(name, requiresProbes || kind.isProbed() ? probed(kind) : unprobed(kind));
+    }
+    this.requiresProbes = requiresProbes;
+  }
+
+  Map<String, FaultTally> all() {
+    return all;
+  }
+
+  List<Gap> gaps() {
+    var gaps = new ArrayList<Gap>();
+    all.forEach(
+        (name, tally) -> {
+          KindRecord kind = timeline.ofKind(name);
+          if (requiresProbes || kind.isProbed()) {
+            gap(kind, tally).ifPresent(gaps::add);
+          }
+        });
+    return gaps;
+  }
+
+  /** Returns the kinds without probes during which no client operation was in flight. */
+  Set<String> unmet() {
+    return all.entrySet().stream()
+        .filter(kind -> !kind.getValue().unprobed().isEmpty() && kind.getValue().inFlight() == 0)
+        .map(Map.Entry::getKey)
+        .collect(toSet());
+  }
+
+  private static Optional<Gap> gap(KindRecord kind, FaultTally tally) {
+    String fault = "The fault " + kind.kind();
+    if (tally.applied() == 0) {
+      boolean lackedTargets =
+          kind.failures().stream().anyMatch(step -> step.type() == FailedStep.Type.NO_TARGET);
+      return Optional.of(
+          new Gap(
+              lackedTargets ? Gap.Cause.NO_TARGET : Gap.Cause.OTHER,
+              fault + " was asked for, but never applied" + lastFailure(kind.failures()) + "."));
+    }
+    if (tally.bit() == 0) {
+      String text = fault + " was never seen to bite" + lastObservation(kind) + ".";
+      return Optional.of(new Gap(Gap.Cause.OTHER, text));
+    }
+    return tally.inFlight() == 0
+        ? Optional.of(new Gap(Gap.Cause.OTHER, fault + " met no client operation in flight."))
+        : Optional.empty();
+  }
+
+  private static String lastFailure(List<FailedStep> failures) {
+    int tries = failures.size();
+    return tries == 0
+        ? ""
+        : ", of " + tries + (tries == 1 ? " try: " : " tries: ") + failures.get(tries - 1).reason();
+  }
+
+  /** A fault that is probed at its heal reports the more telling observation. */
+  private static String lastObservation(KindRecord kind) {
+    return kind.applied().stream()
+        .filter(fault -> !fault.probe().observation().isEmpty())
+        .sorted(Comparator.comparingInt(fault -> fault.probe().reported().position()))
+        .map(fault -> ": " + fault.probe().observation())
+        .reduce(", and nobody probed it", (before, last) -> last);
+  }
+
+  private FaultTally probed(KindRecord kind) {
+    List<AppliedFault> confirmed = kind.confirmed();
+    return new FaultTally(
+        kind.applied().size(), confirmed.size(), healed(kind), inFlight(confirmed));
+  }
+
+  private FaultTally unprobed(KindRecord kind) {
+    var spans = kind.applied().stream().map(Spans::of).toList();
+    return new FaultTally(spans.size(), 0, healed(kind), inFlight(kind.applied()), spans);
+  }
+
+  private static int healed(KindRecord kind) {
+    return (int) kind.applied().stream().filter(AppliedFault::isHealed).count();
+  }
+
+  private int inFlight(List<AppliedFault> faults) {
+    History history = timeline.history();
+    var windows = new FaultWindows(faults);
+    int inFlight = 0;
+    for (int at = 0; at < history.size() && !faults.isEmpty(); at++) {
+      if (history.type(at) == Op.Type.INVOKE && history.process(at) != Op.NEMESIS) {
+        int end = history.partner(at);
+        long until = end < 0 ? Long.MAX_VALUE : history.time(end);
+        inFlight += windows.meet(history.time(at), until) ? 1 : 0;
+      }
+    }
+    return inFlight;
+  }
+}

@@ -1,0 +1,103 @@
+package dev.ordeal.checkers.internal.evidence;
+
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Evidence.Tally;
+import dev.ordeal.checkers.Expectations;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.SuspiciousEndings;
+import dev.ordeal.checkers.TriggersOf;
+import dev.ordeal.checkers.internal.recovery.AvailabilityMeter;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.timeline.internal.shared.RecordedFaults;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects the evidence that a history gives: what clients did, and under which faults. */
+public final class RunEvidence {
+  private static final Gap NO_OPERATIONS = new Gap(Gap.Cause.OTHER, "No client did anything.");
+  private static final int TYPES = Op.Type.values().length;
+
+  private RunEvidence() {}
+
+  /** Returns the evidence of a run whose plan is known. */
+  public static Evidence planned(FaultTimeline timeline, Expectations expected) {
+    History history = timeline.history();
+    var tallies = tallies(history);
+    var gaps = new ArrayList<Gap>();
+    if (tallies.isEmpty()) {
+      gaps.add(NO_OPERATIONS);
+    }
+    gaps.addAll(Successes.of(timeline).gaps(tallies, expected));
+    var faults = new FaultTallies(timeline, true);
+    gaps.addAll(faults.gaps());
+    gaps.addAll(missedTriggers(history));
+    var standstills = new Standstills(AvailabilityMeter.measure(timeline, expected.exempt()));
+    gaps.addAll(standstills.gaps());
+    gaps.addAll(Exercise.gaps(timeline, expected.exempt()));
+    var notes = new ArrayList<>(FaultNotes.of(timeline));
+    notes.addAll(SuspiciousEndings.of(history));
+    notes.addAll(standstills.notes());
+    return new Evidence(tallies, faults.all(), List.of(), notes).and(Evidence.missing(gaps));
+  }
+
+  /** Returns the evidence of a history without a plan, such as an imported one. */
+  public static Evidence imported(History history) {
+    var timeline = FaultTimeline.inferred(history);
+    var roles = new RecordedFaults(history);
+    var tallies = tallies(history);
+    var faults = new FaultTallies(timeline, false);
+    var gaps = new ArrayList<>(faults.gaps());
+    var standstills = new Standstills(AvailabilityMeter.measure(timeline, Set.of()));
+    if (tallies.isEmpty()) {
+      gaps.add(NO_OPERATIONS);
+    } else {
+      gaps.addAll(standstills.gaps());
+      gaps.addAll(standstills.silences(roles.momentary()));
+    }
+    var notes = new ArrayList<>(FaultNotes.of(timeline));
+    notes.addAll(standstills.notes());
+    notes.addAll(standstills.unmet(faults.unmet()));
+    notes.addAll(Successes.of(timeline).nevers());
+    if (timeline.kinds().isEmpty() && !roles.others().isEmpty()) {
+      notes.add(
+          "The nemesis began no fault, but did this: " + String.join(", ", roles.others()) + ".");
+    }
+    return new Evidence(tallies, faults.all(), List.of(), notes).and(Evidence.missing(gaps));
+  }
+
+  private static List<Gap> missedTriggers(History history) {
+    String text = "What the plan waited for never happened: %s; so this was not done: %s.";
+    return TriggersOf.history(history).stream()
+        .filter(trigger -> trigger.hits().isEmpty())
+        .map(trigger -> new Gap(Gap.Cause.OTHER, text.formatted(trigger.when(), trigger.plan())))
+        .toList();
+  }
+
+  private static Map<String, Tally> tallies(History history) {
+    var counts = new LinkedHashMap<String, int[]>();
+    for (int at = 0; at < history.size(); at++) {
+      if (isInvocation(history, at)) {
+        int outcome = history.outcome(at).ordinal();
+        counts.computeIfAbsent(history.f(at), any -> new int[TYPES])[outcome]++;
+      }
+    }
+    var tallies = new LinkedHashMap<String, Tally>();
+    counts.forEach(
+        (f, by) -> {
+          int ok = by[Op.Type.OK.ordinal()];
+          int fail = by[Op.Type.FAIL.ordinal()];
+          int info = by[Op.Type.INFO.ordinal()];
+          tallies.put(f, new Tally(ok + fail + info, ok, fail, info));
+        });
+    return tallies;
+  }
+
+  private static boolean isInvocation(History history, int at) {
+    return history.type(at) == Op.Type.INVOKE && history.process(at) != Op.NEMESIS;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.ordeal.checkers.internal.recovery;
+
+import dev.ordeal.checkers.Availability.Sequel;
+import dev.ordeal.checkers.Availability.Spell;
+import dev.ordeal.checkers.Availability.Tries;
+import dev.ordeal.checkers.internal.Frequencies;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What clients try while one injection is certainly in force. */
+final class AttemptsUnderFault {
+  private static final int ERRORS_MAX = 1_000;
+
+  private final History history;
+  private final AppliedFault injection;
+  private final long patience;
+  private final int to;
+  private final long end;
+  private final Map<String, Tries> functions = new LinkedHashMap<>();
+  private final List<Object> errors = new ArrayList<>();
+
+  /**
+   * Watches one.
+   *
+   * @param patience how long an operation waits at least to have been tried without an end
+   */
+  AttemptsUnderFault(History history, AppliedFault injection, long patience) {
+    this.history = history;
+    this.injection = injection;
+    this.patience = patience;
+    this.to = Math.min(injection.healing().position(), history.size());
+    this.end = history.time(Math.min(to, history.size() - 1));
+  }
+
+  /** The position from which on it was in force. */
+  int from() {
+    return injection.applied().position();
+  }
+
+  /** The position before which it was in force. */
+  int to() {
+    return to;
+  }
+
+  /**
+   * An operation that may meet it, by the position of its invocation. One that failed at once was
+   * tried only if there was time for a success: else a short fault would know failures alone.
+   */
+  void add(int invocation) {
+    int completion = history.partner(invocation);
+    boolean hasEnded = completion >= 0 && completion < to;
+    boolean isOk = hasEnded && history.type(completion) == Op.Type.OK;
+    long begun = Math.max(history.time(invocation), history.time(from()));
+    boolean isAnswer = isOk && (invocation > from() || history.time(completion) - begun > patience);
+    boolean hadTime = end - begun > patience || (hasEnded && !injection.isHealed());
+    if (isAnswer || (!isOk && hadTime)) {
+      functions.merge(
+          history.f(invocation),
+          new Tries(1, isOk ? 1 : 0),
+          (a, b) -> new Tries(a.tried() + 1, a.ok() + b.ok()));
+    }
+    if (hasEnded && !isOk && errors.size() < ERRORS_MAX) {
+      Optional.ofNullable(history.get(completion).error()).ifPresent(errors::add);
+    }
+  }
+
+  Spell spell(Sequel sequel) {
+    return new Spell(
+        injection.kind(),
+        injection.id(),
+        Spans.of(injection),
+        functions,
+        Frequencies.mostOften(errors),
+        sequel);
+  }
+}

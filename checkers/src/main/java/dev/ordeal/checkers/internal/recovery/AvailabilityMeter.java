@@ -1,0 +1,131 @@
+package dev.ordeal.checkers.internal.recovery;
+
+import dev.ordeal.checkers.Availability;
+import dev.ordeal.checkers.Availability.Sequel;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.timeline.internal.shared.FaultWindows;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/** Tells from a history what clients got while faults were in force, in one pass over its ops. */
+public final class AvailabilityMeter {
+  private final History history;
+  private final Set<String> exempt;
+  private final List<AttemptsUnderFault> byBeginning;
+
+  /** In the order in which the faults were applied, which differs if injections overlap. */
+  private final List<AttemptsUnderFault> watches;
+
+  private final List<AttemptsUnderFault> open = new ArrayList<>();
+
+  /** The position after which no fault was in force. */
+  private final int allHealed;
+
+  private int next;
+
+  /** The last invocation, and the last whose operation succeeded. */
+  private int lastAsked = -1;
+
+  private int lastServed = -1;
+  private int lastOk = -1;
+
+  private AvailabilityMeter(FaultTimeline timeline, Set<String> exempt) {
+    this.history = timeline.history();
+    this.exempt = exempt;
+    long patience = timeline.faults().isEmpty() ? 0 : patience(timeline.windows());
+    byBeginning =
+        timeline.faults().stream()
+            .map(one -> new AttemptsUnderFault(history, one, patience))
+            .toList();
+    watches =
+        byBeginning.stream().sorted(Comparator.comparingInt(AttemptsUnderFault::from)).toList();
+    allHealed = watches.stream().mapToInt(AttemptsUnderFault::to).max().orElse(0);
+  }
+
+  /** Returns the availability during each fault. Exempt functions count only if they succeed. */
+  public static Availability measure(FaultTimeline timeline, Set<String> exempt) {
+    return new AvailabilityMeter(timeline, exempt).measure();
+  }
+
+  private Availability measure() {
+    for (int at = 0; at < history.size() && !watches.isEmpty(); at++) {
+      if (history.type(at) == Op.Type.INVOKE && history.process(at) != Op.NEMESIS) {
+        operation(at);
+      }
+    }
+    return new Availability(byBeginning.stream().map(watch -> watch.spell(sequel(watch))).toList());
+  }
+
+  private void operation(int at) {
+    while (next < watches.size() && watches.get(next).from() <= at) {
+      open.add(watches.get(next++));
+    }
+    if (!open.isEmpty()) {
+      open.removeIf(watch -> watch.to() <= at);
+    }
+    int end = history.partner(at);
+    boolean isOk = isOk(end);
+    if (!isOk && exempt.contains(history.f(at))) {
+      return;
+    }
+    lastAsked = at;
+    lastServed = isOk ? at : lastServed;
+    lastOk = isOk ? Math.max(lastOk, end) : lastOk;
+    open.forEach(watch -> watch.add(at));
+    int until = end < 0 ? history.size() : end;
+    for (int i = next; i < watches.size() && watches.get(i).from() < until; i++) {
+      watches.get(i).add(at);
+    }
+  }
+
+  private boolean isOk(int end) {
+    return end >= 0 && history.type(end) == Op.Type.OK;
+  }
+
+  private Sequel sequel(AttemptsUnderFault watch) {
+    if (lastServed > watch.from() || lastOk > watch.to()) {
+      return Sequel.SUCCESS;
+    }
+    if (lastAsked <= watch.from()) {
+      return Sequel.SILENCE;
+    }
+    return lastAsked > allHealed ? Sequel.FAILURE : Sequel.CUT_OFF;
+  }
+
+  /**
+   * What 99 % of the successful operations that met no fault did not exceed, rounded up to a power
+   * of two; of all successful ones if each met a fault, and nothing if there was none.
+   */
+  private long patience(FaultWindows storms) {
+    long[] calm = new long[Long.SIZE];
+    long[] any = new long[Long.SIZE];
+    for (int at = 0; at < history.size(); at++) {
+      if (history.type(at) == Op.Type.OK) {
+        long from = history.time(history.partner(at));
+        int bits = Long.SIZE - Long.numberOfLeadingZeros(history.time(at) - from);
+        any[bits]++;
+        calm[bits] += storms.meet(from, history.time(at)) ? 0 : 1;
+      }
+    }
+    return nearlyAll(LongStream.of(calm).sum() == 0 ? any : calm);
+  }
+
+  /** The power of two below which 99 % of these are, which are counted by their bits. */
+  private static long nearlyAll(long[] lengths) {
+    long all = LongStream.of(lengths).sum();
+    if (all == 0) {
+      return 0;
+    }
+    long seen = 0;
+    int bits = 0;
+    while (seen * 100 < all * 99) {
+      seen += lengths[bits++];
+    }
+    return 1L << Math.min(bits - 1, Long.SIZE - 2);
+  }
+}

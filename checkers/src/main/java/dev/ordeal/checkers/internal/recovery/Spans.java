@@ -1,0 +1,18 @@
+package dev.ordeal.checkers.internal.recovery;
+
+import dev.ordeal.checkers.Evidence.Span;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Converts faults of the timeline to the spans of the public API. */
+public final class Spans {
+  private Spans() {}
+
+  /** Returns the span from the beginning of a fault to the end of its heal. */
+  public static Span of(AppliedFault fault) {
+    return new Span(
+        Duration.ofNanos(fault.began().time()),
+        fault.isHealed() ? Optional.of(Duration.ofNanos(fault.healed().time())) : Optional.empty());
+  }
+}

@@ -1,0 +1,99 @@
+package dev.ordeal.checkers.timeline.internal.shared;
+
+import dev.ordeal.history.Op;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One fault that the nemesis applied. It may be active from {@code began} to {@code healed}, and is
+ * certainly active from {@code applied} to {@code healing}.
+ *
+ * @param kind the function that injected it, such as {@code partition}
+ * @param id its name in the plan; empty if it has none
+ * @param planned when the plan wanted it, in nanoseconds since the trial began
+ * @param began the invocation of the injection
+ * @param applied the op that reported the injection
+ * @param healing the first attempt to heal it, but not before {@code applied}
+ * @param healed the completion of the heal that succeeded
+ * @param healLateness how long after its planned time the first heal began
+ * @param expiry how long after {@code applied} it ends by itself, if it does
+ * @param injection the op at {@code applied}
+ */
+public record AppliedFault(
+    String kind,
+    String id,
+    long planned,
+    Moment began,
+    Moment applied,
+    Moment healing,
+    Moment healed,
+    Duration healLateness,
+    Optional<Duration> expiry,
+    FaultTargets targets,
+    Probe probe,
+    Op injection) {
+
+  private static final Set<String> LOSE_DISK_DATA =
+      Set.of("power-loss", "torn-write", "lose-disk", "replace");
+  private static final Set<String> END_PROCESSES =
+      Set.of("kill", "stop", "bounce", "crash-loop", "rolling-restart");
+
+  /** Returns whether a probe saw it take effect. */
+  public boolean isConfirmed() {
+    return probe.result() == Probe.Result.CONFIRMED;
+  }
+
+  /** Returns when a probe confirmed it, or {@link Moment#NEVER}. */
+  public Moment confirmed() {
+    return isConfirmed() ? probe.reported() : Moment.NEVER;
+  }
+
+  /** Returns whether it was probed, and no probe saw an effect. */
+  public boolean isIneffective() {
+    return probe.result() == Probe.Result.UNCONFIRMED;
+  }
+
+  /** Returns whether a heal succeeded. */
+  public boolean isHealed() {
+    return healed.happened();
+  }
+
+  /** Returns whether it makes a node lose its memory, and perhaps data on disk too. */
+  public boolean isCrash() {
+    return losesDiskData() || END_PROCESSES.contains(kind);
+  }
+
+  /** Returns whether it can make a node lose data on disk. */
+  public boolean losesDiskData() {
+    return LOSE_DISK_DATA.contains(kind);
+  }
+
+  /** Returns whether it may have been active between two times, both inclusive. */
+  public boolean overlaps(long from, long to) {
+    return began.time() <= to && healed.time() >= from;
+  }
+
+  /** Returns how late its injection or its heal began, whichever was later. */
+  public Duration lateness() {
+    var injected = Duration.ofNanos(began.time() - planned);
+    return injected.compareTo(healLateness) > 0 ? injected : healLateness;
+  }
+
+  /** Returns this fault after an attempt to heal it. Only the first attempt counts. */
+  AppliedFault healingFrom(Moment attempt, Duration lateness) {
+    Moment from = attempt.position() < applied.position() ? applied : attempt;
+    return healing.happened() ? this : with(from, healed, lateness, probe);
+  }
+
+  /** Returns this fault after a heal that succeeded. */
+  AppliedFault healedAt(Moment end, NemesisValue report) {
+    Moment at = end.position() < applied.position() ? applied : end;
+    return with(healing, at, healLateness, probe.then(report, at));
+  }
+
+  private AppliedFault with(Moment from, Moment to, Duration lateness, Probe result) {
+    return new AppliedFault(
+        kind, id, planned, began, applied, from, to, lateness, expiry, targets, result, injection);
+  }
+}

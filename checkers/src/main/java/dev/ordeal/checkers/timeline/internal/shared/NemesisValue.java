@@ -1,0 +1,115 @@
+package dev.ordeal.checkers.timeline.internal.shared;
+
+import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The value of a nemesis op. Its keys are a stored format, and only this class reads them. */
+public final class NemesisValue {
+  private static final String ID = "id";
+  private static final String LATE = "late-ms";
+  private static final String EFFECT = "bit";
+  private static final String PROBE = "probe";
+  private static final String NODES = "nodes";
+  private static final Set<String> BOOKKEEPING = Set.of(LATE, "draw");
+  private static final Pattern MILLIS = Pattern.compile("([0-9]{1,12}) ms");
+  private static final long MAX_LATE_MILLIS = Duration.ofDays(365).toMillis();
+
+  private final Map<?, ?> fields;
+
+  private NemesisValue(Map<?, ?> fields) {
+    this.fields = fields;
+  }
+
+  /** Wraps the value of an op. A value that is not a map has no fields. */
+  public static NemesisValue of(@Nullable Object value) {
+    return new NemesisValue(value instanceof Map<?, ?> map ? map : Map.of());
+  }
+
+  /** Returns whether a key describes the fault, rather than its probe or its scheduling. */
+  public static boolean describesFault(String key, boolean isCompletion) {
+    return !BOOKKEEPING.contains(key)
+        && !key.equals(EFFECT)
+        && !key.equals(PROBE)
+        && !(isCompletion && key.equals(ID));
+  }
+
+  /** Returns why the op failed, if it did. */
+  public Optional<String> failure() {
+    return text("failed");
+  }
+
+  /** Returns whether a probe saw an effect; empty if the op does not report it. */
+  public Optional<Boolean> tookEffect() {
+    return fields.containsKey(EFFECT)
+        ? Optional.of(Boolean.TRUE.equals(fields.get(EFFECT)))
+        : Optional.empty();
+  }
+
+  /** Returns what a probe observed. */
+  public Optional<String> observation() {
+    return text(PROBE);
+  }
+
+  String id() {
+    return text(ID).orElse("");
+  }
+
+  String skippedKind() {
+    return text("fault").orElse("");
+  }
+
+  Duration lateness() {
+    return fields.get(LATE) instanceof Long millis && millis > 0
+        ? Duration.ofMillis(Math.min(millis, MAX_LATE_MILLIS))
+        : Duration.ZERO;
+  }
+
+  Optional<Duration> expiry() {
+    var millis = MILLIS.matcher(text("for").orElse(""));
+    return millis.matches()
+        ? Optional.of(Duration.ofMillis(Long.parseLong(millis.group(1))))
+        : Optional.empty();
+  }
+
+  boolean hasNoTarget() {
+    return List.of().equals(fields.get(NODES));
+  }
+
+  /** A link fault reports a grudge under the name of its shape: the senders per receiver. */
+  FaultTargets targets() {
+    var links = new HashSet<Link>();
+    for (Object field : fields.values()) {
+      if (field instanceof Map<?, ?> grudge) {
+        grudge.forEach(
+            (to, senders) ->
+                names(senders).forEach(from -> links.add(new Link(from, String.valueOf(to)))));
+      }
+    }
+    return new FaultTargets(names(fields.get(NODES)), links);
+  }
+
+  /** Returns what the final heal reports about one fault; no fields if it does not name it. */
+  NemesisValue about(AppliedFault fault) {
+    List<?> healed = fields.get("healed") instanceof List<?> each ? each : List.of();
+    return healed.stream()
+        .map(NemesisValue::of)
+        .filter(one -> fault.kind().equals(one.fields.get("f")) && fault.id().equals(one.id()))
+        .reduce((first, next) -> first.tookEffect().orElse(false) ? first : next)
+        .orElse(of(null));
+  }
+
+  private Optional<String> text(String key) {
+    return Optional.ofNullable(fields.get(key)).map(String::valueOf);
+  }
+
+  private static List<String> names(@Nullable Object value) {
+    return value instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of();
+  }
+}

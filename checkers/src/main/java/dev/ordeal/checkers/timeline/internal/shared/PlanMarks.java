@@ -1,0 +1,17 @@
+package dev.ordeal.checkers.timeline.internal.shared;
+
+import java.util.Set;
+
+/** The functions of the nemesis that record a plan's progress, and neither inject nor heal. */
+public final class PlanMarks {
+  static final String SKIP = "skip";
+
+  private static final Set<String> ALL = Set.of("phase", "watch", "unwatch", "hit", SKIP);
+
+  private PlanMarks() {}
+
+  /** Returns whether this function of the nemesis is such a mark. */
+  public static boolean isMark(String f) {
+    return ALL.contains(f);
+  }
+}

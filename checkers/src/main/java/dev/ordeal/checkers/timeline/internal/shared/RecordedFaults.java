@@ -1,0 +1,167 @@
+package dev.ordeal.checkers.timeline.internal.shared;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the nemesis of an imported history does, by the names of its functions and their order:
+ * nobody says which of them injects what, and who heals it.
+ *
+ * <p>Where either of two functions may undo the other, as {@code start} and {@code stop} do, the
+ * one that comes first injects: a nemesis of partitions starts them, one of processes stops those.
+ * Where only one of them comes, after all that clients did, it ends what never began.
+ */
+public final class RecordedFaults implements FaultRoles {
+  /** No nemesis does so many things; what comes after them is left out. */
+  private static final int FUNCTIONS_MAX = 100;
+
+  private final Map<String, FaultName> names = new LinkedHashMap<>();
+
+  /** Those that inject, each with one that heals it; empty if none does. */
+  private final Map<String, String> kinds = new LinkedHashMap<>();
+
+  /** Of the others: what they heal. */
+  private final Map<String, Set<String>> healed = new HashMap<>();
+
+  private int last = -1;
+
+  /** Infers the roles of the functions of this history's nemesis. */
+  public RecordedFaults(History history) {
+    var late = new HashSet<String>();
+    for (int at = 0; at < history.size(); at++) {
+      if (history.process(at) != Op.NEMESIS) {
+        late.clear();
+      } else {
+        last = at;
+        if (names.size() < FUNCTIONS_MAX && !names.containsKey(history.f(at))) {
+          names.put(history.f(at), FaultName.of(history.f(at)));
+          late.add(history.f(at));
+        }
+      }
+    }
+    names.forEach(
+        (f, name) -> {
+          boolean isMereEnd = name.isVague() && late.contains(f) && !isUndone(name);
+          if (isFault(name) && !isMereEnd) {
+            kinds.put(f, "");
+          }
+        });
+    for (String f : names.keySet()) {
+      if (!begins(f)) {
+        healed.put(f, kinds.keySet().stream().filter(kind -> heals(f, kind)).collect(toSet()));
+      }
+    }
+    kinds.replaceAll((kind, none) -> healer(kind));
+    kinds.forEach(
+        (kind, healer) -> {
+          if (healer.isEmpty() && name(kind).isMomentary()) {
+            healed.put(kind, Set.of(kind));
+          }
+        });
+  }
+
+  /** Of several that heal a kind, the first that comes after it says best how it was healed. */
+  private String healer(String kind) {
+    var order = new ArrayList<>(names.keySet());
+    Collections.rotate(order, -order.indexOf(kind));
+    return order.stream().filter(f -> ends(f, kind)).findFirst().orElse("");
+  }
+
+  private boolean isUndone(FaultName name) {
+    return names.values().stream().anyMatch(other -> other.ends(name));
+  }
+
+  private boolean isFault(FaultName name) {
+    if (name.isHarmless()) {
+      return false;
+    }
+    if (names.values().stream().anyMatch(other -> other.namesAndEnds(name))) {
+      return true;
+    }
+    boolean isEnd =
+        kinds.keySet().stream()
+            .map(this::name)
+            .anyMatch(before -> name.ends(before) || name.startsWhatWasStopped(before));
+    return !isEnd && !name.onlyEnds();
+  }
+
+  /** Those that inject, each with one that heals it; empty if none does. */
+  public Map<String, String> kinds() {
+    return kinds;
+  }
+
+  /** What it did, if that is no fault that anybody knows; empty if it did nothing else. */
+  public List<String> others() {
+    return names.entrySet().stream()
+        .filter(each -> !begins(each.getKey()) && !each.getValue().isHarmless())
+        .map(Map.Entry::getKey)
+        .filter(f -> !f.equals(HEAL_ALL))
+        .toList();
+  }
+
+  /** Those that are over as soon as they are done. */
+  public Set<String> momentary() {
+    return kinds.keySet().stream().filter(kind -> ends(kind, kind)).collect(toSet());
+  }
+
+  @Override
+  public boolean begins(String f) {
+    return kinds.containsKey(f);
+  }
+
+  @Override
+  public boolean ends(String f, String kind) {
+    return healed.getOrDefault(f, Set.of()).contains(kind);
+  }
+
+  private boolean heals(String f, String kind) {
+    FaultName fault = name(kind);
+    return ends(f, fault)
+        || (name(f).isGeneral()
+            && names.keySet().stream().noneMatch(other -> !begins(other) && ends(other, fault)));
+  }
+
+  /** What has the whole name of one fault ends no other, though that may be called alike. */
+  private boolean ends(String f, FaultName fault) {
+    boolean isNamed = kinds.keySet().stream().anyMatch(other -> name(f).namesAndEnds(name(other)));
+    return isNamed ? name(f).namesAndEnds(fault) : name(f).ends(fault);
+  }
+
+  private FaultName name(String f) {
+    return names.getOrDefault(f, FaultName.NONE);
+  }
+
+  /** What heals in the very end, heals everything. */
+  @Override
+  public boolean endsAll(History history, int at) {
+    boolean isLast = at == last || history.partner(at) == last;
+    return isLast && history.f(at).equals(HEAL_ALL);
+  }
+
+  /**
+   * Some say once what they do, and never that it was done: the import then ends it, without a
+   * value, where the next begins, or leaves it open.
+   */
+  @Override
+  public int done(History history, int invocation) {
+    int report = history.partner(invocation);
+    int next = report + 1;
+    boolean isImplied =
+        report >= 0
+            && next < history.size()
+            && history.process(next) == Op.NEMESIS
+            && history.time(next) == history.time(report)
+            && history.value(report) == null;
+    return report < 0 || isImplied ? invocation : report;
+  }
+}

@@ -1,0 +1,124 @@
+package dev.ordeal.checkers.timeline.internal.shared;
+
+import dev.ordeal.checkers.timeline.internal.shared.FailedStep.Type;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline.SkippedTurn;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Builds a timeline. It takes the nemesis ops in the order of their invocations, each with its own
+ * completion, so ops may overlap.
+ */
+final class TimelineReader {
+  private final History history;
+  private final FaultRoles roles;
+  private final List<AppliedFault> faults = new ArrayList<>();
+  private final List<FailedStep> failures = new ArrayList<>();
+  private final List<SkippedTurn> skips = new ArrayList<>();
+
+  /** The indexes of the faults that are not healed. */
+  private final List<Integer> active = new ArrayList<>();
+
+  private int finalHeal = -1;
+
+  private TimelineReader(History history, FaultRoles roles) {
+    this.history = history;
+    this.roles = roles;
+  }
+
+  static FaultTimeline read(History history, FaultRoles roles, Map<String, String> kinds) {
+    var reader = new TimelineReader(history, roles);
+    for (int at = 0; at < history.size(); at++) {
+      if (history.process(at) == Op.NEMESIS && !history.type(at).completes()) {
+        reader.add(at);
+      }
+    }
+    return new FaultTimeline(
+        history, kinds, reader.faults, reader.failures, reader.skips, reader.finalHeal);
+  }
+
+  private void add(int invocation) {
+    String f = history.f(invocation);
+    var input = NemesisValue.of(history.value(invocation));
+    int done = roles.done(history, invocation);
+    if (roles.begins(f)) {
+      finalHeal = -1;
+      if (done >= 0 && inject(invocation, input, done) && roles.ends(f, f)) {
+        heal(invocation, input, done);
+      }
+    } else if (f.equals(PlanMarks.SKIP)) {
+      skips.add(new SkippedTurn(input.skippedKind(), input.id(), at(invocation)));
+    } else if (!PlanMarks.isMark(f)) {
+      heal(invocation, input, done);
+    }
+  }
+
+  /** Returns whether the fault was applied. */
+  private boolean inject(int invocation, NemesisValue input, int done) {
+    String kind = history.f(invocation);
+    var report = NemesisValue.of(history.value(done));
+    if (report.failure().isPresent()) {
+      Type type = report.hasNoTarget() ? Type.NO_TARGET : Type.INJECTION;
+      failures.add(new FailedStep(type, kind, kind, input.id(), at(done), report.failure().get()));
+      return false;
+    }
+    active.add(faults.size());
+    faults.add(
+        new AppliedFault(
+            kind,
+            input.id(),
+            history.time(invocation) - input.lateness().toNanos(),
+            at(invocation),
+            at(done),
+            Moment.NEVER,
+            Moment.NEVER,
+            Duration.ZERO,
+            report.expiry(),
+            report.targets(),
+            Probe.NONE.then(report, at(done)),
+            history.get(done)));
+    return true;
+  }
+
+  /** A heal ends the fault with its id, or without an id all faults of its kinds. */
+  private void heal(int invocation, NemesisValue input, int done) {
+    String f = history.f(invocation);
+    boolean isAll = roles.endsAll(history, invocation);
+    var ended = active.stream().filter(i -> isAll || ends(f, input.id(), faults.get(i))).toList();
+    ended.forEach(i -> faults.set(i, faults.get(i).healingFrom(at(invocation), input.lateness())));
+    if (done < 0) {
+      return;
+    }
+    var report = NemesisValue.of(history.value(done));
+    if (report.failure().isPresent()) {
+      String kind = isAll || ended.isEmpty() ? "" : faults.get(ended.get(0)).kind();
+      if (isAll || !ended.isEmpty()) {
+        failures.add(
+            new FailedStep(Type.HEAL, f, kind, input.id(), at(done), report.failure().get()));
+      }
+      finalHeal = isAll ? -1 : finalHeal;
+      return;
+    }
+    for (int i : ended) {
+      AppliedFault fault = faults.get(i);
+      faults.set(i, fault.healedAt(at(done), isAll ? report.about(fault) : report));
+    }
+    Set<Integer> gone = new HashSet<>(ended);
+    active.removeIf(gone::contains);
+    finalHeal = isAll ? done : finalHeal;
+  }
+
+  private boolean ends(String f, String id, AppliedFault fault) {
+    return roles.ends(f, fault.kind()) && (id.isEmpty() || id.equals(fault.id()));
+  }
+
+  private Moment at(int position) {
+    return Moment.at(history, position);
+  }
+}

@@ -1,0 +1,56 @@
+package dev.ordeal.checkers.internal.evidence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.history.History;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The only node, n1, is down from 1 s to 2 s. */
+class UnaskedNodesTest {
+  private static final String KILL =
+      """
+      0.900s nemesis invoke kill id a
+      1.000s nemesis info kill nodes [n1] bit true
+      """;
+
+  private static final String RESTART =
+      """
+      2.000s nemesis invoke restart id a
+      2.100s nemesis info restart nodes [n1]
+      """;
+
+  private static List<String> gaps(List<String> nodes, IntFunction<String> endOf) {
+    var ops =
+        IntStream.range(0, 12)
+            .mapToObj(
+                i -> {
+                  var f = i % 2 == 0 ? "read" : "add";
+                  return "1.%d0s p1 invoke %s%n1.%d5s p1 %s %s"
+                      .formatted(10 + i, f, 10 + i, endOf.apply(i), f);
+                })
+            .collect(Collectors.joining("\n"));
+    return UnaskedNodes.gap(History.parse(KILL + ops + "\n" + RESTART), nodes).stream().toList();
+  }
+
+  @Test
+  void clients_that_are_served_while_nobody_runs_ask_nobody() {
+    assertThat(gaps(List.of("n1"), i -> "ok"))
+        .containsExactly(
+            "All 12 operations that began and ended while no node ran were ok, the first at"
+                + " 1.100s, so clients do not ask the nodes: let them connect to node.address().");
+  }
+
+  @Test
+  void one_that_is_refused_shows_that_they_ask() {
+    assertThat(gaps(List.of("n1"), i -> i == 7 ? "fail" : "ok")).isEmpty();
+  }
+
+  @Test
+  void another_node_may_have_served_them() {
+    assertThat(gaps(List.of("n1", "n2"), i -> "ok")).isEmpty();
+  }
+}

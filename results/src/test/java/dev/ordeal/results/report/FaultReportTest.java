@@ -1,0 +1,144 @@
+package dev.ordeal.results.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.history.History;
+import dev.ordeal.results.Samples;
+import dev.ordeal.results.run.Conclusion;
+import dev.ordeal.results.run.RunInfo;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The verdict, the console text and the HTML report agree on what the nemesis did. */
+class FaultReportTest {
+  private static final String END =
+      """
+      90s nemesis invoke heal
+      90s nemesis info   heal %s
+      91s p0 invoke read
+      92s p0 ok     read
+      """;
+
+  @TempDir private Path dir;
+  private RunInfo info;
+  private History history;
+  private Conclusion conclusion;
+
+  /** Returns the console text on one line. */
+  private String run(String kind, String heal, String ops, Checker checker) {
+    RunInfo any = Samples.info("faults");
+    var kinds = Map.of(kind, heal);
+    info =
+        new RunInfo(
+            any.trial(),
+            any.started(),
+            any.seed(),
+            any.workload(),
+            any.checker(),
+            any.cluster(),
+            any.concurrency(),
+            any.timeLimit(),
+            new RunInfo.Faults(kind, kinds),
+            any.expected(),
+            any.options(),
+            any.commit(),
+            any.environment(),
+            any.again());
+    history = History.parse(ops);
+    var verdict = EvidenceOf.complete(checker.check(history), history, kinds, any.expected());
+    conclusion = Conclusion.of(verdict, Samples.END);
+    return VerdictText.render(info, history, conclusion, dir).replaceAll("\\s+", " ");
+  }
+
+  private String run(String kind, String heal, String ops) {
+    return run(kind, heal, ops, any -> Verdict.valid());
+  }
+
+  @Test
+  void a_slow_sync_that_lasts_until_the_final_heal_is_confirmed_everywhere() {
+    var ops =
+        """
+        1s nemesis invoke slow-sync {id a}
+        1s nemesis info   slow-sync {nodes [n1], bit false, probe "no sync yet"}
+        2s p0 invoke read
+        3s p0 ok     read
+        """;
+    var healed = "{healed [{f slow-sync, id a, bit true, probe \"7 syncs\"}]}";
+
+    assertThat(run("slow-sync", "hasten-sync", ops + END.formatted(healed)))
+        .contains("is VALID", "slow-sync: 1 applied, 1 confirmed");
+    assertThat(ReportPage.render(info, history, Optional.of(conclusion), "", dir))
+        .contains("\"bit\":true", "7 syncs")
+        .doesNotContain("\"bit\":false", "no sync yet");
+  }
+
+  private static final String KILLS =
+      """
+      0s p0 invoke read
+      0s p1 invoke read
+      0s p5 invoke read
+      1s nemesis invoke kill {id a, draw 77}
+      2s nemesis info   kill {nodes [n1], bit true, id a}
+      2s p0 info   read ! timeout
+      2s p1 info   read ! timeout
+      2s p5 fail   read ! busy
+      3s nemesis invoke restart {id a, late-ms 1500}
+      4s nemesis invoke skip {id b, fault kill}
+      4s nemesis info   skip {id b, fault kill}
+      5s nemesis invoke skip {id c, fault kill}
+      5s nemesis info   skip {id c, fault kill}
+      6s nemesis info   restart {failed "n1 exited with code 1", id a}
+      7s nemesis invoke kill {id d}
+      7s nemesis info   kill {failed "no leader", nodes [], id d}
+      """
+          + END.formatted("").replace("p0", "p2");
+
+  @Test
+  void the_verdict_compares_the_plan_with_what_happened() {
+    assertThat(run("kill", "restart", KILLS))
+        .contains(
+            "kill: 1 of 4 applied (2 skipped, 1 without a target), 1 confirmed, 1 heal failed,"
+                + " up to 1.500s late, 1 of 3 operations interrupted",
+            "The restart after kill failed at 6.000s: n1 exited with code 1.",
+            "Only 1 of 4 planned kill faults were applied; 2 times: the previous one was still");
+  }
+
+  @Test
+  void a_violation_shows_a_failed_heal_and_no_bookkeeping() {
+    Checker violated =
+        all -> Verdict.of(List.of(Anomaly.of("stale-read", "x", all.get(0), all.get(19))));
+
+    assertThat(run("kill", "restart", KILLS, violated))
+        .contains("nemesis info kill n1 ", "heal failed: restart at 6.000s: n1 exited with code 1")
+        .doesNotContain("id a", "late-ms", "draw", "info skip");
+  }
+
+  @Test
+  void partitions_that_traffic_bypassed_are_named_with_the_most_frequent_reason() {
+    var ops = new StringBuilder();
+    for (int i = 1; i <= 12; i++) {
+      String probe = i == 3 ? "the link responded" : "n" + (i % 3 + 1) + " bypassed the proxy";
+      ops.append(
+          """
+          %1$ds nemesis invoke partition {id a%1$d}
+          %1$ds nemesis info   partition {bit %2$s, probe "%3$s"}
+          %1$ds p0 invoke read
+          %1$ds p0 ok     read
+          %1$ds nemesis invoke heal-partition {id a%1$d}
+          %1$ds nemesis info   heal-partition
+          """
+              .formatted(i, i <= 2, probe));
+    }
+
+    assertThat(run("partition", "heal-partition", ops + END.formatted("")))
+        .contains("Only 2 of 12 partition faults took effect; 9 times: n2 bypassed the proxy.");
+  }
+}
