@@ -17,7 +17,8 @@ public final class NemesisValue {
   private static final String EFFECT = "bit";
   private static final String PROBE = "probe";
   private static final String NODES = "nodes";
-  private static final Set<String> BOOKKEEPING = Set.of(LATE, "draw");
+  private static final String DRAW = "draw";
+  private static final Set<String> BOOKKEEPING = Set.of(LATE, DRAW);
   private static final Pattern MILLIS = Pattern.compile("([0-9]{1,12}) ms");
   private static final long MAX_LATE_MILLIS = Duration.ofDays(365).toMillis();
 
@@ -59,6 +60,11 @@ public final class NemesisValue {
 
   String id() {
     return text(ID).orElse("");
+  }
+
+  /** Returns whether this is the input of an injection that one of Ordeal's plans made. */
+  boolean isPlannedInjection() {
+    return fields.containsKey(DRAW) && !id().isEmpty();
   }
 
   String skippedKind() {

@@ -33,10 +33,12 @@ public final class RecordedFaults implements FaultRoles {
   /** Of the others: what they heal. */
   private final Map<String, Set<String>> healed = new HashMap<>();
 
+  private final PlannedRoles planned;
   private int last = -1;
 
   /** Infers the roles of the functions of this history's nemesis. */
   public RecordedFaults(History history) {
+    planned = new PlannedRoles(history);
     var late = new HashSet<String>();
     for (int at = 0; at < history.size(); at++) {
       if (history.process(at) != Op.NEMESIS) {
@@ -52,7 +54,7 @@ public final class RecordedFaults implements FaultRoles {
     names.forEach(
         (f, name) -> {
           boolean isMereEnd = name.isVague() && late.contains(f) && !isUndone(name);
-          if (isFault(name) && !isMereEnd) {
+          if (planned.injects(f) || (!planned.heals(f) && isFault(name) && !isMereEnd)) {
             kinds.put(f, "");
           }
         });
@@ -64,7 +66,7 @@ public final class RecordedFaults implements FaultRoles {
     kinds.replaceAll((kind, none) -> healer(kind));
     kinds.forEach(
         (kind, healer) -> {
-          if (healer.isEmpty() && name(kind).isMomentary()) {
+          if (healer.isEmpty() && name(kind).isMomentary() && !planned.injects(kind)) {
             healed.put(kind, Set.of(kind));
           }
         });
@@ -125,6 +127,9 @@ public final class RecordedFaults implements FaultRoles {
   }
 
   private boolean heals(String f, String kind) {
+    if (planned.heals(f)) {
+      return planned.heals(f, kind);
+    }
     FaultName fault = name(kind);
     return ends(f, fault)
         || (name(f).isGeneral()
@@ -161,7 +166,8 @@ public final class RecordedFaults implements FaultRoles {
             && next < history.size()
             && history.process(next) == Op.NEMESIS
             && history.time(next) == history.time(report)
-            && history.value(report) == null;
+            && history.value(report) == null
+            && NemesisValue.of(history.value(invocation)).id().isEmpty();
     return report < 0 || isImplied ? invocation : report;
   }
 }

@@ -1,0 +1,47 @@
+package dev.ordeal.checkers.timeline.internal.shared;
+
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The roles that the ids of Ordeal's own plans reveal: a heal repeats the id of its injection. They
+ * take precedence over roles that are inferred from names.
+ */
+final class PlannedRoles {
+  private final Set<String> injecting = new HashSet<>();
+  private final Map<String, Set<String>> kindsByHeal = new HashMap<>();
+
+  PlannedRoles(History history) {
+    var kindById = new HashMap<String, String>();
+    for (int at = 0; at < history.size(); at++) {
+      if (history.process(at) != Op.NEMESIS || history.type(at).completes()) {
+        continue;
+      }
+      String f = history.f(at);
+      var input = NemesisValue.of(history.value(at));
+      String kind = kindById.get(input.id());
+      if (input.isPlannedInjection()) {
+        injecting.add(f);
+        kindById.put(input.id(), f);
+      } else if (kind != null && !PlanMarks.isMark(f)) {
+        kindsByHeal.computeIfAbsent(f, any -> new HashSet<>()).add(kind);
+      }
+    }
+  }
+
+  boolean injects(String f) {
+    return injecting.contains(f);
+  }
+
+  boolean heals(String f) {
+    return kindsByHeal.containsKey(f);
+  }
+
+  boolean heals(String f, String kind) {
+    return kindsByHeal.getOrDefault(f, Set.of()).contains(kind);
+  }
+}
