@@ -1,4 +1,5 @@
 package dev.ordeal.systems.network;
+import java.util.TreeSet;
 
 import dev.ordeal.systems.port.Bodies;
 import java.util.List;
@@ -22,7 +23,7 @@ record LinkState(String node, long number, Set<String> neighbours, long born, lo
     return new LinkState(
         Bodies.text(body, "node"),
         Bodies.number(body, "number"),
-        Set.copyOf(Bodies.texts(body, "neighbours")),
+        new TreeSet<>(Bodies.texts(body, "neighbours")),
         now - Bodies.number(body, "age"),
         Bodies.number(body, "silence"));
   }

@@ -83,7 +83,7 @@ final class Leadership {
     if (over) {
       return;
     }
-    Map.copyOf(open)
+    new TreeMap<>(open)
         .forEach(
             (slot, proposal) ->
                 host.nodes().stream()

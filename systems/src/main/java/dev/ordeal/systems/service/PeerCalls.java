@@ -78,7 +78,7 @@ public final class PeerCalls {
 
     /** Who has not answered. */
     public Set<String> silent() {
-      return Set.copyOf(waiting);
+      return new LinkedHashSet<>(waiting);
     }
 
     /** Asks somebody once more who has answered. */

@@ -13,13 +13,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Has slots decided, through any node. */
-final class DecisionClient implements Wording {
+public final class DecisionClient implements Wording {
   /** Longer than any pause: a request that a paused node holds is answered when it wakes up. */
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private DecisionClient() {}
 
-  static Client.Connector connector() {
+  public static Client.Connector connector() {
     return RpcClient.connector(TIMEOUT, new DecisionClient());
   }
 
