@@ -1,4 +1,5 @@
 package dev.ordeal.nemesis;
+import dev.ordeal.nemesis.internal.faults.FaultKinds;
 
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Network.Disturbance.Narrowed;
@@ -34,8 +35,16 @@ import java.util.random.RandomGenerator;
  */
 public record Fault(String inject, String heal, Map<String, String> aim) implements Choice {
 
-  /** Copies the aim, in its order. */
+  /**
+   * Copies the aim, in its order. For a built-in kind, normalizes the values and adds defaults.
+   *
+   * @throws IllegalArgumentException if a value of a built-in kind is invalid or missing
+   */
   public Fault {
+    var kind = FaultKinds.find(inject).orElse(null);
+    if (kind != null && kind.heal().equals(heal)) {
+      aim = kind.normalize(aim);
+    }
     aim = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(aim));
   }
 

@@ -1,4 +1,6 @@
 package dev.ordeal.nemesis;
+import org.jspecify.annotations.Nullable;
+import dev.ordeal.history.Op;
 
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.nemesis.internal.faults.FaultKinds;
@@ -56,14 +58,16 @@ final class FaultParser {
     scanner.take();
     var kind = FaultKinds.find(name.text());
     var aim = new LinkedHashMap<String, String>();
+    var places = new LinkedHashMap<String, Integer>();
     if (scanner.second().is("=")) {
       while (scanner.peek().isText() && scanner.second().is("=")) {
         var key = scanner.take().text();
         scanner.expect("=");
+        places.put(key, scanner.peek().at());
         aim.put(key, value(key));
       }
     } else if (kind.isPresent()) {
-      aim.putAll(values(kind.get().keys()));
+      aim.putAll(values(kind.get().keys(), places));
     }
     if (scanner.takeIf("without")) {
       scanner.expect(LinkFaults.TRAFFIC);
@@ -76,16 +80,51 @@ final class FaultParser {
           "no fault is called %s; there are %s, and others as 'name key=value undone by heal'"
               .formatted(name.text(), FaultKinds.names()));
     }
+    if (!scanner.peek().is("undone")) {
+      kind.ifPresent(known -> check(known, aim, places));
+    }
     if (!isOver()) {
       throw scanner.unexpected("the end of the fault " + name.text());
     }
-    return new Fault(name.text(), heal(kind), aim);
+    String heal = heal(kind);
+    return located(name.at(), () -> new Fault(name.text(), heal, aim));
   }
 
-  private Map<String, String> values(List<String> keys) {
+  /** Rejects an invalid value at its own position. */
+  private void check(FaultKind kind, Map<String, String> aim, Map<String, Integer> places) {
+    places.forEach(
+        (name, at) ->
+            kind.key(name)
+                .ifPresent(key -> located(at, () -> key.normalize(aim.getOrDefault(name, "")))));
+  }
+
+  /** Returns a script's op with the values of a built-in fault checked and normalized. */
+  Op step(int at, Op op) {
+    var kind = FaultKinds.find(op.f()).orElse(null);
+    if (kind == null) {
+      return op;
+    }
+    var value = new LinkedHashMap<Object, @Nullable Object>();
+    if (op.value() instanceof Map<?, ?> given) {
+      value.putAll(given);
+    }
+    var aim = new LinkedHashMap<String, String>();
+    for (String key : kind.keys()) {
+      Object given = value.get(key);
+      if (given != null) {
+        located(at, () -> checked(key, given.toString()));
+        aim.put(key, given.toString());
+      }
+    }
+    value.putAll(located(at, () -> kind.normalize(aim)));
+    return op.withValue(value);
+  }
+
+  private Map<String, String> values(List<String> keys, Map<String, Integer> places) {
     var aim = new LinkedHashMap<String, String>();
     for (String key : keys) {
       if (!isOver()) {
+        places.put(key, scanner.peek().at());
         aim.put(key, value(key));
       }
     }
@@ -116,9 +155,9 @@ final class FaultParser {
   private String value(String key) {
     var token = scanner.peek();
     var text = text("the " + key + " of the fault");
-    if (token.kind() == Kind.WORD && Quotes.isNumber(text)) {
+    if (token.kind() == Kind.WORD && Quotes.isNumber(text.replaceFirst("^[+-]", ""))) {
       var unit = scanner.peek();
-      if (unit.kind() == Kind.WORD && Quotes.UNITS.contains(unit.text())) {
+      if (unit.kind() == Kind.WORD && (Quotes.UNITS.contains(unit.text()) || unit.is("MiB")) && !scanner.second().is("=")) {
         return text + " " + scanner.take().text();
       }
     }
@@ -131,19 +170,11 @@ final class FaultParser {
     return switch (key) {
       case Parameters.SHAPE -> Shape.of(text);
       case Parameters.TARGETS -> Targets.of(text);
-      case "cut" -> cut(text);
       default -> text;
     };
   }
 
-  private static Cut cut(String text) {
-    try {
-      return Cut.valueOf(text.toUpperCase(Locale.ROOT));
-    } catch (IllegalArgumentException unknown) {
-      throw new IllegalArgumentException(
-          "a cut is blackhole or refuse, not '" + text + "'", unknown);
-    }
-  }
+  
 
   /** What is refused is refused at its place. */
   <T> T located(int at, Supplier<T> made) {

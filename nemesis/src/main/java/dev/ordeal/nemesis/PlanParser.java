@@ -1,4 +1,5 @@
 package dev.ordeal.nemesis;
+import dev.ordeal.nemesis.internal.text.TimeText;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
@@ -40,20 +41,7 @@ import java.util.regex.Pattern;
  */
 final class PlanParser {
   private static final BigDecimal MOST = BigDecimal.valueOf(Plan.FOREVER.toNanos());
-  private static final Map<String, Long> NANOS =
-      Map.of(
-          "ns",
-          1L,
-          "us",
-          1_000L,
-          "ms",
-          1_000_000L,
-          "s",
-          1_000_000_000L,
-          "min",
-          60_000_000_000L,
-          "h",
-          3_600_000_000_000L);
+  
 
   private static final Pattern TIME = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)([a-z]*)");
 
@@ -305,7 +293,7 @@ final class PlanParser {
     try {
       var op = History.parse(line).get(0);
       if (op.isNemesis() && op.type() == Op.Type.INVOKE) {
-        return op;
+        return faults.step(at, op);
       }
       throw scanner.failure(at, "an invocation by the nemesis is wanted, not " + op);
     } catch (MalformedHistoryException | IndexOutOfBoundsException malformed) {
@@ -325,7 +313,7 @@ final class PlanParser {
     if (unit.isEmpty()) {
       unit = scanner.peek().kind() == Kind.WORD ? scanner.peek().text() : "";
     }
-    var factor = NANOS.get(unit);
+    var factor = TimeText.nanosPer(unit).orElse(null);
     if (factor == null) {
       throw scanner.unexpected("a unit of time (ns, us, ms, s, min or h)");
     }

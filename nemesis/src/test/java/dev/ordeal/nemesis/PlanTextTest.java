@@ -183,7 +183,7 @@ class PlanTextTest {
         "pause leader, 3 s of every 1 s|15|a fault cannot last 3 s of every 1 s",
         "pause leader 1 s of every 3 s|14|the end of the fault pause is wanted, not '1'",
         "partition thirds|11|no shape of a partition is called thirds",
-        "partition halves rufuse|18|a cut is blackhole or refuse, not 'rufuse'",
+        "partition halves rufuse|18|cut must be blackhole or refuse, but was 'rufuse'",
         "pouse leader|1|no fault is called pouse; there are [partition,",
         "kill one, once for 1 s; or pause one|23|'; and', '; then' or the end is wanted, not ';'",
         "rolling kill one|1|a rolling kill one: aim it at all",

@@ -167,9 +167,12 @@ final class RandomPlans {
       aim.put(word(), word());
     }
     var known = one(List.of("kill", "partition"));
-    return random.nextInt(3) == 0
-        ? new Fault(known, word(), aim)
-        : random.nextBoolean() ? new Fault(known, "restart", aim) : new Fault(word(), word(), aim);
+    var name = random.nextBoolean() ? known : word();
+    var heal = random.nextBoolean() ? "restart" : word();
+    if (name.equals("kill")) {
+      aim.put("targets", "one");
+    }
+    return new Fault(name, heal, aim);
   }
 
   private String word() {
@@ -190,7 +193,7 @@ final class RandomPlans {
     long time = 0;
     for (int i = 0; i < random.nextInt(4); i++) {
       time += random.nextLong(3_000_000_000L);
-      var value = Map.of("id", word(), word() + "!", random.nextLong(), "list", List.of(word()));
+      var value = Map.of("id", word(), word() + "!", random.nextLong(), "list", List.of(word()), "targets", "n1");
       steps.add(Op.invoke(one(List.of("kill", "pause", word())), value).withTime(time));
     }
     return new Script(steps);

@@ -1,4 +1,6 @@
 package dev.ordeal.nemesis.internal.injection;
+import java.util.stream.Collectors;
+import java.util.Optional;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,13 +12,12 @@ import java.util.function.Supplier;
  *
  * @param name the nemesis function that injects it, and its first word in a plan: {@code kill}
  * @param heal the nemesis function that takes it back: {@code restart}
- * @param keys what its values are, in the order in which a plan says them; those at the end may be
- *     missing
+ * @param parameters its keys, in the order in which a plan gives their values
  * @param mechanism makes what does it to a cluster, and sees it bite; anew for each trial, since it
  *     may remember what it did
  */
 public record FaultKind(
-    String name, String heal, List<String> keys, Supplier<? extends Mechanism> mechanism) {
+    String name, String heal, List<Key> parameters, Supplier<? extends Mechanism> mechanism) {
 
   /**
    * A kind of fault.
@@ -26,15 +27,54 @@ public record FaultKind(
    */
   public static FaultKind of(String form, String heal, Supplier<? extends Mechanism> mechanism) {
     var words = List.of(form.split(" "));
-    return new FaultKind(words.get(0), heal, words.subList(1, words.size()), mechanism);
+    return new FaultKind(words.get(0), heal, words.stream().skip(1).map(Key::of).toList(), mechanism);
+  }
+
+  /** Returns the names of its keys, in order. */
+  public List<String> keys() {
+    return parameters.stream().map(Key::name).toList();
+  }
+
+  /** Returns the key with this name, if the kind has one. */
+  public Optional<Key> key(String key) {
+    return parameters.stream().filter(one -> one.name().equals(key)).findFirst();
+  }
+
+  /**
+   * Returns these values normalized and with defaults. Values of other keys are kept.
+   *
+   * @throws IllegalArgumentException if a value is invalid, or a required one is missing
+   */
+  public Map<String, String> normalize(Map<String, String> values) {
+    var normalized = new LinkedHashMap<>(values);
+    for (Key key : parameters) {
+      String value = values.get(key.name());
+      if (value != null) {
+        normalized.put(key.name(), key.normalize(value));
+      } else if (key.isRequired()) {
+        throw new IllegalArgumentException(
+            "%s needs a value for '%s'; write for example %s".formatted(name, key.name(), example()));
+      } else {
+        key.defaultValue().ifPresent(standard -> normalized.put(key.name(), standard));
+      }
+    }
+    return normalized;
+  }
+
+  /** Returns the shortest text of a valid fault of this kind. */
+  public String example() {
+    return parameters.stream()
+        .filter(Key::isRequired)
+        .map(key -> " " + key.type().example())
+        .collect(Collectors.joining("", name, ""));
   }
 
   /** These values by their keys, in the order of the keys. */
   public Map<String, String> byKey(String... values) {
-    var parameters = new LinkedHashMap<String, String>();
+    var byKey = new LinkedHashMap<String, String>();
     for (String value : values) {
-      parameters.put(keys.get(parameters.size()), value);
+      byKey.put(parameters.get(byKey.size()).name(), value);
     }
-    return parameters;
+    return byKey;
   }
 }

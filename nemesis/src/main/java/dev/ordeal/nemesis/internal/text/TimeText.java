@@ -1,4 +1,6 @@
 package dev.ordeal.nemesis.internal.text;
+import java.math.BigDecimal;
+import java.util.Optional;
 
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -8,7 +10,7 @@ import java.util.regex.Pattern;
  * by {@code PlanParser}.
  */
 public final class TimeText {
-  private static final Pattern TEXT = Pattern.compile("(\\d{1,12}) (s|ms|us|ns)");
+  private static final Pattern TEXT = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?) ?([a-z]+)");
 
   private TimeText() {}
 
@@ -24,22 +26,34 @@ public final class TimeText {
   }
 
   /**
-   * Reads what {@link #of} writes.
+   * Reads a number and a unit, such as {@code 1200 ms}, {@code 1.5s} or {@code 60 min}.
    *
    * @throws IllegalArgumentException if it is no such text
    */
   public static Duration parse(String text) {
     var matcher = TEXT.matcher(text);
-    if (!matcher.matches()) {
+    if (!matcher.matches() || nanosPer(matcher.group(2)).isEmpty()) {
       throw new IllegalArgumentException(
           "'" + text + "' is no duration: write it like 2 s or 1200 ms");
     }
-    long count = Long.parseLong(matcher.group(1));
-    return switch (matcher.group(2)) {
-      case "s" -> Duration.ofSeconds(count);
-      case "ms" -> Duration.ofMillis(count);
-      case "us" -> Duration.ofNanos(Math.multiplyExact(count, 1_000L));
-      default -> Duration.ofNanos(count);
+    var unit = BigDecimal.valueOf(nanosPer(matcher.group(2)).orElseThrow());
+    var nanos = new BigDecimal(matcher.group(1)).multiply(unit).toBigInteger();
+    if (nanos.bitLength() >= Long.SIZE) {
+      throw new IllegalArgumentException("'" + text + "' is longer than 292 years");
+    }
+    return Duration.ofNanos(nanos.longValue());
+  }
+
+  /** Returns the nanoseconds in a unit of time; empty if the word is not one. */
+  public static Optional<Long> nanosPer(String unit) {
+    return switch (unit) {
+      case "ns" -> Optional.of(1L);
+      case "us" -> Optional.of(1_000L);
+      case "ms" -> Optional.of(1_000_000L);
+      case "s" -> Optional.of(1_000_000_000L);
+      case "min" -> Optional.of(60_000_000_000L);
+      case "h" -> Optional.of(3_600_000_000_000L);
+      default -> Optional.empty();
     };
   }
 }

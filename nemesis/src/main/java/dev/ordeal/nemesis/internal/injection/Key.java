@@ -1,0 +1,48 @@
+package dev.ordeal.nemesis.internal.injection;
+
+import java.util.Optional;
+
+/**
+ * One parameter of a fault kind.
+ *
+ * @param name its name in plans and in nemesis ops
+ * @param isRequired whether a fault must give a value
+ * @param defaultValue the value that is filled in if a fault gives none
+ */
+public record Key(String name, ValueType type, boolean isRequired, Optional<String> defaultValue) {
+
+  /** Returns the key that a word in a kind's form stands for. */
+  static Key of(String word) {
+    return switch (word) {
+      case Parameters.TARGETS -> required(word, ValueType.TARGETS);
+      case Parameters.SHAPE -> required(word, ValueType.SHAPE);
+      case "cut" -> new Key(word, ValueType.CUT, false, Optional.of("blackhole"));
+      case "latency" -> required(word, ValueType.DELAY);
+      case "jitter" -> new Key(word, ValueType.DELAY, false, Optional.empty());
+      case "width" -> required(word, ValueType.BANDWIDTH);
+      case "bytes" -> required(word, ValueType.POSITIVE_COUNT);
+      case "sync" -> required(word, ValueType.POSITIVE_DELAY);
+      case "share" -> required(word, ValueType.SHARE);
+      case "memory-left" -> required("left", ValueType.MEBIBYTES);
+      case "files-left" -> required("left", ValueType.COUNT);
+      case "for" -> required(word, ValueType.MILLISECONDS);
+      case "offset" -> required(word, ValueType.OFFSET);
+      case "interval" -> required(word, ValueType.INTERVAL);
+      case "rate" -> required(word, ValueType.RATE);
+      default -> throw new IllegalArgumentException("the key " + word + " has no type");
+    };
+  }
+
+  private static Key required(String name, ValueType type) {
+    return new Key(name, type, true, Optional.empty());
+  }
+
+  /**
+   * Returns the value as the fault's mechanism reads it.
+   *
+   * @throws IllegalArgumentException if it is invalid
+   */
+  public String normalize(String text) {
+    return type.normalize(name, text);
+  }
+}
