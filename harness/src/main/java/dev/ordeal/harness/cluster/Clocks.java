@@ -53,6 +53,11 @@ public interface Clocks {
     }
   }
 
+  /** Returns why this node's program would not see a wrong clock; empty if no reason is known. */
+  default Optional<String> obstacle(Node node) {
+    return Optional.empty();
+  }
+
   /** Sets a clock forward by this offset, or back if it is negative. */
   Skewed bump(Node node, Duration offset);
 

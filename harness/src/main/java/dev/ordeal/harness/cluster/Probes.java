@@ -68,6 +68,14 @@ public interface Probes {
     return links(links, bytes, PATIENCE);
   }
 
+  /** Learns how these nodes respond to probes. Called before a run, while no fault is active. */
+  default void prepare(Collection<Node> nodes) {}
+
+  /** Returns false if {@link #node} has to use the clients' link, which a fault may disturb. */
+  default boolean reachesDirectly(Node node) {
+    return true;
+  }
+
   /** Asks a node itself, past every link. */
   Reply node(Node node);
 }

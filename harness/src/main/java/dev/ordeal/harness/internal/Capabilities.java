@@ -1,4 +1,5 @@
 package dev.ordeal.harness.internal;
+import java.util.concurrent.atomic.AtomicReference;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,6 +13,12 @@ public final class Capabilities {
   /** The same, with one that is always there. */
   public <C> Capabilities with(Class<C> kind, Supplier<? extends C> capability) {
     return withAny(kind, () -> Optional.of(capability.get()));
+  }
+
+  /** Adds a capability that has state, and is therefore created only once. */
+  public <C> Capabilities withSingle(Class<C> kind, Supplier<? extends Optional<? extends C>> capability) {
+    var made = new AtomicReference<Optional<? extends C>>(Optional.empty());
+    return withAny(kind, () -> made.updateAndGet(old -> old.isPresent() ? old : capability.get()));
   }
 
   /** The same, with one that may be there. */

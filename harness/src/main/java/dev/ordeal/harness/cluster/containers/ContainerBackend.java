@@ -202,7 +202,10 @@ public final class ContainerBackend implements Backend {
     return with(settings.nodes().withLeaderLine(regex));
   }
 
-  /** The same, with this server of the links; else {@link ProxyServer#originalIfAvailable}. */
+  /**
+   * Returns a copy that runs the links' proxies on this server. The default is {@link
+   * ProxyServer#embedded}. The original cannot report whether the system uses a link.
+   */
   public ContainerBackend proxies(ProxyServer server) {
     return new ContainerBackend(settings.with(server));
   }

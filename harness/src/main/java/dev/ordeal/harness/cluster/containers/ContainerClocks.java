@@ -33,7 +33,7 @@ final class ContainerClocks extends FileClocks {
       Function<Node, NodeContainer> containers,
       Function<Node, HostPort> homes,
       Question question) {
-    super(folder, names, homes, question);
+    super(folder, names, homes, question, Optional.empty());
     this.containers = containers;
   }
 
@@ -47,6 +47,16 @@ final class ContainerClocks extends FileClocks {
     }
     Faketime.environment(MOUNTED + "/" + LIBRARY, MOUNTED + "/" + FILE).forEach(container::addEnv);
     SharedFolder.readOnly(folder, MOUNTED).into(container);
+  }
+
+  @Override
+  protected String procFolders(Node node) {
+    return "/proc/[0-9]*";
+  }
+
+  @Override
+  protected Optional<String> run(Node node, List<String> command) {
+    return containers.apply(node).ask(command.toArray(String[]::new));
   }
 
   @Override

@@ -67,7 +67,7 @@ final class ContainerCluster extends RealCluster {
     this.settings = settings;
     capabilities()
         .with(Network.class, () -> packets == null ? mesh() : packets)
-        .with(Probes.class, this::probes)
+        .withSingle(Probes.class, () -> Optional.of(probes()))
         .withAny(Traffic.class, this::traffic)
         .with(Pressure.class, () -> new ContainerPressure(this::process))
         .withAny(Machines.class, fleet::machines)

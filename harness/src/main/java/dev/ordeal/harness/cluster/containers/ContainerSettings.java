@@ -89,7 +89,7 @@ record ContainerSettings(
         containers,
         new Program(
             7000, place -> List.of(), place -> Map.of(), "/data", new TreeMap<>(), Map.of()),
-        ProxyServer.originalIfAvailable(),
+        ProxyServer.embedded(),
         Optional.empty());
   }
 

@@ -1,4 +1,6 @@
 package dev.ordeal.harness.cluster.links;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.internal.InParallel;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.HostPort;
@@ -34,6 +36,12 @@ public final class TcpProbes implements Probes {
   private final Function<Link, Optional<HostPort>> links;
   private final Function<Node, HostPort> nodes;
   private final Consumer<Collection<Integer>> announcement;
+
+  /** The ports of all link probes in flight; several faults may probe at the same time. */
+  private final List<Integer> announced = new ArrayList<>();
+
+  /** By node, whether it sends a greeting before it responds. */
+  private final Map<String, Boolean> greets = new ConcurrentHashMap<>();
 
   /**
    * Probes from here.
@@ -75,12 +83,36 @@ public final class TcpProbes implements Probes {
     probed.stream()
         .filter(link -> links.apply(link).isPresent())
         .forEach(link -> sockets.put(link, bound()));
-    announcement.accept(sockets.values().stream().map(Socket::getLocalPort).toList());
+    var ports = sockets.values().stream().map(Socket::getLocalPort).toList();
     try {
+      announce(all -> all.addAll(ports));
       return replies(sockets, bytes, patience);
     } finally {
-      announcement.accept(List.of());
+      announce(all -> ports.forEach(all::remove));
     }
+  }
+
+  private synchronized void announce(Consumer<List<Integer>> change) {
+    change.accept(announced);
+    announcement.accept(List.copyOf(announced));
+  }
+
+  /** Only a probe that accepts any response could mistake a greeting for one. */
+  @Override
+  public void prepare(Collection<Node> all) {
+    if (question.answer().isEmpty() && !question.says().isEmpty()) {
+      var unknown = all.stream().filter(node -> !greets.containsKey(node.name())).toList();
+      InParallel.run(
+          "probing",
+          unknown,
+          node -> greets.put(node.name(), Greeting.precedesResponse(nodes.apply(node), question)));
+    }
+  }
+
+  @Override
+  public boolean reachesDirectly(Node node) {
+    var ofClients = links.apply(new Link(Network.CLIENTS, node.name()));
+    return !ofClients.equals(Optional.of(nodes.apply(node)));
   }
 
   private static Socket bound() {
@@ -99,7 +131,8 @@ public final class TcpProbes implements Probes {
     sockets.forEach(
         (link, socket) -> {
           var address = links.apply(link).orElseThrow();
-          Runnable probe = () -> replies.put(link, ask(socket, address, bytes, patience));
+          boolean greeting = greets.getOrDefault(link.to(), false);
+          Runnable probe = () -> replies.put(link, ask(socket, address, greeting, bytes, patience));
           var thread = new Thread(probe, "ordeal-probe-" + link);
           thread.setDaemon(true);
           thread.start();
@@ -126,22 +159,25 @@ public final class TcpProbes implements Probes {
 
   @Override
   public Reply node(Node node) {
-    return ask(new Socket(), nodes.apply(node), 0, PATIENCE);
+    return ask(new Socket(), nodes.apply(node), false, 0, PATIENCE);
   }
 
-  private Reply ask(Socket socket, HostPort address, int bytes, Duration patience) {
+  private Reply ask(Socket socket, HostPort address, boolean greeting, int bytes, Duration patience) {
     long start = System.nanoTime();
-    Answer answer = answer(socket, address, bytes, start + patience.toNanos());
+    Answer answer = answer(socket, address, greeting, bytes, start + patience.toNanos());
     return new Reply(answer, Duration.ofNanos(System.nanoTime() - start));
   }
 
-  private Answer answer(Socket socket, HostPort address, int bytes, long deadline) {
+  private Answer answer(Socket socket, HostPort address, boolean greeting, int bytes, long deadline) {
     boolean isConnected = false;
     try (socket) {
       var to = new InetSocketAddress(address.host(), address.port());
       socket.connect(to, millisUntil(deadline));
       isConnected = true;
       socket.setTcpNoDelay(true);
+      if (greeting && !Greeting.skip(socket, millisUntil(deadline))) {
+        return Answer.RESET;
+      }
       if (question.says().isEmpty()) {
         socket.shutdownOutput();
       } else {

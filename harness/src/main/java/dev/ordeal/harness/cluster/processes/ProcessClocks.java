@@ -1,4 +1,8 @@
 package dev.ordeal.harness.cluster.processes;
+import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.util.stream.Collectors;
+import dev.ordeal.harness.internal.clock.SharedState;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
@@ -20,6 +24,7 @@ import java.util.function.Function;
 final class ProcessClocks extends FileClocks {
   private final Function<Node, NodeProcess> processes;
   private final String label;
+  private final Optional<SharedState> shared;
 
   ProcessClocks(
       Path folder,
@@ -27,7 +32,18 @@ final class ProcessClocks extends FileClocks {
       Function<Node, NodeProcess> processes,
       Function<Node, HostPort> homes,
       Question question) {
-    super(folder, names, homes, question);
+    this(folder, names, processes, homes, question, SharedState.create());
+  }
+
+  private ProcessClocks(
+      Path folder,
+      Collection<String> names,
+      Function<Node, NodeProcess> processes,
+      Function<Node, HostPort> homes,
+      Question question,
+      Optional<SharedState> shared) {
+    super(shared.map(SharedState::clocks).orElse(folder), names, homes, question, shared);
+    this.shared = shared;
     this.processes = processes;
     this.label = folder.toString();
     ReaperHandle.shared().entrust(AbandonedClocks.class, label);
@@ -38,16 +54,39 @@ final class ProcessClocks extends FileClocks {
     var environment = new HashMap<>(users);
     var ours = ours(name);
     environment.putAll(ours);
-    // Other libraries that are preloaded stay.
+    // The user's libraries go between libfaketime and the C library.
     environment.computeIfPresent(
         "LD_PRELOAD",
-        (key, library) -> users.containsKey(key) ? library + ":" + users.get(key) : library);
+        (key, both) ->
+            users.containsKey(key)
+                ? both.replace(library() + ":", library() + ":" + users.get(key) + ":")
+                : both);
     return Map.copyOf(environment);
   }
 
   private Map<String, String> ours(String name) {
     var file = folder(name).resolve(FILE);
-    return Faketime.environment(library().toString(), file.toString());
+    var environment = new HashMap<>(Faketime.environment(library().toString(), file.toString()));
+    shared.ifPresent(state -> environment.putAll(state.environment(name)));
+    return environment;
+  }
+
+  @Override
+  protected String procFolders(Node node) {
+    return pids(node).stream().map(pid -> "/proc/" + pid).collect(Collectors.joining(" "));
+  }
+
+  @Override
+  protected Optional<String> run(Node node, List<String> command) {
+    try {
+      var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      process.getOutputStream().close();
+      try (var output = process.getInputStream()) {
+        return Optional.of(new String(output.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    } catch (IOException noShell) {
+      return Optional.empty();
+    }
   }
 
   @Override
@@ -64,6 +103,7 @@ final class ProcessClocks extends FileClocks {
 
   /** Removes what the library keeps for processes, all of which have ended. */
   void close() {
+    shared.ifPresent(SharedState::delete);
     Faketime.sweep();
     ReaperHandle.shared().release(AbandonedClocks.class, label);
   }

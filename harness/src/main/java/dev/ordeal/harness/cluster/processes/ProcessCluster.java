@@ -61,7 +61,7 @@ final class ProcessCluster extends RealCluster {
     this.homes = new Homes(settings.ports());
     capabilities()
         .with(Network.class, () -> packets.<Network>map(PacketLinks::network).orElseGet(this::mesh))
-        .with(Probes.class, this::probes)
+        .withSingle(Probes.class, () -> Optional.of(probes()))
         .withAny(
             Traffic.class,
             () ->

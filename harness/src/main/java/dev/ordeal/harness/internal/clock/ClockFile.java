@@ -1,4 +1,5 @@
 package dev.ordeal.harness.internal.clock;
+import java.nio.file.attribute.PosixFilePermissions;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,6 +77,7 @@ final class ClockFile {
     try {
       var draft = file.resolveSibling(file.getFileName() + ".next");
       Files.writeString(draft, text);
+      Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
       // A program that found half a line would tell some other time.
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException failure) {

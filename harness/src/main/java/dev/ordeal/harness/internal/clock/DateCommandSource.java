@@ -22,8 +22,8 @@ record DateCommandSource(Map<String, String> environment, long pid) implements C
   public OptionalLong nanos() {
     try {
       var builder = new ProcessBuilder("date", "+%s%N");
+      builder.environment().put(Faketime.SHARED_VARIABLE, Faketime.sharedWith(pid));
       builder.environment().putAll(environment);
-      builder.environment().put("FAKETIME_SHARED", Faketime.sharedWith(pid));
       builder.redirectError(ProcessBuilder.Redirect.DISCARD);
       var process = builder.start();
       process.getOutputStream().close();

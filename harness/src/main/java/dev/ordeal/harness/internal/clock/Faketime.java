@@ -1,4 +1,6 @@
 package dev.ordeal.harness.internal.clock;
+import dev.ordeal.harness.internal.Folders;
+import java.nio.file.LinkOption;
 
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
@@ -24,8 +26,18 @@ import java.util.TreeSet;
  */
 public final class Faketime {
   private static final String NAME = "libfaketimeMT.so.1";
-  private static final Path SHARED = Path.of("/dev/shm");
-  private static final List<String> SHARED_PREFIXES = List.of("faketime_shm_", "sem.faketime_sem_");
+  static final Path SHARED = Path.of("/dev/shm");
+  static final String SHARED_VARIABLE = "FAKETIME_SHARED";
+  static final String SEMAPHORE = "sem.faketime_sem_";
+  static final String MEMORY = "faketime_shm_";
+  static final String CLOCKS = "faketime_clocks_";
+  private static final List<String> SHARED_PREFIXES = List.of(MEMORY, SEMAPHORE, CLOCKS);
+
+  /**
+   * Preloaded last, so that its malloc replaces that of a linked jemalloc. jemalloc reads the clock
+   * while it initializes, and libfaketime allocates while it does, which deadlocks.
+   */
+  private static final String LIBC = "libc.so.6";
 
   private Faketime() {}
 
@@ -83,7 +95,7 @@ public final class Faketime {
    */
   public static Map<String, String> environment(String library, String file) {
     var environment = new LinkedHashMap<String, String>();
-    environment.put("LD_PRELOAD", library);
+    environment.put("LD_PRELOAD", library + ":" + LIBC);
     environment.put("FAKETIME_TIMESTAMP_FILE", file);
     environment.put("FAKETIME_NO_CACHE", "1");
     // A JVM hangs without: its timers run on the monotonic clock.
@@ -98,14 +110,22 @@ public final class Faketime {
 
   /** What makes another program share the clock of a running one, also when that is not true. */
   static String sharedWith(long pid) {
-    return "/faketime_sem_" + pid + " /faketime_shm_" + pid;
+    return sharedWith(Long.toString(pid));
+  }
+
+  static String sharedWith(String suffix) {
+    return "/faketime_sem_" + suffix + " /faketime_shm_" + suffix;
   }
 
   /** Removes what processes that are gone have left. */
   public static void sweep() {
     try (var files = Files.list(SHARED)) {
       for (Path file : files.filter(Faketime::isLeft).toList()) {
-        Files.deleteIfExists(file);
+        if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+          Folders.delete(file);
+        } else {
+          Files.deleteIfExists(file);
+        }
       }
     } catch (IOException | UncheckedIOException notOurs) {
       // Of another user, or on a machine without it: then there is nothing of ours.
@@ -115,7 +135,7 @@ public final class Faketime {
   private static boolean isLeft(Path file) {
     var name = file.getFileName().toString();
     for (String prefix : SHARED_PREFIXES) {
-      var number = name.startsWith(prefix) ? name.substring(prefix.length()) : "";
+      var number = name.startsWith(prefix) ? name.substring(prefix.length()).split("-", 2)[0] : "";
       if (number.matches("\\d{1,10}")) {
         return ProcessIdentity.of(Long.parseLong(number)).isEmpty();
       }

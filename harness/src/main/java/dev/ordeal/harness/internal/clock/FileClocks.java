@@ -1,4 +1,6 @@
 package dev.ordeal.harness.internal.clock;
+import java.util.concurrent.ConcurrentHashMap;
+import java.nio.file.attribute.PosixFilePermissions;
 
 import dev.ordeal.harness.cluster.Clocks;
 import dev.ordeal.harness.cluster.HostPort;
@@ -29,7 +31,11 @@ public abstract class FileClocks implements Clocks {
   private final Path folder;
   private final Function<Node, HostPort> homes;
   private final Question question;
+  private final Optional<SharedState> shared;
   private final Map<String, ClockFile> files = new LinkedHashMap<>();
+
+  /** A node runs the same program after a restart, so it is inspected once. */
+  private final Map<String, Immunity> inspected = new ConcurrentHashMap<>();
 
   /**
    * All clocks are true.
@@ -37,15 +43,20 @@ public abstract class FileClocks implements Clocks {
    * @param folder holds a folder for each node; created
    * @param homes where a node can be asked for the time
    * @param question what is asked there
+   * @param shared libfaketime's state for all processes; empty if each node creates its own
    */
   protected FileClocks(
-      Path folder, Collection<String> names, Function<Node, HostPort> homes, Question question) {
+      Path folder, Collection<String> names, Function<Node, HostPort> homes, Question question, Optional<SharedState> shared) {
+    this.shared = shared;
     this.folder = folder;
     this.homes = homes;
     this.question = question;
     for (String name : names) {
       try {
         Files.createDirectories(folder(name));
+        for (Path opened : List.of(folder, folder(name))) {
+          Files.setPosixFilePermissions(opened, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
       } catch (IOException failure) {
         throw new UncheckedIOException("cannot create a folder for the clock of " + name, failure);
       }
@@ -58,6 +69,26 @@ public abstract class FileClocks implements Clocks {
 
   /** Has somebody else read the clock of a node that does not tell its own. */
   protected abstract Optional<Reading> readByHelper(Node node);
+
+  /** Returns the node's folders in {@code /proc} as {@link #run} sees them; may be a glob. */
+  protected abstract String procFolders(Node node);
+
+  /** Runs a command where the node's processes are visible. Returns its output, if it succeeds. */
+  protected abstract Optional<String> run(Node node, List<String> command);
+
+  private Optional<Immunity> immunity(Node node) {
+    if (!inspected.containsKey(node.name())) {
+      run(node, Immunity.command(procFolders(node)))
+          .flatMap(Immunity::parse)
+          .ifPresent(found -> inspected.put(node.name(), found));
+    }
+    return Optional.ofNullable(inspected.get(node.name()));
+  }
+
+  @Override
+  public final Optional<String> obstacle(Node node) {
+    return immunity(node).flatMap(Immunity::reason).map(why -> "on " + node.name() + ", " + why);
+  }
 
   /** The library on this machine. */
   protected final Path library() {
@@ -79,13 +110,15 @@ public abstract class FileClocks implements Clocks {
 
   /** To be called before the process of a node is started. */
   public final void starting(String name) {
-    file(name).startedAt(Instant.now());
+    shared.ifPresent(state -> state.reset(name));
+    file(name).startedAt(shared.map(SharedState::origin).orElseGet(Instant::now));
   }
 
   /** To be called when a node that was started is ready. */
   public final void started(Node node) {
     pids(node).stream()
         .findFirst()
+        .filter(pid -> shared.isEmpty())
         .flatMap(ProcessHandle::of)
         .flatMap(process -> process.info().startInstant())
         .ifPresent(file(node.name())::startedAt);
@@ -134,6 +167,10 @@ public abstract class FileClocks implements Clocks {
 
   @Override
   public final Optional<Reading> skew(Node node) {
-    return NodeClockReader.read(question, homes.apply(node), () -> readByHelper(node));
+    // A helper's clock is evidence only if the server is known to read the same one.
+    return NodeClockReader.read(
+        question,
+        homes.apply(node),
+        () -> immunity(node).filter(one -> one.reason().isEmpty()).flatMap(one -> readByHelper(node)));
   }
 }

@@ -130,13 +130,17 @@ public final class PacketNetwork implements Network {
     return rules;
   }
 
-  /** A reset is let through: where both ends refuse, each must hear that it was refused. */
+  /**
+   * Resets and ICMP errors are let through, so that each end learns of the refusal if both refuse.
+   */
   private static List<String> rules(String sender, Cut style) {
     var from = "-s " + sender;
     return style == Cut.BLACKHOLE
         ? List.of(from + " -j DROP")
         : List.of(
             from + " -p tcp --tcp-flags RST RST -j ACCEPT",
-            from + " -p tcp -j REJECT --reject-with tcp-reset");
+            from + " -p tcp -j REJECT --reject-with tcp-reset",
+            from + " -p icmp --icmp-type destination-unreachable -j ACCEPT",
+            from + " -j REJECT");
   }
 }

@@ -67,6 +67,16 @@ public final class PacketProbes implements Probes {
     return direct.node(node);
   }
 
+  @Override
+  public void prepare(Collection<Node> nodes) {
+    direct.prepare(nodes);
+  }
+
+  @Override
+  public boolean reachesDirectly(Node node) {
+    return direct.reachesDirectly(node);
+  }
+
   /** Where packets are dropped, not even a connection is made. */
   @Override
   public Optional<String> objection(Collection<Link> links, Disturbance disturbance) {

@@ -1,4 +1,6 @@
 package dev.ordeal.harness.cluster.links;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -74,6 +76,28 @@ class TcpProbesTest {
     mesh.impose(Set.of(LINK), late);
     assertThat(overLink(PING, 1).answer()).isEqualTo(Answer.SILENT);
     assertThat(overLink(PING, 1, Duration.ofSeconds(20)).answer()).isEqualTo(Answer.ANSWERED);
+  }
+
+  @Test
+  void a_probe_that_ends_leaves_the_ports_of_a_concurrent_probe_announced() throws Exception {
+    var announcements = new LinkedBlockingQueue<Collection<Integer>>();
+    var back = new Link("n2", "n1");
+    var probes =
+        new TcpProbes(
+            PING,
+            link -> Optional.of(mesh.listening(link.from(), link.to())),
+            node -> echo.listen(),
+            announcements::add);
+    mesh.impose(Set.of(LINK), new Disturbance.Severed(Cut.BLACKHOLE));
+    var blocked = new Thread(() -> probes.links(List.of(LINK), 1, Duration.ofSeconds(50)));
+    blocked.start();
+    var ports = announcements.take();
+
+    probes.links(List.of(back), 1, Duration.ofMillis(1));
+
+    assertThat(announcements).hasSize(2).allMatch(later -> later.containsAll(ports));
+    mesh.impose(Set.of(LINK), new Disturbance.Severed(Cut.REFUSE));
+    blocked.join();
   }
 
   private static Answer ofNode(Question question, HostPort at) {

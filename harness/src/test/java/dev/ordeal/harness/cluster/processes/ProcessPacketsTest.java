@@ -1,4 +1,14 @@
 package dev.ordeal.harness.cluster.processes;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.ordeal.harness.internal.packets.PacketNetwork;
+import java.util.Optional;
+import java.util.Set;
+import java.util.List;
+import dev.ordeal.harness.cluster.Network.Disturbance;
+import dev.ordeal.harness.cluster.Network.Cut;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Grudge.Link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -25,6 +35,41 @@ class ProcessPacketsTest extends PacketConformance {
   @Override
   protected StandingCluster standing() {
     return STANDING;
+  }
+
+  @ParameterizedTest
+  @EnumSource(Cut.class)
+  void a_cut_stops_udp(Cut style) {
+    try (var own = NodeNetwork.open(List.of("n1", "n2"))) {
+      var noClients = new NoClientLinks();
+      var network =
+          new PacketNetwork(
+              noClients,
+              node -> Optional.of(own.namespace(node)),
+              node -> Optional.of(own.address(node)));
+      var cut = network.impose(Set.of(new Link("n1", "n2")), new Disturbance.Severed(style));
+      assertThat(datagramsDeliveredAfterSending(own)).isZero();
+      cut.lift();
+      assertThat(datagramsDeliveredAfterSending(own)).isPositive();
+    }
+  }
+
+  /** No socket is bound, so the receiver counts each datagram that passes its filter as NoPorts. */
+  private static long datagramsDeliveredAfterSending(NodeNetwork own) {
+    var send = "echo > /dev/udp/" + own.address("n2") + "/9";
+    assertThat(own.namespace("n1").run(List.of("bash", "-c", send), "").code()).isZero();
+    var counters = own.namespace("n2").run(List.of("grep", "^Udp: [0-9]", "/proc/net/snmp"), "");
+    return Long.parseLong(counters.said().split(" ", -1)[2]);
+  }
+
+  private static final class NoClientLinks implements Network {
+    @Override
+    public Imposed impose(Set<Link> links, Disturbance disturbance) {
+      throw new AssertionError("no client link is cut");
+    }
+
+    @Override
+    public void heal() {}
   }
 
   @AfterAll

@@ -1,4 +1,5 @@
 package dev.ordeal.nemesis.internal.evidence;
+import dev.ordeal.harness.cluster.Processes;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
  * nothing; all that did must be disturbed, and one that is not to be disturbed must answer as
  * before.
  *
+ * <p>Another fault may kill or pause a node between the two looks. A link to it then fails whether
+ * or not it is disturbed, so it counts only if its node responds before and after the second look.
+ *
  * <p>If none answers at first, the machine may be busy: then both looks are more patient.
  */
 public final class LinkProbe {
@@ -42,6 +46,7 @@ public final class LinkProbe {
   /** As much as a server may take for one line. */
   private static final int MOST_BYTES = 60_000;
 
+  private final Cluster cluster;
   private final Optional<Probes> probes;
   private final Set<Link> disturbed;
   private final Optional<Link> other;
@@ -50,8 +55,9 @@ public final class LinkProbe {
   private final Map<Link, Reply> before;
 
   private LinkProbe(
-      Optional<Probes> probes, Set<Link> disturbed, Optional<Link> other, Disturbance disturbance) {
-    this.probes = probes;
+      Cluster cluster, Set<Link> disturbed, Optional<Link> other, Disturbance disturbance) {
+    this.cluster = cluster;
+    this.probes = cluster.capability(Probes.class);
     this.disturbed = disturbed;
     this.other = other;
     this.disturbance = disturbance;
@@ -122,7 +128,7 @@ public final class LinkProbe {
             .filter(link -> !disturbed.contains(link))
             .filter(link -> !disturbed.contains(new Link(link.to(), link.from())))
             .findFirst();
-    return new LinkProbe(cluster.capability(Probes.class), disturbed, other, disturbance);
+    return new LinkProbe(cluster, disturbed, other, disturbance);
   }
 
   private Map<Link, Reply> replies(Duration patience) {
@@ -147,18 +153,44 @@ public final class LinkProbe {
     return (int) Math.max(1, Math.min(MOST_BYTES, held));
   }
 
-  /** The second look. */
-  public Bite again() {
+  /** The second look. Returns empty if the nodes behind all links that answered are unresponsive. */
+  public Optional<Bite> again() {
+    var answered = disturbed.stream().filter(this::answeredBefore).toList();
+    var ends = responsive(answered.stream().map(Link::to).toList());
     var after = slowest(replies(patience));
+    var stillResponsive = responsive(ends);
+    if (!answered.isEmpty() && stillResponsive.isEmpty()) {
+      return Optional.empty();
+    }
     var bites = new ArrayList<Bite>();
-    for (var link : disturbed) {
+    for (var link : answered) {
       var was = before.get(link);
       var is = after.get(link);
-      if (was != null && is != null && was.answer() == Answer.ANSWERED) {
+      if (was != null && is != null && stillResponsive.contains(link.to())) {
         bites.add(new Bite(isDisturbed(was, is), words(link, is)));
       }
     }
-    return told(bites, other.map(after::get));
+    return Optional.of(told(bites, other.map(after::get)));
+  }
+
+  private boolean answeredBefore(Link link) {
+    var was = before.get(link);
+    return was != null && was.answer() == Answer.ANSWERED;
+  }
+
+  private List<String> responsive(List<String> names) {
+    return cluster.nodes().stream()
+        .filter(node -> names.contains(node.name()) && responds(node))
+        .map(Node::name)
+        .toList();
+  }
+
+  private boolean responds(Node node) {
+    return probes
+        .filter(looking -> looking.reachesDirectly(node))
+        .map(looking -> looking.node(node).answer() == Answer.ANSWERED)
+        .or(() -> cluster.capability(Processes.class).map(processes -> processes.alive(node)))
+        .orElse(true);
   }
 
   /** Of a link whose delay varies one late answer suffices. */

@@ -1,4 +1,5 @@
 package dev.ordeal.nemesis.internal.evidence;
+import java.util.function.UnaryOperator;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
@@ -50,6 +51,11 @@ public final class LinkTraffic {
     return isInUse(drawn.links()) ? drawn : first;
   }
 
+  /** Returns whether the backend can observe the system's traffic. */
+  public boolean isObservable() {
+    return traffic.isPresent();
+  }
+
   private boolean isInUse(Set<Link> links) {
     return traffic.isEmpty() || !Collections.disjoint(used, links);
   }
@@ -86,5 +92,19 @@ public final class LinkTraffic {
                   "the system spoke over " + met.size() + " of " + disturbed.size() + " links");
         });
     return new Bite(false, probed.how() + "; but the system has said nothing there of late");
+  }
+
+  /** Starts listening, and returns a function that checks a later probe against the traffic. */
+  public UnaryOperator<Bite> judgeLater(Set<Link> disturbed) {
+    if (traffic.isEmpty()) {
+      return UnaryOperator.identity();
+    }
+    var unused = new UnusedLinks(traffic.get(), disturbed);
+    var ear = traffic.get().since(Duration.ZERO);
+    return probed -> {
+      boolean isUsed = isInUse(disturbed) || !Collections.disjoint(ear.heard(), disturbed);
+      var flaw = unused.past().or(() -> isUsed ? Optional.empty() : Optional.of(unused.silence()));
+      return probed.bit() && flaw.isPresent() ? new Bite(false, flaw.get()) : probed;
+    };
   }
 }

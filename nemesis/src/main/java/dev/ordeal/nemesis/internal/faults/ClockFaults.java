@@ -37,7 +37,23 @@ public final class ClockFaults {
   private ClockFaults() {}
 
   private static FaultKind kind(String form, String heal, EachNode.Hit hit) {
-    return FaultKind.of(form, heal, () -> new EachNode(WHAT, ClockFaults::clocks, hit));
+    EachNode.Hit unlessImmune =
+        (node, parameters, cluster, undo) -> {
+          var obstacle = clocks(cluster).obstacle(node);
+          return obstacle.isPresent()
+              ? new Bite(false, obstacle.get())
+              : hit.on(node, parameters, cluster, undo);
+        };
+    return FaultKind.of(
+        form, heal, () -> new EachNode(WHAT, ClockFaults::requireSupport, unlessImmune));
+  }
+
+  /** If only some nodes are immune, a fault is unconfirmed when it targets one of them. */
+  private static void requireSupport(Cluster cluster) {
+    var obstacles = cluster.nodes().stream().map(clocks(cluster)::obstacle).toList();
+    if (!obstacles.isEmpty() && obstacles.stream().allMatch(Optional::isPresent)) {
+      Capabilities.requireNo(cluster, WHAT, obstacles.get(0));
+    }
   }
 
   private static Clocks clocks(Cluster cluster) {

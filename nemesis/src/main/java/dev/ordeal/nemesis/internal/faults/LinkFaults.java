@@ -1,4 +1,7 @@
 package dev.ordeal.nemesis.internal.faults;
+import dev.ordeal.nemesis.internal.evidence.Bite;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
@@ -94,6 +97,7 @@ public final class LinkFaults {
           cluster,
           what + " and see it",
           probes.flatMap(looking -> looking.objection(links, wanted)));
+      probes.ifPresent(looking -> looking.prepare(cluster.nodes()));
     }
 
     @Override
@@ -110,9 +114,26 @@ public final class LinkFaults {
       var done = new LinkedHashMap<String, Object>();
       done.put(parameters.text(Parameters.SHAPE), new TreeMap<String, Object>(grudge.plain()));
       done.putAll(parameters.without(Parameters.SHAPE));
+      if (!isSilenceMeant && !traffic.isObservable()) {
+        done.put("unverified", TRAFFIC);
+      }
       var seen = probe.again();
+      if (seen.isEmpty()) {
+        var verdict =
+            isSilenceMeant ? UnaryOperator.<Bite>identity() : traffic.judgeLater(grudge.links());
+        return new Effect(done, probeAtHeal(probe, verdict, undo));
+      }
       return new Effect(
-          done, isSilenceMeant ? seen : traffic.judge(seen, grudge.links(), undo::biteAtHeal));
+          done,
+          isSilenceMeant ? seen.get() : traffic.judge(seen.get(), grudge.links(), undo::biteAtHeal));
+    }
+
+    /** Probes once more just before the heal, when the nodes may respond again. */
+    private static Bite probeAtHeal(LinkProbe probe, UnaryOperator<Bite> verdict, Undo undo) {
+      var masked = new Bite(false, "the nodes behind these links were down or paused when probed");
+      var seen = new AtomicReference<>(masked);
+      undo.biteAtHeal(() -> probe.again().map(verdict).ifPresent(seen::set), seen::get);
+      return masked;
     }
   }
 }

@@ -1,4 +1,13 @@
 package dev.ordeal.nemesis.internal.faults;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.cluster.Storage;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.nemesis.internal.injection.Undo;
+import dev.ordeal.nemesis.internal.injection.Effect;
+import dev.ordeal.nemesis.internal.injection.Parameters;
+import dev.ordeal.nemesis.internal.injection.Mechanism;
 
 import dev.ordeal.harness.cluster.DiskEvidence;
 import dev.ordeal.harness.cluster.Disks;
@@ -21,7 +30,7 @@ public final class PowerFaults {
       FaultKind.of(
           "power-loss targets",
           "restore-power",
-          () -> new NodeEnding(Deed.KILL, PowerFaults::losePower));
+          () -> new PowerLoss(new NodeEnding(Deed.KILL, PowerFaults::losePower)));
 
   /** The same in the middle of a write, of which a part is kept. */
   public static final FaultKind TORN_WRITE =
@@ -35,6 +44,39 @@ public final class PowerFaults {
                   PowerFaults::tearWrites));
 
   private PowerFaults() {}
+
+  /** Records that a power loss was only a kill, if it could not discard unsynced writes. */
+  private record PowerLoss(Mechanism ending) implements Mechanism {
+    @Override
+    public void requireSupport(Parameters parameters, Cluster cluster) {
+      ending.requireSupport(parameters, cluster);
+    }
+
+    @Override
+    public Effect inject(Parameters parameters, Cluster cluster, Undo undo) throws Exception {
+      boolean isOnlyKill = cluster.capability(Disks.class).isEmpty() || bypassesDisks(cluster);
+      var effect = ending.inject(parameters, cluster, undo);
+      if (!isOnlyKill) {
+        return effect;
+      }
+      var done = new LinkedHashMap<>(effect.done());
+      done.put("applied-as", ProcessFaults.KILL.name());
+      return new Effect(done, effect.bite());
+    }
+  }
+
+  /** A real node may store its data outside its data folder; a simulated one has no other place. */
+  private static boolean bypassesDisks(Cluster cluster) {
+    var storage = cluster.capability(Storage.class);
+    if (storage.isEmpty() || cluster.capability(VirtualTime.class).isPresent()) {
+      return false;
+    }
+    try {
+      return cluster.nodes().stream().noneMatch(node -> storage.get().hasData(node).orElse(true));
+    } catch (UncheckedIOException hitByAnotherFault) {
+      return false;
+    }
+  }
 
   private static Bite losePower(NodeEnding.Strike strike) {
     var disks = strike.cluster().capability(Disks.class);

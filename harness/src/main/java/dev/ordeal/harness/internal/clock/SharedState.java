@@ -1,0 +1,112 @@
+package dev.ordeal.harness.internal.clock;
+
+import dev.ordeal.harness.internal.Folders;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The files in {@code /dev/shm} that the processes of a cluster's nodes need for libfaketime.
+ *
+ * <p>The first process under libfaketime creates a semaphore and a shared memory object that only
+ * its user may open, so a node that drops root exits. Instead, each node gets accessible copies of
+ * the objects that one helper process created. The clock files are here too, because such a node
+ * may not be allowed into the run's folder, and would silently keep the true time.
+ */
+public final class SharedState {
+  private static final AtomicLong CLUSTERS = new AtomicLong();
+
+  private final String id = ProcessHandle.current().pid() + "-" + CLUSTERS.incrementAndGet();
+  private final Set<Path> created = ConcurrentHashMap.newKeySet();
+  private final List<byte[]> template;
+  private final Instant origin;
+
+  private SharedState(List<byte[]> template, Instant origin) {
+    this.template = template;
+    this.origin = origin;
+  }
+
+  /** Returns empty if this machine's libfaketime does not keep its state in such files. */
+  public static Optional<SharedState> create() {
+    var builder = new ProcessBuilder("cat").redirectError(ProcessBuilder.Redirect.DISCARD);
+    builder.environment().putAll(Faketime.environment(Faketime.library().toString(), "/dev/null"));
+    builder.environment().remove(Faketime.SHARED_VARIABLE);
+    try {
+      var helper = builder.start();
+      try (var in = helper.getOutputStream();
+          var out = helper.getInputStream()) {
+        in.write('\n');
+        in.flush();
+        return out.read() < 0 ? Optional.empty() : Optional.of(copyOf(files("" + helper.pid())));
+      }
+    } catch (IOException unsupported) {
+      return Optional.empty();
+    }
+  }
+
+  private static SharedState copyOf(List<Path> files) throws IOException {
+    return new SharedState(
+        List.of(Files.readAllBytes(files.get(0)), Files.readAllBytes(files.get(1))),
+        Files.getLastModifiedTime(files.get(1)).toInstant());
+  }
+
+  private static List<Path> files(String suffix) {
+    return List.of(
+        Faketime.SHARED.resolve(Faketime.SEMAPHORE + suffix),
+        Faketime.SHARED.resolve(Faketime.MEMORY + suffix));
+  }
+
+  /** Returns the time from which libfaketime counts a rate in all processes that use this state. */
+  Instant origin() {
+    return origin;
+  }
+
+  /** Returns the folder for the clock files. */
+  public Path clocks() {
+    return Faketime.SHARED.resolve(Faketime.CLOCKS + id);
+  }
+
+  /** Returns the environment that makes a process use a node's objects. */
+  public Map<String, String> environment(String node) {
+    return Map.of(Faketime.SHARED_VARIABLE, Faketime.sharedWith(id + "-" + node));
+  }
+
+  /** Creates a node's objects anew: a process that was killed may have held the semaphore. */
+  void reset(String node) {
+    boolean isRoot = "root".equals(System.getProperty("user.name"));
+    var permissions = PosixFilePermissions.fromString(isRoot ? "rw-rw-rw-" : "rw-------");
+    List<Path> files = files(id + "-" + node);
+    created.addAll(files);
+    try {
+      for (int at = 0; at < files.size(); at++) {
+        Files.deleteIfExists(files.get(at));
+        Files.write(files.get(at), template.get(at), StandardOpenOption.CREATE_NEW);
+        Files.setPosixFilePermissions(files.get(at), permissions);
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException("cannot create libfaketime's state for " + node, failure);
+    }
+  }
+
+  /** Deletes all files. */
+  public void delete() {
+    try {
+      for (Path file : created) {
+        Files.deleteIfExists(file);
+      }
+      Folders.delete(clocks());
+    } catch (IOException sweptLater) {
+      // Faketime.sweep removes them once this JVM has ended.
+    }
+  }
+}

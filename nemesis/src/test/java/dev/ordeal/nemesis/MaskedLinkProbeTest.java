@@ -1,0 +1,74 @@
+package dev.ordeal.nemesis;
+import java.time.Duration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.ForwardingCluster;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Processes;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Another fault kills or pauses nodes between the two looks of a link probe. */
+class MaskedLinkProbeTest extends SimulatedFaults {
+  private static final Fault PAIR = Fault.partition(Shape.pair("n1", "n2"));
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void a_masked_partition_is_confirmed_at_its_heal_only_if_it_works(boolean works, boolean kills)
+      throws Exception {
+    var nemesis = nemesis(PAIR);
+    var processes = world.cluster().capability(Processes.class).orElseThrow();
+    var ends = world.cluster().nodes().subList(0, 2);
+    var cluster = whileImposing(works, () -> ends.forEach(kills ? processes::kill : processes::pause));
+    world.tell("n1", "n2", 1);
+
+    assertThat(confirmed(World.inject(nemesis, PAIR, "a", cluster))).isEqualTo(false);
+    ends.forEach(kills ? processes::start : processes::resume);
+
+    assertThat(confirmed(World.takeBack(nemesis, PAIR, "a", cluster))).isEqualTo(works);
+  }
+
+  @Test
+  void the_links_to_the_other_nodes_confirm_it_at_once() throws Exception {
+    var processes = world.cluster().capability(Processes.class).orElseThrow();
+    var slow = Fault.slow(Shape.pair("n1", "n2"), Duration.ofMillis(50));
+    var cluster = whileImposing(true, () -> processes.kill(world.node("n1")));
+    world.tell("n1", "n2", 1);
+
+    assertThat(confirmed(World.inject(nemesis(slow), slow, "a", cluster))).isEqualTo(true);
+  }
+
+  private static Object confirmed(Object completion) {
+    return ((Map<?, ?>) completion).get("bit");
+  }
+
+  private Cluster whileImposing(boolean works, Runnable otherFault) {
+    var real = world.cluster().capability(Network.class).orElseThrow();
+    var network =
+        new Network() {
+          @Override
+          public Imposed impose(Set<Link> links, Disturbance disturbance) {
+            otherFault.run();
+            return works ? real.impose(links, disturbance) : () -> {};
+          }
+
+          @Override
+          public void heal() {
+            real.heal();
+          }
+        };
+    return new ForwardingCluster(world.cluster()) {
+      @Override
+      public <C> Optional<C> capability(Class<C> kind) {
+        return kind == Network.class ? Optional.of(kind.cast(network)) : super.capability(kind);
+      }
+    };
+  }
+}
