@@ -1,10 +1,10 @@
 package dev.ordeal.nemesis;
-import dev.ordeal.nemesis.internal.faults.FaultKinds;
 
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Network.Disturbance.Narrowed;
 import dev.ordeal.nemesis.internal.faults.ClockFaults;
 import dev.ordeal.nemesis.internal.faults.DiskFaults;
+import dev.ordeal.nemesis.internal.faults.FaultKinds;
 import dev.ordeal.nemesis.internal.faults.JvmFaults;
 import dev.ordeal.nemesis.internal.faults.LinkFaults;
 import dev.ordeal.nemesis.internal.faults.LostDisks;

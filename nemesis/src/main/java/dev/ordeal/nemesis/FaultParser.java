@@ -1,8 +1,6 @@
 package dev.ordeal.nemesis;
-import org.jspecify.annotations.Nullable;
-import dev.ordeal.history.Op;
 
-import dev.ordeal.harness.cluster.Network.Cut;
+import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.faults.FaultKinds;
 import dev.ordeal.nemesis.internal.faults.LinkFaults;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
@@ -13,10 +11,10 @@ import dev.ordeal.nemesis.internal.text.Quotes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads which faults a plan means; {@link FaultText} writes them. */
 final class FaultParser {
@@ -157,7 +155,9 @@ final class FaultParser {
     var text = text("the " + key + " of the fault");
     if (token.kind() == Kind.WORD && Quotes.isNumber(text.replaceFirst("^[+-]", ""))) {
       var unit = scanner.peek();
-      if (unit.kind() == Kind.WORD && (Quotes.UNITS.contains(unit.text()) || unit.is("MiB")) && !scanner.second().is("=")) {
+      if (unit.kind() == Kind.WORD
+          && (Quotes.UNITS.contains(unit.text()) || unit.is("MiB"))
+          && !scanner.second().is("=")) {
         return text + " " + scanner.take().text();
       }
     }
@@ -173,8 +173,6 @@ final class FaultParser {
       default -> text;
     };
   }
-
-  
 
   /** What is refused is refused at its place. */
   <T> T located(int at, Supplier<T> made) {

@@ -1,16 +1,15 @@
 package dev.ordeal.nemesis;
-import dev.ordeal.nemesis.internal.text.TimeText;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.text.PlanScanner;
 import dev.ordeal.nemesis.internal.text.PlanScanner.Kind;
+import dev.ordeal.nemesis.internal.text.TimeText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -41,7 +40,6 @@ import java.util.regex.Pattern;
  */
 final class PlanParser {
   private static final BigDecimal MOST = BigDecimal.valueOf(Plan.FOREVER.toNanos());
-  
 
   private static final Pattern TIME = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)([a-z]*)");
 

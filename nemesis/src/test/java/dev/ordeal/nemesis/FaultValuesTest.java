@@ -1,5 +1,4 @@
 package dev.ordeal.nemesis;
-import dev.ordeal.history.Op;
 
 import static dev.ordeal.nemesis.Targets.all;
 import static dev.ordeal.nemesis.Targets.one;
@@ -9,6 +8,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.faults.FaultKinds;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
 import dev.ordeal.nemesis.internal.injection.Key;

@@ -1,5 +1,4 @@
 package dev.ordeal.nemesis;
-import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import dev.ordeal.harness.cluster.ForwardingCluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Processes;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +26,8 @@ class MaskedLinkProbeTest extends SimulatedFaults {
     var nemesis = nemesis(PAIR);
     var processes = world.cluster().capability(Processes.class).orElseThrow();
     var ends = world.cluster().nodes().subList(0, 2);
-    var cluster = whileImposing(works, () -> ends.forEach(kills ? processes::kill : processes::pause));
+    var cluster =
+        whileImposing(works, () -> ends.forEach(kills ? processes::kill : processes::pause));
     world.tell("n1", "n2", 1);
 
     assertThat(confirmed(World.inject(nemesis, PAIR, "a", cluster))).isEqualTo(false);

@@ -193,7 +193,16 @@ final class RandomPlans {
     long time = 0;
     for (int i = 0; i < random.nextInt(4); i++) {
       time += random.nextLong(3_000_000_000L);
-      var value = Map.of("id", word(), word() + "!", random.nextLong(), "list", List.of(word()), "targets", "n1");
+      var value =
+          Map.of(
+              "id",
+              word(),
+              word() + "!",
+              random.nextLong(),
+              "list",
+              List.of(word()),
+              "targets",
+              "n1");
       steps.add(Op.invoke(one(List.of("kill", "pause", word())), value).withTime(time));
     }
     return new Script(steps);

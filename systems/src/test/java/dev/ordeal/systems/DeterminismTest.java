@@ -1,5 +1,4 @@
 package dev.ordeal.systems;
-import dev.ordeal.workloads.Ids;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,6 +21,7 @@ import dev.ordeal.workloads.Counters;
 import dev.ordeal.workloads.Decisions;
 import dev.ordeal.workloads.Detectors;
 import dev.ordeal.workloads.Elections;
+import dev.ordeal.workloads.Ids;
 import dev.ordeal.workloads.Locks;
 import dev.ordeal.workloads.Requests;
 import dev.ordeal.workloads.Routes;
@@ -121,7 +121,8 @@ class DeterminismTest {
           system.equals("lock-local")
               ? Locks.exclusive(Clusters.CLIENT)
               : Locks.fenced(Clusters.CLIENT);
-      case "route" -> Routes.within(Clusters.CLIENT, ofSeconds(2), "n1|n2", "n2|n3", "n3|n4", "n4|n5");
+      case "route" ->
+          Routes.within(Clusters.CLIENT, ofSeconds(2), "n1|n2", "n2|n3", "n3|n4", "n4|n5");
       default -> throw new IllegalArgumentException("add a workload for " + system);
     };
   }

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.internal;
-import java.util.concurrent.atomic.AtomicReference;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** What a cluster can do, by the kind of capability; made when it is asked for. */
@@ -16,7 +16,8 @@ public final class Capabilities {
   }
 
   /** Adds a capability that has state, and is therefore created only once. */
-  public <C> Capabilities withSingle(Class<C> kind, Supplier<? extends Optional<? extends C>> capability) {
+  public <C> Capabilities withSingle(
+      Class<C> kind, Supplier<? extends Optional<? extends C>> capability) {
     var made = new AtomicReference<Optional<? extends C>>(Optional.empty());
     return withAny(kind, () -> made.updateAndGet(old -> old.isPresent() ? old : capability.get()));
   }

@@ -46,7 +46,8 @@ final class FaultSummary {
   }
 
   private String text(String kind, FaultTally tally) {
-    return ValueText.escape(kind, NAME_WIDTH)
+    String name = ValueText.escape(kind, NAME_WIDTH);
+    return (timeline.ofKind(kind).isAppliedAsKill() ? "kill (instead of " + name + ")" : name)
         + ": "
         + (tally.unprobed().isEmpty() ? counts(timeline.ofKind(kind), tally) : times(tally));
   }

@@ -1,10 +1,10 @@
 package dev.ordeal.systems.network;
-import java.util.TreeSet;
 
 import dev.ordeal.systems.port.Bodies;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,12 +17,26 @@ final class FaultNotes {
   /** A shortfall is worth a note if it concerns at least one in this many faults of a kind. */
   private static final int SHARE = 3;
 
+  private static final String ONLY_KILLS =
+      "Unsynced writes were not tested: power-loss only killed the nodes. Use withDisks(), and"
+          + " keep the nodes' data in place.data().";
+  private static final String UNVERIFIED_TRAFFIC =
+      "It was not verified that the system uses the disturbed links: the proxies do not report"
+          + " traffic. For containers, use ProxyServer.embedded().";
+
   private FaultNotes() {}
 
   /** Returns the notes, the most important first. */
   static List<String> of(FaultTimeline timeline) {
-    var notes = new ArrayList<>(failedHeals(timeline));
+    var notes = new ArrayList<String>();
     var kinds = timeline.kinds().keySet().stream().map(timeline::ofKind).toList();
+    if (kinds.stream().anyMatch(KindRecord::isAppliedAsKill)) {
+      notes.add(ONLY_KILLS);
+    }
+    notes.addAll(failedHeals(timeline));
+    if (timeline.faults().stream().anyMatch(AppliedFault::isTrafficUnverified)) {
+      notes.add(UNVERIFIED_TRAFFIC);
+    }
     kinds.forEach(kind -> unconfirmed(kind).ifPresent(notes::add));
     kinds.forEach(kind -> unapplied(kind).ifPresent(notes::add));
     return notes;

@@ -1,13 +1,13 @@
 package dev.ordeal.harness.cluster.links;
-import dev.ordeal.harness.cluster.Network;
-import dev.ordeal.harness.internal.InParallel;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.internal.InParallel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -162,13 +162,15 @@ public final class TcpProbes implements Probes {
     return ask(new Socket(), nodes.apply(node), false, 0, PATIENCE);
   }
 
-  private Reply ask(Socket socket, HostPort address, boolean greeting, int bytes, Duration patience) {
+  private Reply ask(
+      Socket socket, HostPort address, boolean greeting, int bytes, Duration patience) {
     long start = System.nanoTime();
     Answer answer = answer(socket, address, greeting, bytes, start + patience.toNanos());
     return new Reply(answer, Duration.ofNanos(System.nanoTime() - start));
   }
 
-  private Answer answer(Socket socket, HostPort address, boolean greeting, int bytes, long deadline) {
+  private Answer answer(
+      Socket socket, HostPort address, boolean greeting, int bytes, long deadline) {
     boolean isConnected = false;
     try (socket) {
       var to = new InetSocketAddress(address.host(), address.port());

@@ -1,8 +1,4 @@
 package dev.ordeal.harness.cluster.processes;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
-import java.util.stream.Collectors;
-import dev.ordeal.harness.internal.clock.SharedState;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
@@ -11,7 +7,10 @@ import dev.ordeal.harness.internal.clock.AbandonedClocks;
 import dev.ordeal.harness.internal.clock.Faketime;
 import dev.ordeal.harness.internal.clock.FileClocks;
 import dev.ordeal.harness.internal.clock.NodeClockReader;
+import dev.ordeal.harness.internal.clock.SharedState;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The clocks of child processes, under libfaketime of this machine. */
 final class ProcessClocks extends FileClocks {

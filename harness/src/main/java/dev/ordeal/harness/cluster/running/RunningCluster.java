@@ -61,7 +61,8 @@ final class RunningCluster implements Cluster {
         .with(Supervision.class, () -> supervisor)
         .with(Processes.class, () -> processes)
         .withAny(Network.class, this::links)
-        .withSingle(Probes.class, () -> links().map(there -> there.probes(settings.nodes().probe())))
+        .withSingle(
+            Probes.class, () -> links().map(there -> there.probes(settings.nodes().probe())))
         .withAny(Traffic.class, () -> links().flatMap(ClientLinks::traffic))
         .withAny(
             Leadership.class, () -> settings.nodes().leader().map(ask -> () -> ask.apply(nodes())));

@@ -1,13 +1,13 @@
 package dev.ordeal.harness.internal.clock;
-import dev.ordeal.harness.internal.Folders;
-import java.nio.file.LinkOption;
 
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,4 @@
 package dev.ordeal.harness.internal.clock;
-import java.util.concurrent.ConcurrentHashMap;
-import java.nio.file.attribute.PosixFilePermissions;
 
 import dev.ordeal.harness.cluster.Clocks;
 import dev.ordeal.harness.cluster.HostPort;
@@ -10,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -46,7 +46,11 @@ public abstract class FileClocks implements Clocks {
    * @param shared libfaketime's state for all processes; empty if each node creates its own
    */
   protected FileClocks(
-      Path folder, Collection<String> names, Function<Node, HostPort> homes, Question question, Optional<SharedState> shared) {
+      Path folder,
+      Collection<String> names,
+      Function<Node, HostPort> homes,
+      Question question,
+      Optional<SharedState> shared) {
     this.shared = shared;
     this.folder = folder;
     this.homes = homes;
@@ -171,6 +175,9 @@ public abstract class FileClocks implements Clocks {
     return NodeClockReader.read(
         question,
         homes.apply(node),
-        () -> immunity(node).filter(one -> one.reason().isEmpty()).flatMap(one -> readByHelper(node)));
+        () ->
+            immunity(node)
+                .filter(one -> one.reason().isEmpty())
+                .flatMap(one -> readByHelper(node)));
   }
 }

@@ -1,22 +1,22 @@
 package dev.ordeal.harness.cluster.processes;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.ordeal.harness.internal.packets.PacketNetwork;
-import java.util.Optional;
-import java.util.Set;
-import java.util.List;
-import dev.ordeal.harness.cluster.Network.Disturbance;
-import dev.ordeal.harness.cluster.Network.Cut;
-import dev.ordeal.harness.cluster.Network;
-import dev.ordeal.harness.cluster.Grudge.Link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Network.Cut;
+import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.PacketConformance;
 import dev.ordeal.harness.cluster.StandingCluster;
+import dev.ordeal.harness.internal.packets.PacketNetwork;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Child processes with addresses of their own, links between which are cut packet by packet. */
 class ProcessPacketsTest extends PacketConformance {

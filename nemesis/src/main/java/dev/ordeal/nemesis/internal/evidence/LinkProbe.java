@@ -1,5 +1,4 @@
 package dev.ordeal.nemesis.internal.evidence;
-import dev.ordeal.harness.cluster.Processes;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
@@ -11,6 +10,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Probes.Reply;
+import dev.ordeal.harness.cluster.Processes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -153,7 +153,9 @@ public final class LinkProbe {
     return (int) Math.max(1, Math.min(MOST_BYTES, held));
   }
 
-  /** The second look. Returns empty if the nodes behind all links that answered are unresponsive. */
+  /**
+   * The second look. Returns empty if the nodes behind all links that answered are unresponsive.
+   */
   public Optional<Bite> again() {
     var answered = disturbed.stream().filter(this::answeredBefore).toList();
     var ends = responsive(answered.stream().map(Link::to).toList());

@@ -1,5 +1,4 @@
 package dev.ordeal.nemesis.internal.evidence;
-import java.util.function.UnaryOperator;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Whether a disturbance of links meets what the system itself says: over one of them at least,

@@ -1,7 +1,4 @@
 package dev.ordeal.nemesis.internal.faults;
-import dev.ordeal.nemesis.internal.evidence.Bite;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.UnaryOperator;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
@@ -13,6 +10,7 @@ import dev.ordeal.harness.cluster.Network.Disturbance.Resetting;
 import dev.ordeal.harness.cluster.Network.Disturbance.Severed;
 import dev.ordeal.harness.cluster.Network.Disturbance.Slowed;
 import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.evidence.LinkProbe;
 import dev.ordeal.nemesis.internal.evidence.LinkTraffic;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
@@ -26,8 +24,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Faults of the links between nodes, and to clients. They bite if a probe sees it, and the system
@@ -125,7 +125,9 @@ public final class LinkFaults {
       }
       return new Effect(
           done,
-          isSilenceMeant ? seen.get() : traffic.judge(seen.get(), grudge.links(), undo::biteAtHeal));
+          isSilenceMeant
+              ? seen.get()
+              : traffic.judge(seen.get(), grudge.links(), undo::biteAtHeal));
     }
 
     /** Probes once more just before the heal, when the nodes may respond again. */

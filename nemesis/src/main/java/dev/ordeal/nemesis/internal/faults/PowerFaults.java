@@ -1,21 +1,21 @@
 package dev.ordeal.nemesis.internal.faults;
-import java.io.UncheckedIOException;
-import java.util.LinkedHashMap;
-import dev.ordeal.harness.cluster.VirtualTime;
-import dev.ordeal.harness.cluster.Storage;
-import dev.ordeal.harness.cluster.Cluster;
-import dev.ordeal.nemesis.internal.injection.Undo;
-import dev.ordeal.nemesis.internal.injection.Effect;
-import dev.ordeal.nemesis.internal.injection.Parameters;
-import dev.ordeal.nemesis.internal.injection.Mechanism;
 
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.DiskEvidence;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Processes.Deed;
+import dev.ordeal.harness.cluster.Storage;
+import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.evidence.DiskCounts;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
+import dev.ordeal.nemesis.internal.injection.Effect;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
+import dev.ordeal.nemesis.internal.injection.Mechanism;
+import dev.ordeal.nemesis.internal.injection.Parameters;
+import dev.ordeal.nemesis.internal.injection.Undo;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 
 /**

@@ -21,11 +21,16 @@ public final class StarvationFaults {
 
   /** Nodes get only so much more memory. */
   public static final FaultKind STARVE_MEMORY =
-      kind("starve-memory targets memory-left", "feed-memory", Resource.MEMORY, StarvationFaults::bytes);
+      kind(
+          "starve-memory targets memory-left",
+          "feed-memory",
+          Resource.MEMORY,
+          StarvationFaults::bytes);
 
   /** Nodes can open only so many more files and connections. */
   public static final FaultKind STARVE_FILES =
-      kind("starve-files targets files-left", "feed-files", Resource.FILES, StarvationFaults::files);
+      kind(
+          "starve-files targets files-left", "feed-files", Resource.FILES, StarvationFaults::files);
 
   /** A node that gave back descriptors in the meantime is pressed again. */
   private static final int PRESSES_MAX = 4;

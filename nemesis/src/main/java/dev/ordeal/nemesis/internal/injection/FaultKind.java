@@ -1,11 +1,11 @@
 package dev.ordeal.nemesis.internal.injection;
-import java.util.stream.Collectors;
-import java.util.Optional;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * A kind of fault: all that there is to know of it, in one place.
@@ -27,7 +27,8 @@ public record FaultKind(
    */
   public static FaultKind of(String form, String heal, Supplier<? extends Mechanism> mechanism) {
     var words = List.of(form.split(" "));
-    return new FaultKind(words.get(0), heal, words.stream().skip(1).map(Key::of).toList(), mechanism);
+    return new FaultKind(
+        words.get(0), heal, words.stream().skip(1).map(Key::of).toList(), mechanism);
   }
 
   /** Returns the names of its keys, in order. */
@@ -53,7 +54,8 @@ public record FaultKind(
         normalized.put(key.name(), key.normalize(value));
       } else if (key.isRequired()) {
         throw new IllegalArgumentException(
-            "%s needs a value for '%s'; write for example %s".formatted(name, key.name(), example()));
+            "%s needs a value for '%s'; write for example %s"
+                .formatted(name, key.name(), example()));
       } else {
         key.defaultValue().ifPresent(standard -> normalized.put(key.name(), standard));
       }

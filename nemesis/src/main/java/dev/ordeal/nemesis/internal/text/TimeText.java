@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.internal.text;
-import java.math.BigDecimal;
-import java.util.Optional;
 
+import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**

@@ -61,12 +61,22 @@ public record AppliedFault(
 
   /** Returns whether it makes a node lose its memory, and perhaps data on disk too. */
   public boolean isCrash() {
-    return losesDiskData() || END_PROCESSES.contains(kind);
+    return LOSE_DISK_DATA.contains(kind) || END_PROCESSES.contains(kind);
+  }
+
+  /** Returns whether it was a power loss that only killed nodes, and left unsynced writes alone. */
+  public boolean isAppliedAsKill() {
+    return NemesisValue.of(injection.value()).isAppliedAsKill();
+  }
+
+  /** Returns whether the backend could not observe if the system used the disturbed links. */
+  public boolean isTrafficUnverified() {
+    return NemesisValue.of(injection.value()).isTrafficUnverified();
   }
 
   /** Returns whether it can make a node lose data on disk. */
   public boolean losesDiskData() {
-    return LOSE_DISK_DATA.contains(kind);
+    return LOSE_DISK_DATA.contains(kind) && !isAppliedAsKill();
   }
 
   /** Returns whether it may have been active between two times, both inclusive. */

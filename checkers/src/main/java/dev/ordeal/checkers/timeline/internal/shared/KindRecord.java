@@ -48,6 +48,11 @@ public record KindRecord(
     return applied.stream().filter(AppliedFault::isConfirmed).toList();
   }
 
+  /** Returns whether faults were applied, and all of them only as kills. */
+  public boolean isAppliedAsKill() {
+    return !applied.isEmpty() && applied.stream().allMatch(AppliedFault::isAppliedAsKill);
+  }
+
   /** Returns whether a probe ran for any of the faults. */
   public boolean isProbed() {
     return applied.stream().anyMatch(fault -> fault.probe().result() != Probe.Result.UNPROBED);

@@ -58,6 +58,14 @@ public final class NemesisValue {
     return text(PROBE);
   }
 
+  boolean isAppliedAsKill() {
+    return "kill".equals(fields.get("applied-as"));
+  }
+
+  boolean isTrafficUnverified() {
+    return "traffic".equals(fields.get("unverified"));
+  }
+
   String id() {
     return text(ID).orElse("");
   }
