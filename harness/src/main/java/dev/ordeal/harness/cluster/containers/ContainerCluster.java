@@ -27,7 +27,6 @@ import dev.ordeal.harness.internal.packets.NetworkNamespace;
 import dev.ordeal.harness.internal.packets.PacketNetwork;
 import dev.ordeal.harness.internal.packets.PacketProbes;
 import dev.ordeal.harness.internal.packets.PacketTraffic;
-import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -119,7 +118,7 @@ final class ContainerCluster extends RealCluster {
             name, new NodeContainer(fleet.of(name).engine(), name, container, log(name)));
         add(ProxiedNode.of(name, server.ports(), port -> server.clients(name, port)));
       }
-      var launcher = new ContainerLauncher();
+      var launcher = new ContainerLauncher(this, settings.program().port(), clocks);
       InParallel.run("starting " + names(), nodes(), launcher::spawn);
       supervise(launcher);
       if (settings.nodes().has(Option.PACKETS)) {
@@ -139,72 +138,6 @@ final class ContainerCluster extends RealCluster {
 
   private ContainerLog log(String name) {
     return new ContainerLog(logFile(name));
-  }
-
-  private final class ContainerLauncher extends NodeLauncher {
-    @Override
-    protected void spawn(Node node) {
-      boolean isDirect = links().of(node.name()).direct();
-      clocks.ifPresent(clock -> clock.starting(node.name()));
-      process(node).start();
-      if (packets != null) {
-        packets.restarted();
-      }
-      if (!isDirect) {
-        admitClients(node);
-      }
-    }
-
-    @Override
-    protected Optional<Long> exitCode(Node node) {
-      return process(node).exitCode();
-    }
-
-    /** Uses the clients' proxy where the node itself cannot be reached from here. */
-    @Override
-    public boolean listens(Node node) {
-      var server = links().of(node.name());
-      return server.direct()
-          ? address(node.name())
-              .filter(host -> Listening.at(new HostPort(host, settings.program().port())))
-              .isPresent()
-          : Listening.behind(server.clients(node.name()));
-    }
-
-    @Override
-    public String port(Node node) {
-      return Integer.toString(settings.program().port());
-    }
-
-    @Override
-    public void admitClients(Node node) {
-      mesh().serveClients(node.name(), true);
-    }
-
-    @Override
-    public void ready(Node node) {
-      clocks.ifPresent(clock -> clock.started(node));
-      if (process(node).ready()) {
-        // A connection that was attempted while the node was down is retried only after seconds.
-        mesh().drop(node.name());
-      }
-    }
-
-    @Override
-    public void exited(Node node) {
-      process(node).finishLog();
-      disconnect(node);
-    }
-
-    @Override
-    protected String logText(Node node) {
-      return process(node).explanation();
-    }
-
-    @Override
-    public List<String> log(Node node) {
-      return process(node).lastLines();
-    }
   }
 
   private GenericContainer<?> container(
@@ -263,18 +196,22 @@ final class ContainerCluster extends RealCluster {
             : peer -> links().of(name).link(name, peer, port));
   }
 
-  private synchronized ClusterLinks links() {
+  synchronized ClusterLinks links() {
     if (links == null) {
       throw new IllegalStateException("the cluster is closed");
     }
     return links;
   }
 
-  private LinkMeshes mesh() {
+  Optional<PacketNetwork> packets() {
+    return Optional.ofNullable(packets);
+  }
+
+  LinkMeshes mesh() {
     return links().mesh();
   }
 
-  private NodeContainer process(Node node) {
+  NodeContainer process(Node node) {
     var container = containers.get(node.name());
     if (container == null) {
       throw new IllegalArgumentException(node.name() + " is no node of this cluster: " + names());
@@ -289,7 +226,7 @@ final class ContainerCluster extends RealCluster {
     disconnect(node);
   }
 
-  private void disconnect(Node node) {
+  void disconnect(Node node) {
     mesh().serveClients(node.name(), false);
     mesh().drop(node.name());
   }

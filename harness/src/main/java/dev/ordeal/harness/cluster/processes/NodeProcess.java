@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
+import dev.ordeal.harness.internal.reaper.SharedMemory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ final class NodeProcess {
   private static final ReaperHandle REAPER = ReaperHandle.shared();
 
   private final NodeLog log;
+  private final SharedMemory sharedMemory = new SharedMemory();
   private @Nullable Process process;
   private List<String> command = List.of();
   private long startedAt;
@@ -64,6 +66,7 @@ final class NodeProcess {
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()));
     builder.environment().putAll(environment);
     OrphanSweep.mark(builder.environment());
+    sharedMemory.beforeLaunch();
     starts++;
     paused = false;
     killSent = false;
@@ -252,6 +255,20 @@ final class NodeProcess {
   /** It has got ready: if it ends now, and nobody killed it, that is a death to tell. */
   synchronized void ready() {
     wasReady = true;
+    surveySharedMemory();
+  }
+
+  /** Notes the shared memory that it has created, which is unknown once it has been killed. */
+  synchronized void surveySharedMemory() {
+    var current = process;
+    if (current != null && current.isAlive()) {
+      var family = Stream.concat(Stream.of(current.toHandle()), current.descendants());
+      sharedMemory.survey(family.map(ProcessHandle::pid).toList());
+    }
+  }
+
+  void removeSharedMemory() {
+    sharedMemory.remove();
   }
 
   /** A line for each of its ends, after it had got ready, that nobody asked for. */

@@ -22,7 +22,6 @@ import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
 import dev.ordeal.harness.internal.nodes.ProxiedNode;
 import dev.ordeal.harness.internal.nodes.RealCluster;
-import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
@@ -32,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +47,7 @@ final class ProcessCluster extends RealCluster {
 
   private final ProcessSettings settings;
   private final Homes homes;
+  private final TempFolders temporary = new TempFolders();
   private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
   private final Thread atExit = new Thread(this::close, "ordeal-close-processes");
   private @Nullable ToxiproxyServer server;
@@ -108,7 +109,7 @@ final class ProcessCluster extends RealCluster {
               name, homes.ports(), port -> mesh().listening(LinkMesh.CLIENTS, name, port)));
     }
     nodes().forEach(this::spawn);
-    supervise(new ProcessLauncher());
+    supervise(new ProcessLauncher(this, homes, clocks));
   }
 
   private ToxiproxyServer startServer() {
@@ -123,7 +124,7 @@ final class ProcessCluster extends RealCluster {
     return homes.of(name);
   }
 
-  private LinkMesh mesh() {
+  LinkMesh mesh() {
     var opened = mesh;
     if (opened == null) {
       throw new IllegalStateException("the cluster is not open yet");
@@ -131,7 +132,7 @@ final class ProcessCluster extends RealCluster {
     return opened;
   }
 
-  private NodeProcess process(Node node) {
+  NodeProcess process(Node node) {
     var process = processes.get(node.name());
     if (process == null) {
       throw new IllegalArgumentException(node.name() + " is no node of this cluster: " + names());
@@ -139,14 +140,17 @@ final class ProcessCluster extends RealCluster {
     return process;
   }
 
-  private synchronized void spawn(Node node) {
+  synchronized void spawn(Node node) {
     if (closing) {
       throw new IllegalStateException("the cluster is closed");
     }
     var place = place(node.name());
     writeFiles(place);
     clocks.ifPresent(clock -> clock.starting(node.name()));
-    process(node).spawn(place, command(place), environment(place));
+    List<String> command = settings.command().apply(place);
+    var environment = new HashMap<>(environment(place));
+    temporary.addTo(environment, node.name(), command);
+    process(node).spawn(place, inNetwork(place, command), environment);
   }
 
   private void writeFiles(NodePlace place) {
@@ -161,10 +165,10 @@ final class ProcessCluster extends RealCluster {
     }
   }
 
-  private List<String> command(NodePlace place) {
+  private List<String> inNetwork(NodePlace place, List<String> program) {
     var command = new ArrayList<String>();
     homes.network().ifPresent(own -> command.addAll(own.enter(place.name())));
-    command.addAll(settings.command().apply(place));
+    command.addAll(temporary.command(place.name(), program));
     return command;
   }
 
@@ -197,101 +201,27 @@ final class ProcessCluster extends RealCluster {
             : peer -> mesh().listening(name, peer, port));
   }
 
-  private final class ProcessLauncher extends NodeLauncher {
-    /** Another program on a dead node's port would pass for the node. */
-    @Override
-    public Optional<String> obstacle(Node node) {
-      return homes.allOf(node.name()).stream()
-          .filter(Listening::at)
-          .findFirst()
-          .map(port -> "another program listens on its port " + port);
-    }
-
-    @Override
-    protected void spawn(Node node) {
-      ProcessCluster.this.spawn(node);
-    }
-
-    @Override
-    protected Optional<Long> exitCode(Node node) {
-      return process(node).exitCode();
-    }
-
-    @Override
-    public boolean listens(Node node) {
-      return Listening.at(home(node.name()));
-    }
-
-    @Override
-    public String port(Node node) {
-      return home(node.name()).toString();
-    }
-
-    @Override
-    public void admitClients(Node node) {
-      mesh().serveClients(node.name(), true);
-    }
-
-    @Override
-    public void ready(Node node) {
-      process(node).ready();
-      clocks.ifPresent(clock -> clock.started(node));
-    }
-
-    @Override
-    public void exited(Node node) {
-      mesh().serveClients(node.name(), false);
-    }
-
-    @Override
-    public boolean relocate(Node node) {
-      boolean isTaken = process(node).portTaken();
-      if (isTaken) {
-        String name = node.name();
-        homes.give(name);
-        homes.ports().forEach(port -> mesh().moveTo(name, port, homes.upstream(name, port)));
-      }
-      return isTaken;
-    }
-
-    @Override
-    public Optional<String> harnessTrouble(Node node) {
-      return process(node).portTaken()
-              && !homes.allOf(node.name()).stream().allMatch(Listening::isFree)
-          ? Optional.of("one of its ports is in use")
-          : super.harnessTrouble(node);
-    }
-
-    @Override
-    protected String logText(Node node) {
-      return process(node).explanation();
-    }
-
-    @Override
-    public List<String> log(Node node) {
-      return process(node).lastLines();
-    }
-  }
-
   /** Clients are refused from the signal on, not only when the end of the process was seen. */
   @Override
   public void kill(Node node) {
-    ending(node);
-    process(node).signalKill();
-    mesh().serveClients(node.name(), false);
-    process(node).kill();
+    killTogether(List.of(node));
   }
 
   @Override
   public void killTogether(Collection<Node> together) {
     together.forEach(this::ending);
+    together.forEach(node -> process(node).surveySharedMemory());
     together.forEach(node -> process(node).signalKill());
-    together.forEach(this::kill);
+    for (Node node : together) {
+      mesh().serveClients(node.name(), false);
+      process(node).kill();
+    }
   }
 
   @Override
   public Ending stop(Node node) {
     ending(node);
+    process(node).surveySharedMemory();
     var ending = process(node).stop(node.name(), PATIENCE);
     mesh().serveClients(node.name(), false);
     return ending;
@@ -346,6 +276,8 @@ final class ProcessCluster extends RealCluster {
       try {
         killAll();
       } finally {
+        processes.values().forEach(NodeProcess::removeSharedMemory);
+        temporary.delete();
         closeLinks();
         clocks.ifPresent(ProcessClocks::close);
         forgetHook();
@@ -356,6 +288,7 @@ final class ProcessCluster extends RealCluster {
 
   /** In two passes, so that they end side by side. */
   private void killAll() {
+    processes.values().forEach(NodeProcess::surveySharedMemory);
     processes.values().forEach(NodeProcess::signalKill);
     RuntimeException first = null;
     for (var process : processes.values()) {

@@ -20,12 +20,10 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -123,71 +121,18 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
     supervisor().ending(node);
   }
 
-  /** The part of a launcher that processes and containers share. */
-  protected abstract class NodeLauncher implements Launcher {
-    /** The exit codes by which a shell or an engine reports that it cannot run a program. */
-    private static final Set<Long> NOT_EXECUTABLE = Set.of(126L, 127L);
+  final NodeSettings nodeSettings() {
+    return settings;
+  }
 
-    /** Creates the launcher of this cluster. */
-    protected NodeLauncher() {}
+  final void launching(Node node) {
+    declared.ifPresent(leader -> leader.starts(node));
+  }
 
-    /** Launches the node's process or container. */
-    protected abstract void spawn(Node node);
-
-    /** Returns the exit code of a node that has ended. */
-    protected abstract Optional<Long> exitCode(Node node);
-
-    /** Returns the end of the node's log as text, for a failure. */
-    protected abstract String logText(Node node);
-
-    @Override
-    public final void launch(Node node) {
-      declared.ifPresent(leader -> leader.starts(node));
-      spawn(node);
-    }
-
-    @Override
-    public final Optional<String> end(Node node) {
-      return exitCode(node).map(code -> "ended with exit code " + code);
-    }
-
-    @Override
-    public final boolean alive(Node node) {
-      return RealCluster.this.alive(node);
-    }
-
-    @Override
-    public final ReadyQuestion question(Node node) {
-      Predicate<Node> printed =
-          settings
-              .readyLine()
-              .<Predicate<Node>>map(line -> new PrintedLine(line, logFile(node.name())))
-              .orElse(any -> true);
-      return new ReadyQuestion(node, printed.and(settings.readyWhen()));
-    }
-
-    @Override
-    public final String explanation(Node node) {
-      String text = logText(node);
-      return hint(text) + "; " + text;
-    }
-
-    @Override
-    public Optional<String> harnessTrouble(Node node) {
-      var mounted = disks;
-      var server = mounted == null ? null : mounted.process();
-      if (server != null && !server.isAlive()) {
-        return Optional.of("the file system of withDisks() has ended");
-      } else if (!hint(logText(node)).isEmpty()) {
-        return Optional.of("the file system of withDisks() does not support it");
-      } else if (exitCode(node).filter(NOT_EXECUTABLE::contains).isPresent()) {
-        return Optional.of("a program or library is missing or not executable");
-      } else if (settings.has(NodeSettings.Option.CLOCKS)
-          && log(node).stream().anyMatch(line -> line.startsWith("libfaketime"))) {
-        return Optional.of("libfaketime, which withClocks() preloads, reported an error");
-      }
-      return broken();
-    }
+  final boolean haveDisksEnded() {
+    var mounted = disks;
+    var server = mounted == null ? null : mounted.process();
+    return server != null && !server.isAlive();
   }
 
   /** The log of a node. */

@@ -1,0 +1,87 @@
+package dev.ordeal.harness.cluster.containers;
+
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.nodes.NodeLauncher;
+import dev.ordeal.harness.internal.packets.PacketNetwork;
+import dev.ordeal.harness.internal.ports.Listening;
+import java.util.List;
+import java.util.Optional;
+
+/** Launches the containers of a cluster. */
+final class ContainerLauncher extends NodeLauncher {
+  private final ContainerCluster cluster;
+  private final int port;
+  private final Optional<ContainerClocks> clocks;
+
+  ContainerLauncher(ContainerCluster cluster, int port, Optional<ContainerClocks> clocks) {
+    super(cluster);
+    this.cluster = cluster;
+    this.port = port;
+    this.clocks = clocks;
+  }
+
+  @Override
+  protected void spawn(Node node) {
+    boolean isDirect = cluster.links().of(node.name()).direct();
+    clocks.ifPresent(clock -> clock.starting(node.name()));
+    cluster.process(node).start();
+    cluster.packets().ifPresent(PacketNetwork::restarted);
+    if (!isDirect) {
+      admitClients(node);
+    }
+  }
+
+  @Override
+  protected Optional<Long> exitCode(Node node) {
+    return cluster.process(node).exitCode();
+  }
+
+  /** Uses the clients' proxy where the node itself cannot be reached from here. */
+  @Override
+  public boolean listens(Node node) {
+    var server = cluster.links().of(node.name());
+    return server.direct()
+        ? cluster
+            .process(node)
+            .address()
+            .filter(host -> Listening.at(new HostPort(host, port)))
+            .isPresent()
+        : Listening.behind(server.clients(node.name()));
+  }
+
+  @Override
+  public String port(Node node) {
+    return Integer.toString(port);
+  }
+
+  @Override
+  public void admitClients(Node node) {
+    cluster.mesh().serveClients(node.name(), true);
+  }
+
+  @Override
+  public void ready(Node node) {
+    clocks.ifPresent(clock -> clock.started(node));
+    if (cluster.process(node).ready()) {
+      // A connection that was attempted while the node was down is retried only after seconds.
+      cluster.mesh().drop(node.name());
+    }
+  }
+
+  @Override
+  public void exited(Node node) {
+    cluster.process(node).finishLog();
+    cluster.disconnect(node);
+  }
+
+  @Override
+  protected String logText(Node node) {
+    return cluster.process(node).explanation();
+  }
+
+  @Override
+  public List<String> log(Node node) {
+    return cluster.process(node).lastLines();
+  }
+}

@@ -1,0 +1,95 @@
+package dev.ordeal.harness.cluster.processes;
+
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.nodes.NodeLauncher;
+import dev.ordeal.harness.internal.ports.Listening;
+import java.util.List;
+import java.util.Optional;
+
+/** Launches the child processes of a cluster. */
+final class ProcessLauncher extends NodeLauncher {
+  private final ProcessCluster cluster;
+  private final Homes homes;
+  private final Optional<ProcessClocks> clocks;
+
+  ProcessLauncher(ProcessCluster cluster, Homes homes, Optional<ProcessClocks> clocks) {
+    super(cluster);
+    this.cluster = cluster;
+    this.homes = homes;
+    this.clocks = clocks;
+  }
+
+  /** Another program on a dead node's port would pass for the node. */
+  @Override
+  public Optional<String> obstacle(Node node) {
+    return homes.allOf(node.name()).stream()
+        .filter(Listening::at)
+        .findFirst()
+        .map(port -> "another program listens on its port " + port);
+  }
+
+  @Override
+  protected void spawn(Node node) {
+    cluster.spawn(node);
+  }
+
+  @Override
+  protected Optional<Long> exitCode(Node node) {
+    return cluster.process(node).exitCode();
+  }
+
+  @Override
+  public boolean listens(Node node) {
+    return Listening.at(homes.of(node.name()));
+  }
+
+  @Override
+  public String port(Node node) {
+    return homes.of(node.name()).toString();
+  }
+
+  @Override
+  public void admitClients(Node node) {
+    cluster.mesh().serveClients(node.name(), true);
+  }
+
+  @Override
+  public void ready(Node node) {
+    cluster.process(node).ready();
+    clocks.ifPresent(clock -> clock.started(node));
+  }
+
+  @Override
+  public void exited(Node node) {
+    cluster.mesh().serveClients(node.name(), false);
+  }
+
+  @Override
+  public boolean relocate(Node node) {
+    boolean isTaken = cluster.process(node).portTaken();
+    if (isTaken) {
+      String name = node.name();
+      homes.give(name);
+      homes.ports().forEach(port -> cluster.mesh().moveTo(name, port, homes.upstream(name, port)));
+    }
+    return isTaken;
+  }
+
+  @Override
+  public Optional<String> harnessTrouble(Node node) {
+    return cluster.process(node).portTaken()
+            && !homes.allOf(node.name()).stream().allMatch(Listening::isFree)
+        ? Optional.of("one of its ports is in use")
+        : super.harnessTrouble(node);
+  }
+
+  @Override
+  protected String logText(Node node) {
+    return cluster.process(node).explanation();
+  }
+
+  @Override
+  public List<String> log(Node node) {
+    return cluster.process(node).lastLines();
+  }
+}

@@ -1,0 +1,77 @@
+package dev.ordeal.harness.internal.nodes;
+
+import dev.ordeal.harness.cluster.Node;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The part of a launcher that processes and containers share. */
+public abstract class NodeLauncher implements Launcher {
+  /** The exit codes by which a shell or an engine reports that it cannot run a program. */
+  private static final Set<Long> NOT_EXECUTABLE = Set.of(126L, 127L);
+
+  private final RealCluster cluster;
+  private final NodeSettings settings;
+
+  /** Creates the launcher of this cluster. */
+  protected NodeLauncher(RealCluster cluster) {
+    this.cluster = cluster;
+    this.settings = cluster.nodeSettings();
+  }
+
+  /** Launches the node's process or container. */
+  protected abstract void spawn(Node node);
+
+  /** Returns the exit code of a node that has ended. */
+  protected abstract Optional<Long> exitCode(Node node);
+
+  /** Returns the end of the node's log as text, for a failure. */
+  protected abstract String logText(Node node);
+
+  @Override
+  public final void launch(Node node) {
+    cluster.launching(node);
+    spawn(node);
+  }
+
+  @Override
+  public final Optional<String> end(Node node) {
+    return exitCode(node).map(code -> "ended with exit code " + code);
+  }
+
+  @Override
+  public final boolean alive(Node node) {
+    return cluster.alive(node);
+  }
+
+  @Override
+  public final ReadyQuestion question(Node node) {
+    Predicate<Node> printed =
+        settings
+            .readyLine()
+            .<Predicate<Node>>map(line -> new PrintedLine(line, cluster.logFile(node.name())))
+            .orElse(any -> true);
+    return new ReadyQuestion(node, printed.and(settings.readyWhen()));
+  }
+
+  @Override
+  public final String explanation(Node node) {
+    String text = logText(node);
+    return cluster.hint(text) + "; " + text;
+  }
+
+  @Override
+  public Optional<String> harnessTrouble(Node node) {
+    if (cluster.haveDisksEnded()) {
+      return Optional.of("the file system of withDisks() has ended");
+    } else if (!cluster.hint(logText(node)).isEmpty()) {
+      return Optional.of("the file system of withDisks() does not support it");
+    } else if (exitCode(node).filter(NOT_EXECUTABLE::contains).isPresent()) {
+      return Optional.of("a program or library is missing or not executable");
+    } else if (settings.has(NodeSettings.Option.CLOCKS)
+        && log(node).stream().anyMatch(line -> line.startsWith("libfaketime"))) {
+      return Optional.of("libfaketime, which withClocks() preloads, reported an error");
+    }
+    return cluster.broken();
+  }
+}
