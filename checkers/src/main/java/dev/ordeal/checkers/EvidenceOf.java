@@ -7,6 +7,7 @@ import dev.ordeal.checkers.internal.liveness.NodeLiveness;
 import dev.ordeal.checkers.internal.liveness.NodeResponses;
 import dev.ordeal.checkers.internal.recovery.NodeRecovery;
 import dev.ordeal.checkers.internal.recovery.RecoveryMeter;
+import dev.ordeal.checkers.internal.restarts.FailedRestarts;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.RecordedFaults;
 import dev.ordeal.history.History;
@@ -108,7 +109,9 @@ public final class EvidenceOf {
     var complete =
         RecoveryMeter.measure(timeline, nodes.size() > 1)
             .withNodes(NodeRecovery.of(timeline, responses))
-            .addedTo(NodeLiveness.addedTo(observed, timeline, responses, recovery));
+            .addedTo(
+                NodeLiveness.addedTo(
+                    FailedRestarts.addedTo(observed, timeline), timeline, responses, recovery));
     return expected
         .lease()
         .filter(any -> !nodes.isEmpty())

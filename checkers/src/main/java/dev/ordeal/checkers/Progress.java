@@ -8,6 +8,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.shared.FailedStart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,6 +137,7 @@ public final class Progress implements Checker {
     long satisfied = attempts.values().stream().filter(a -> a.succeeded).count();
     long retired = attempts.values().stream().filter(a -> a.retired && !a.succeeded).count();
     var unserved = unserved(history, heal, attempts);
+    unserved.keySet().removeIf(FailedStart.explainsProcess(history, satisfied > 0)::test);
     long late = attempts.values().stream().filter(Attempts::unsatisfied).count() - unserved.size();
     List<String> notes = satisfied == 0 ? List.of() : removeExempt(history, heal, unserved);
     var anomalies = new ArrayList<Anomaly>();

@@ -10,7 +10,8 @@ public final class LastWords {
 
   private static final int LINES = 3;
   private static final int LINE_LENGTH = 2_000;
-  private static final Pattern FRAME = Pattern.compile("^\\s+(at |\\.\\.\\. \\d+ )");
+  private static final Pattern NOISE =
+      Pattern.compile("^\\s+(at |\\.\\.\\. \\d+ )|^Picked up JAVA_TOOL_OPTIONS");
 
   private LastWords() {}
 
@@ -30,7 +31,7 @@ public final class LastWords {
 
   /** Returns the last lines of a log, without the frames of stack traces, which hide the cause. */
   public static List<String> last(int count, List<String> lines) {
-    var words = lines.stream().filter(line -> !FRAME.matcher(line).find()).toList();
+    var words = lines.stream().filter(line -> !NOISE.matcher(line).find()).toList();
     return words.subList(Math.max(0, words.size() - count), words.size());
   }
 

@@ -88,11 +88,11 @@ class ProcessFailuresTest extends Matrix {
             "n2 died though nobody killed it",
             "told to crash"),
         Failure.of(
-            "a killed node does not come back",
+            "the program of a killed node is gone",
             HARNESS_FAILURE,
             (sound, bench) ->
                 pings(sound)
-                    .on(ProcessBackend.of(2, onlyOnce()).startTimeout(Duration.ofSeconds(20)))
+                    .on(ProcessBackend.of(2, onlyOnce()).startTimeout(Duration.ofSeconds(10)))
                     .faults(
                         new Outage(
                             SHORT,
@@ -100,7 +100,8 @@ class ProcessFailuresTest extends Matrix {
                             cluster -> processes(cluster).kill(cluster.nodes().get(1)),
                             cluster -> processes(cluster).start(cluster.nodes().get(1)))),
             "the nemesis could not heal",
-            "| the disk is gone"),
+            "missing or not executable",
+            "/no/such/server"),
         Failure.of(
             "the proxies' server dies while a link is cut",
             HARNESS_FAILURE,
@@ -144,7 +145,7 @@ class ProcessFailuresTest extends Matrix {
 
   /** A node that fails at its second start. */
   private static Function<NodePlace, List<String>> onlyOnce() {
-    var script = "[ -e started ] && { echo the disk is gone; exit 1; }; touch started; exec \"$@\"";
+    var script = "[ -e started ] && exec /no/such/server; touch started; exec \"$@\"";
     var node = node();
     return place -> {
       var command = new ArrayList<>(List.of("/bin/sh", "-c", script, "sh"));

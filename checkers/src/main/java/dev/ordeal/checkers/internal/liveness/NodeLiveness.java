@@ -11,6 +11,7 @@ import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FailedStart;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -73,6 +74,7 @@ public final class NodeLiveness {
     }
     IntStream.range(0, responses.nodes().size())
         .filter(responses::isMember)
+        .filter(node -> !FailedStart.explains(liveness.history, responses.nodes().get(node)))
         .forEach(liveness::check);
     if (liveness.gaps.isEmpty() && liveness.anomalies.isEmpty()) {
       new FailingOperations(

@@ -1,11 +1,13 @@
 package dev.ordeal.history.internal.shared;
 
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,11 +53,29 @@ public record FailedStart(
     return found;
   }
 
-  /** Returns whether a process is known to use a node that could not start. */
-  public static IntPredicate ofProcesses(History history) {
+  /**
+   * Returns whether a failed start explains why a node does not serve clients in the final phase:
+   * its own, or any if nothing succeeds in that phase, as when the quorum is lost.
+   */
+  public static boolean explains(History history, String node) {
+    var failed = in(history);
+    return failed.stream().anyMatch(start -> start.node().equals(node))
+        || (!failed.isEmpty()
+            && IntStream.range(FinalHeal.position(history).orElseThrow(), history.size())
+                .noneMatch(at -> history.type(at) == Op.Type.OK));
+  }
+
+  /**
+   * Returns the processes whose lack of service in the final phase a failed start explains.
+   *
+   * @param isAnyServed whether another process was served; if none was, it explains all
+   */
+  public static IntPredicate explainsProcess(History history, boolean isAnyServed) {
     var failed = in(history).stream().map(FailedStart::node).toList();
     var nodes = FinalHeal.in(history).map(FinalHeal::nodes).orElse(List.of());
-    return process -> !nodes.isEmpty() && failed.contains(nodes.get(process % nodes.size()));
+    return isAnyServed && !nodes.isEmpty()
+        ? process -> failed.contains(nodes.get(process % nodes.size()))
+        : process -> !failed.isEmpty();
   }
 
   private static FailedStart parse(String node, Map<?, ?> data) {

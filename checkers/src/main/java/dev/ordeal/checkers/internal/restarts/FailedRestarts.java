@@ -1,0 +1,147 @@
+package dev.ordeal.checkers.internal.restarts;
+
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Count;
+import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Notation;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.FinalHeal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Checks the nodes that could not start when every fault was healed. Such a node is an anomaly,
+ * unless it may refuse to start, which is a note, or it may depend on another node that is down,
+ * which is a gap.
+ */
+public final class FailedRestarts {
+  private static final String ANOMALY = "failed-restart";
+
+  /** After these faults a node has damaged data, no data, or no place in the cluster. */
+  private static final Set<String> EXCUSES =
+      Set.of("flip-bytes", "torn-write", "lose-disk", "fail-sync", "replace", "join");
+
+  private final FaultTimeline timeline;
+  private final List<FailedStart> failed;
+  private final List<Anomaly> anomalies = new ArrayList<>();
+  private Evidence evidence = Evidence.none();
+
+  private FailedRestarts(FaultTimeline timeline) {
+    this.timeline = timeline;
+    this.failed = FailedStart.in(timeline.history());
+  }
+
+  /** Returns the verdict with what the failed starts add; unchanged if there are none. */
+  public static Verdict addedTo(Verdict verdict, FaultTimeline timeline) {
+    var restarts = new FailedRestarts(timeline);
+    restarts.failed.forEach(restarts::check);
+    return restarts.withAnomalies(verdict).withEvidence(restarts.evidence);
+  }
+
+  private void check(FailedStart start) {
+    var excuse = excuse(start);
+    var others = mayDependOn(start);
+    if (excuse.isPresent()) {
+      note(start, excuse.get());
+    } else if (!others.isEmpty()) {
+      String text =
+          "%s cannot start again, but it may depend on what is down too (%s): it %s"
+              .formatted(start.node(), String.join(", ", others), reasonAndLog(start));
+      evidence = evidence.and(Evidence.missing(List.of(new Gap(Gap.Cause.OTHER, text))));
+    } else if (!start.exited() && failed.stream().anyMatch(FailedStart::exited)) {
+      note(start, "perhaps because another node exits");
+    } else {
+      anomalies.add(anomaly(start));
+    }
+  }
+
+  private void note(FailedStart start, String why) {
+    String text = "%s cannot start again, %s: it %s";
+    evidence =
+        evidence.and(Evidence.noting(text.formatted(start.node(), why, reasonAndLog(start))));
+  }
+
+  private static String reasonAndLog(FailedStart start) {
+    var log = start.log();
+    return start.reason() + (log.isEmpty() ? "." : "; its log ends: " + log.get(log.size() - 1));
+  }
+
+  private Optional<String> excuse(FailedStart start) {
+    if (start.expected()) {
+      return Optional.of("as the trial expects");
+    }
+    return faultsOn(start.node())
+        .filter(fault -> EXCUSES.contains(fault.kind()))
+        .findFirst()
+        .map(fault -> "which is allowed after " + describe(fault));
+  }
+
+  private List<String> mayDependOn(FailedStart start) {
+    var excused = failed.stream().filter(one -> excuse(one).isPresent()).map(FailedStart::node);
+    return Stream.concat(excused, start.alsoDown().stream()).toList();
+  }
+
+  private Stream<AppliedFault> faultsOn(String node) {
+    return timeline.faults().stream().filter(fault -> fault.targets().nodes().contains(node));
+  }
+
+  /** A node may also have died of another fault, or of one that does not name its targets. */
+  private Optional<AppliedFault> crash(String node) {
+    return last(faultsOn(node).filter(AppliedFault::isCrash))
+        .or(() -> last(faultsOn(node)))
+        .or(() -> last(timeline.faults().stream().filter(one -> one.targets().mayAffect(node))));
+  }
+
+  private static Optional<AppliedFault> last(Stream<AppliedFault> faults) {
+    return faults.reduce((earlier, later) -> later);
+  }
+
+  private static String describe(AppliedFault fault) {
+    return "the " + fault.kind() + " at " + Notation.moment(fault.began().time());
+  }
+
+  private Anomaly anomaly(FailedStart start) {
+    History history = timeline.history();
+    var crash = crash(start.node());
+    var witness = new ArrayList<Op>();
+    crash.ifPresent(fault -> witness.add(fault.injection()));
+    witness.add(history.get(FinalHeal.position(history).orElseThrow()));
+    var because =
+        new StringBuilder(
+            "%s cannot start again%s, although every fault is healed: it %s"
+                .formatted(
+                    start.node(),
+                    crash.map(fault -> " after " + describe(fault)).orElse(""),
+                    start.reason()));
+    because.append(start.log().isEmpty() ? "" : "; its log ends:");
+    start.log().forEach(line -> because.append("\n| ").append(line));
+    return new Anomaly(ANOMALY, because.toString(), witness);
+  }
+
+  private Verdict withAnomalies(Verdict verdict) {
+    if (anomalies.isEmpty()) {
+      return verdict;
+    }
+    var counts = new LinkedHashMap<>(verdict.counts());
+    counts.put(ANOMALY, Count.exactly(anomalies.size()));
+    return new Verdict(
+        Validity.INVALID,
+        Stream.concat(anomalies.stream(), verdict.anomalies().stream()).toList(),
+        verdict.validity() == Validity.INVALID ? verdict.reason() : "",
+        verdict.evidence(),
+        verdict.stats(),
+        verdict.parts(),
+        counts);
+  }
+}

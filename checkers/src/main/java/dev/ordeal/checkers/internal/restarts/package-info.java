@@ -1,0 +1,5 @@
+/** Checks that crashed nodes can start again. */
+@NullMarked
+package dev.ordeal.checkers.internal.restarts;
+
+import org.jspecify.annotations.NullMarked;
