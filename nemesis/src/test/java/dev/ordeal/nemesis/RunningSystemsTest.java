@@ -3,6 +3,7 @@ package dev.ordeal.nemesis;
 import static dev.ordeal.harness.generator.Generators.invoke;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -12,7 +13,9 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults of systems that run already: what can be done to them, and what is refused by name. */
 class RunningSystemsTest {
@@ -102,6 +106,21 @@ class RunningSystemsTest {
         .on(RunningBackend.inThisJvm().stops(node -> isOpen.set(false), node -> isOpen.set(true)))
         .run()
         .assertValid();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kill all", "pause all"})
+  void an_action_without_effect_is_not_confirmed_on_a_server_that_ignores_probes(String text)
+      throws Exception {
+    var fault = Plan.parse(text).faults().get(0);
+    var incomplete = Question.saying("GET / HTTP/1.1");
+    var backend =
+        service().kills(node -> {}, node -> {}).pauses(node -> {}, node -> {}).probe(incomplete);
+    try (var cluster = backend.open(new Site(7, store, store.resolve("data")))) {
+      assertThat(World.inject(fault.once(ofSeconds(1)).nemesis(), fault, 0, cluster))
+          .asString()
+          .contains("bit=false", "did not respond to probes before the fault either");
+    }
   }
 
   static Stream<Arguments> impossible() {

@@ -92,4 +92,12 @@ public interface Processes {
 
   /** Whether the node's process exists; a paused one does. */
   boolean alive(Node node);
+
+  /**
+   * Returns whether the backend sees the state of the processes. If it only runs the user's
+   * actions, probes are the only evidence that a node was killed or paused.
+   */
+  default boolean isObserved() {
+    return true;
+  }
 }

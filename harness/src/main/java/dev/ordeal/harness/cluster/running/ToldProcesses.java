@@ -129,6 +129,11 @@ final class ToldProcesses implements Processes {
   }
 
   @Override
+  public boolean isObserved() {
+    return false;
+  }
+
+  @Override
   public boolean alive(Node node) {
     return !down.containsKey(node.name());
   }

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /** Looks whether a node is gone, stands still, or answers. */
@@ -13,10 +14,19 @@ public final class NodeProbe {
   private final Processes processes;
   private final Optional<Probes> probes;
 
-  /** Looks at the nodes of this cluster. */
-  public NodeProbe(Cluster cluster, Processes processes) {
+  /** The targets whose silence would prove nothing. */
+  private final List<Node> silentBefore;
+
+  /** Creates a probe, before the fault is applied to these targets. */
+  public NodeProbe(Cluster cluster, Processes processes, List<Node> targets) {
     this.processes = processes;
     this.probes = cluster.capability(Probes.class);
+    this.silentBefore =
+        processes.isObserved() ? List.of() : targets.stream().filter(this::isSilent).toList();
+  }
+
+  private boolean isSilent(Node node) {
+    return probes.filter(looking -> looking.node(node).answer() == Answer.SILENT).isPresent();
   }
 
   /** All of them have no process, and do not answer. */
@@ -41,6 +51,13 @@ public final class NodeProbe {
       return new Bite(!isAlive && !leavesProcess, process);
     }
     var reply = probes.get().node(node);
+    if (reply.answer() == Answer.SILENT && silentBefore.contains(node)) {
+      return new Bite(
+          false,
+          node.name()
+              + " did not respond to probes before the fault either; set .probe(...) to a request"
+              + " that it responds to");
+    }
     boolean isAsExpected =
         leavesProcess
             ? isAlive && reply.answer() == Answer.SILENT

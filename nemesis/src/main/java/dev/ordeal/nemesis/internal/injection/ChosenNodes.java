@@ -23,7 +23,7 @@ public record ChosenNodes(
   public static ChosenNodes of(Parameters parameters, Cluster cluster, String what) {
     var processes = Capabilities.require(cluster, Processes.class, what);
     var alive = parameters.nodes(cluster).stream().filter(processes::alive).toList();
-    return new ChosenNodes(alive, processes, new NodeProbe(cluster, processes), parameters);
+    return new ChosenNodes(alive, processes, new NodeProbe(cluster, processes, alive), parameters);
   }
 
   /** Whether there is nobody to hit. */
