@@ -3,7 +3,7 @@ package dev.ordeal.harness;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.internal.nodes.Supervision;
+import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FailedStart;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.cluster.running.RunningBackend;
-import dev.ordeal.harness.internal.nodes.Supervision;
+import dev.ordeal.harness.internal.supervision.Supervision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

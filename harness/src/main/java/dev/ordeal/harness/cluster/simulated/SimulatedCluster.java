@@ -18,7 +18,7 @@ import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.Folders;
-import dev.ordeal.harness.internal.nodes.Supervision;
+import dev.ordeal.harness.internal.supervision.Supervision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

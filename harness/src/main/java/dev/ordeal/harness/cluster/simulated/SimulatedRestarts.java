@@ -2,7 +2,7 @@ package dev.ordeal.harness.cluster.simulated;
 
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.VirtualTime;
-import dev.ordeal.harness.internal.nodes.Supervision;
+import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.internal.shared.FailedStart;
 import java.time.Duration;
 import java.util.List;

@@ -13,6 +13,7 @@ import dev.ordeal.harness.cluster.disks.FuseDisks;
 import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
+import dev.ordeal.harness.internal.supervision.Supervision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

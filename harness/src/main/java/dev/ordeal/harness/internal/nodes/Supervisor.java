@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.nodes.NodeStart.Mode;
 import dev.ordeal.harness.internal.nodes.StartFailure.Kind;
+import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.internal.shared.FailedStart;
 import java.time.Duration;
 import java.util.Collection;

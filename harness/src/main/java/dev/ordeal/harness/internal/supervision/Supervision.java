@@ -1,4 +1,4 @@
-package dev.ordeal.harness.internal.nodes;
+package dev.ordeal.harness.internal.supervision;
 
 import dev.ordeal.history.internal.shared.FailedStart;
 import java.time.Duration;
