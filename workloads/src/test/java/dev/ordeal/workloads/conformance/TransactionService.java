@@ -109,6 +109,10 @@ final class TransactionService {
   private List<List<?>> execute(String node, List<List<?>> steps, int id) {
     Commit commit = requested.get(id);
     boolean isReadOnly = commit.writes.isEmpty();
+    if (uncommitted == commit.writes) {
+      // A retry waits for the row locks of its first attempt, and so for its rollback.
+      uncommitted = List.of();
+    }
     var shown = commits(isReadOnly ? log.read(node, "log") : log.latest(node, "log"));
     var results = run(steps, snapshot(shown, steps));
     if (isReadOnly) {
