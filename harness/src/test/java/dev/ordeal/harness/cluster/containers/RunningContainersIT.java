@@ -2,7 +2,9 @@ package dev.ordeal.harness.cluster.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
@@ -11,6 +13,7 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +39,11 @@ class RunningContainersIT {
         var probes = cluster.capability(Probes.class).orElseThrow();
         processes.kill(node);
         assertThat(probes.node(node).answer()).isEqualTo(Answer.REFUSED);
+        var network = cluster.capability(Network.class).orElseThrow();
+        network.cut(Grudge.oneWay(List.of(Network.CLIENTS), List.of("n1")), Network.Cut.REFUSE);
         processes.start(node);
+        processes.start(node);
+        network.heal();
         processes.pause(node);
         assertThat(probes.node(node).answer()).isEqualTo(Answer.SILENT);
         processes.resume(node);

@@ -40,6 +40,7 @@ class LeftoversTest {
       System.out.println("file " + Files.createTempFile("litter", ""));
       System.out.println("file " + Files.createTempFile(Path.of(System.getenv("TMPDIR")), "c", ""));
       System.out.println("file /tmp/hsperfdata_" + user + "/" + ProcessHandle.current().pid());
+      System.out.println("mapped " + MAPPED.size() + " files");
       int port = Integer.parseInt(args[0]);
       try (var server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
         while (server.isBound()) {
