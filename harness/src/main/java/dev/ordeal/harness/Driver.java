@@ -181,10 +181,14 @@ final class Driver {
   }
 
   private Generator main() {
-    return Generators.any(
+    var work =
+        Generators.any(
             trial.workload().generator().onClients(),
-            trial.faults().schedule(cluster).onNemesisHearingAll())
-        .timeLimit(trial.time());
+            trial.faults().schedule(cluster).onNemesisHearingAll());
+    boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
+    return isReal && !trial.faults().kinds().isEmpty()
+        ? new TimeFromFirstSuccess(work, trial.time())
+        : work.timeLimit(trial.time());
   }
 
   private FinalHeal finalHeal() {

@@ -20,9 +20,7 @@ class CoverageTest {
   @Test
   void every_public_method_that_returns_a_workload_has_an_entry() throws Exception {
     var covered =
-        Entries.all().stream()
-            .map(Entry::factory)
-            .collect(Collectors.toCollection(TreeSet::new));
+        Entries.all().stream().map(Entry::factory).collect(Collectors.toCollection(TreeSet::new));
 
     assertThat(covered).containsExactlyElementsOf(factories());
   }

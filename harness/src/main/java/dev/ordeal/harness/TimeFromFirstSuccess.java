@@ -1,0 +1,33 @@
+package dev.ordeal.harness;
+
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.history.Op;
+import java.time.Duration;
+
+/**
+ * A time limit that starts anew with the first success, so that a slow start does not use up the
+ * time for faults. Without a success, it ends this long after the trial began.
+ */
+record TimeFromFirstSuccess(Generator work, Duration time) implements Generator {
+  @Override
+  public Next next(Context context) {
+    long end = time.toNanos();
+    if (context.time() >= end) {
+      return new Exhausted();
+    }
+    Next next = work.next(context).withRest(rest -> new TimeFromFirstSuccess(rest, time));
+    if (next instanceof Pending pending) {
+      return new Pending(Math.min(pending.wake(), end), pending.rest());
+    }
+    return next instanceof Emit emit && emit.op().time() >= end ? new Pending(end, this) : next;
+  }
+
+  @Override
+  public Generator update(Context context, Op event) {
+    Generator updated = work.update(context, event);
+    return event.type() == Op.Type.OK
+        ? updated.timeLimit(time)
+        : new TimeFromFirstSuccess(updated, time);
+  }
+}
