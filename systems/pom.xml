@@ -12,6 +12,12 @@
   <name>Ordeal systems under test</name>
   <description>Systems under test, sound and flawed, and the trials of them.</description>
 
+  <properties>
+    <!-- Its samples run in real time, and mostly wait. -->
+    <testForks>3</testForks>
+    <trialForks>2</trialForks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>

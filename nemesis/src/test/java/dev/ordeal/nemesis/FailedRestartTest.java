@@ -36,7 +36,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -202,7 +201,6 @@ class FailedRestartTest {
 
   /** The second script lets the node become ready, and then ends it. */
   @ParameterizedTest
-  @Tag("long")
   @ValueSource(strings = {"", "timeout 2 \"$@\";"})
   void a_process_that_cannot_start_again_is_an_anomaly_with_its_log(String before) {
     String script =

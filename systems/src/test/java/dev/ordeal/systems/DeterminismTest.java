@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,13 +41,7 @@ class DeterminismTest {
 
   @Test
   void a_paxos_leader_retransmits_in_the_same_order_in_every_jvm() {
-    assertDeterministic(List.of("paxos-log"), 5);
-  }
-
-  @Test
-  @Tag("long")
-  void every_system_has_the_same_history_in_two_jvms() {
-    assertDeterministic(Systems.names(), 10);
+    assertDeterministic(store, List.of("paxos-log"), 5);
   }
 
   @Test
@@ -78,7 +71,7 @@ class DeterminismTest {
   }
 
   /** A failure names the seed. */
-  private void assertDeterministic(List<String> systems, int seconds) {
+  static void assertDeterministic(Path store, List<String> systems, int seconds) {
     String root = store.toString();
     Determinism.assertAcrossJvms(
         systems.stream()

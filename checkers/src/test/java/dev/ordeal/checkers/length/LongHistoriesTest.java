@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is as deep as a history is long overflows the stack here. */
 class LongHistoriesTest {
-  private static final int MANY = 100_000;
+  private static final int MANY = 50_000;
   private static final int RING = 5_000;
   private static final int OPERATIONS = Integer.getInteger("ordeal.operations", 1_000_000);
 

@@ -7,7 +7,9 @@ import dev.ordeal.harness.client.RpcException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -135,13 +137,23 @@ public abstract class DisksConformance extends Conformance {
 
   /** A program that notices may well refuse to start, or crash at what it reads. */
   private void restartAndReadAll() throws Exception {
+    processes().kill(n1);
+    // A real node that refuses to start is launched again and again until the start timeout.
+    Executor starter =
+        cluster.capability(VirtualTime.class).isPresent()
+            ? Runnable::run
+            : task -> new Thread(task).start();
+    var started = CompletableFuture.runAsync(() -> processes().start(n1), starter);
+    on.eventually(
+        "n1 has read its log", () -> started.isDone() || evidence(n1).flippedBytesRead() == 5);
+    if (!started.isDone() || started.isCompletedExceptionally()) {
+      return;
+    }
     try {
-      processes().kill(n1);
-      processes().start(n1);
       for (int i = 0; i < 10; i++) {
         value(n1, "k" + i);
       }
-    } catch (IllegalStateException | RpcException refused) {
+    } catch (RpcException refused) {
       on.eventually("n1 has ended", () -> !processes().alive(n1));
     }
   }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A trial in a JVM of its own, and what there is of it on this machine. */
@@ -26,6 +27,7 @@ public final class RunningTrial implements AutoCloseable {
 
   private static final Path PROC = Path.of("/proc");
   private static final Path SHARED = Path.of("/dev/shm");
+  private static final Pattern FAKETIME = Pattern.compile("faketime_[a-z]+_(\\d{1,10})");
 
   /** Of what lies in the folder of a run, below that of all runs. */
   private static final int DEPTH = 3;
@@ -145,13 +147,10 @@ public final class RunningTrial implements AutoCloseable {
     }
   }
 
-  /** What libfaketime shares is called by the number of a process. */
+  /** The names of libfaketime's shared files contain the id of a process. */
   private boolean isOfOurs(Path file) {
-    var name = file.getFileName().toString();
-    var number = name.substring(name.lastIndexOf('_') + 1);
-    return name.contains("faketime")
-        && number.matches("\\d{1,10}")
-        && seen.contains(Long.parseLong(number));
+    var name = FAKETIME.matcher(file.getFileName().toString());
+    return name.find() && seen.contains(Long.parseLong(name.group(1)));
   }
 
   @Override

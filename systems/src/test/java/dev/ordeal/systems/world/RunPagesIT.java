@@ -94,7 +94,6 @@ class RunPagesIT {
         "lock.LeaseLockTrial",
         "commit.UnlockedCommitTrial",
         "election.GreatestElectionTrial",
-        "checkpoint.OverwrittenCheckpointTrial",
         "network.FixedRoutesTrial"
       })
   void the_guilty_operation_is_drawn_and_found(String trial, @TempDir Path folder)
@@ -106,6 +105,7 @@ class RunPagesIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "checkpoint.OverwrittenCheckpointTrial",
         "ring.SloppyRingTrial",
         "paxos.VotesPaxosTrial",
         "raft.VotesAloneTrial",

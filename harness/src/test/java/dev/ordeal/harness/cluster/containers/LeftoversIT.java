@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +75,9 @@ class LeftoversIT {
     return containers().isEmpty() && networks().isEmpty();
   }
 
+  /** {@link KilledContainersIT} checks the same of a whole trial in every build. */
   @Test
+  @Tag("long")
   void the_reaper_of_a_killed_process_removes_its_containers_and_its_network() {
     assertThat(containers()).hasSize(3);
     assertThat(networks()).hasSize(1);
@@ -85,6 +88,7 @@ class LeftoversIT {
   }
 
   @Test
+  @Tag("long")
   void a_process_that_is_interrupted_leaves_no_container_and_no_network() throws Exception {
     assertThat(containers()).hasSize(3);
     OwnerJvm.interrupt(owner);

@@ -26,11 +26,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What several machines have that one has not: places, and ways to go away. */
 @RequiresSwarm
+@Tag("long")
 class SwarmIT {
   private static final String CONTEXT = System.getProperty(RequiresSwarm.CONTEXT, "");
 
