@@ -44,7 +44,7 @@ final class EverythingRounds {
           every(SIMULATED_ROUND, STROBE, 9000, 700),
           every(SIMULATED_ROUND, PAUSE, 9000, 800));
 
-  private static final int REAL_ROUNDS = 6;
+  private static final int REAL_ROUNDS = 7;
 
   /** Longer than any round on real nodes, so that round n is turn n of its cycles. */
   private static final Duration SLOT = ofSeconds(60);
@@ -73,17 +73,21 @@ final class EverythingRounds {
     return new Round(until(start.plus(SIMULATED_ROUND), SIMULATED), start, SIMULATED_ROUND);
   }
 
-  /** Real nodes take long to restart, so a round has at most one crash. */
+  /**
+   * Real nodes take long to restart, so a round has at most one crash. A crash or pause can keep a
+   * probe from seeing slow links and wrong clocks, so those also have a round without either.
+   */
   static Round real(long number) {
     long outage = OUTAGE_MILLIS.get((int) (number / REAL_ROUNDS % OUTAGE_MILLIS.size()));
     List<Cycle> cycles =
         switch ((int) (number % REAL_ROUNDS)) {
           case 0 -> List.of(once(SLOW_SYNC, 0, 800), once(POWER_LOSS_ALL, 600, 100));
           case 1 -> List.of(once(PARTITION, 0, outage));
-          case 2 -> List.of(once(SLOW, 0, 1000), once(LEAVE, 0, 1000), once(KILL_ONE, 600, 100));
+          case 2 -> List.of(once(SLOW, 0, 1000), once(STROBE, 0, 1000), once(LEAVE, 0, 1000));
           case 3 -> List.of(once(STROBE, 0, 1200), once(PAUSE, 400, outage - 400));
-          case 4 -> List.of(once(POWER_LOSS_ONE, 0, 100));
-          default -> List.of(once(KILL_MAJORITY, 0, 100));
+          case 4 -> List.of(once(KILL_MAJORITY, 0, 100));
+          case 5 -> List.of(once(POWER_LOSS_ONE, 0, 100));
+          default -> List.of(once(SLOW, 0, 1400), once(KILL_ONE, 1000, 100));
         };
     Duration length =
         cycles.stream()
