@@ -48,7 +48,7 @@ final class NamedPlans {
   private static void requireKnown(List<String> exempt, List<String> nodes) {
     if (!nodes.containsAll(exempt) || exempt.containsAll(nodes)) {
       throw new SetupFailure(
-          "a plan may exempt some of the nodes " + nodes + ", but it exempts " + exempt);
+          "exempting must name some, but not all, of the nodes " + nodes + ", but was " + exempt);
     }
   }
 

@@ -92,7 +92,7 @@ class EverythingTest {
   void an_unknown_exempt_node_is_rejected() {
     assertThatThrownBy(() -> run(Plan.everything().exempting("db"), op -> op.ok()))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("but it exempts [db]");
+        .hasMessageContaining("but was [db]");
   }
 
   private Run run(Plan plan, Client client) throws IOException {

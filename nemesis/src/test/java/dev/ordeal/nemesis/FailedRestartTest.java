@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class FailedRestartTest {
   private final Set<String> started = new HashSet<>();
   private final Set<String> down = ConcurrentHashMap.newKeySet();
 
-  private static Plan once(Fault fault) {
+  private static Cycle once(Fault fault) {
     return fault.every(ofSeconds(60)).lasting(ofMillis(300)).after(ofMillis(300));
   }
 
@@ -180,6 +181,25 @@ class FailedRestartTest {
     assertThat(run.verdict().anomalies()).isEmpty();
     assertThat(run.verdict().evidence().notes())
         .anyMatch(note -> note.contains("which is allowed after the lose-disk"));
+  }
+
+  @Test
+  void a_disk_loss_that_the_node_survived_does_not_excuse_a_later_failure() {
+    var restarts = new AtomicInteger();
+    var kill = Fault.kill(Targets.named("n2")).once(ofMillis(100)).after(ofMillis(1700));
+    var plan = Plan.together(once(Fault.loseDisk(Targets.named("n2"))).during(ofMillis(400)), kill);
+
+    Run run =
+        simulated(
+                plan,
+                (host, crash) -> {
+                  if (restarts.incrementAndGet() > 1) {
+                    crash.run();
+                  }
+                })
+            .run();
+
+    assertThat(onlyAnomaly(run).because()).startsWith("n2 cannot start again after the kill");
   }
 
   @Test

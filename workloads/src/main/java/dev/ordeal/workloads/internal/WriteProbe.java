@@ -6,22 +6,26 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.ActiveNodes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 
 /**
  * Shows that a system accepts writes again, which final reads cannot. It runs after them, and only
  * if some node's writes were still failing when the load ended.
  *
  * <p>It repeats a write on every node until one node has succeeded, and until each node that once
- * accepted writes has succeeded or has rejected one. A standby may reject all writes.
+ * accepted writes has succeeded or has rejected one. A standby may reject all writes, but a node
+ * that accepted them side by side with others must succeed.
  *
  * @param write returns a write for a number that no other operation has
  * @param waiting the nodes that once accepted writes and have not yet succeeded or rejected one
+ * @param active the nodes at which a rejection does not end the probe
  * @param notBefore when each node may be tried next; {@link Long#MAX_VALUE} while it is busy
  */
 public record WriteProbe(
@@ -30,6 +34,7 @@ public record WriteProbe(
     long count,
     boolean hasSucceeded,
     Set<Integer> waiting,
+    Set<Integer> active,
     Map<Integer, Long> notBefore)
     implements Generator {
   /** Beyond the numbers of the load, and still an {@code int} for systems that store one. */
@@ -51,7 +56,14 @@ public record WriteProbe(
               failing.add(node);
             }
           }
-          var probe = new WriteProbe(schedule, write, 0, false, Set.copyOf(writable), Map.of());
+          // A read-only standby completes transactions side by side with its primary.
+          var sideBySide = new ActiveNodes(history, schedule.nodes());
+          var active =
+              writable.stream()
+                  .filter(node -> !f.equals("txn") && sideBySide.isActive(node, f))
+                  .collect(Collectors.toSet());
+          var probe =
+              new WriteProbe(schedule, write, 0, false, Set.copyOf(writable), active, Map.of());
           return failing.isEmpty() ? reads : Generators.phases(reads, probe);
         });
   }
@@ -81,7 +93,13 @@ public record WriteProbe(
         return new Emit(
             write.apply(FIRST_NUMBER + count).withProcess(process).withTime(now),
             new WriteProbe(
-                schedule, write, count + 1, hasSucceeded, waiting, with(node, Long.MAX_VALUE)));
+                schedule,
+                write,
+                count + 1,
+                hasSucceeded,
+                waiting,
+                active,
+                with(node, Long.MAX_VALUE)));
       }
       wake = due > now ? Math.min(wake, due) : wake;
     }
@@ -96,11 +114,11 @@ public record WriteProbe(
     int node = schedule.node(event.process());
     boolean isOk = event.type() == Op.Type.OK;
     var rest = new HashSet<>(waiting);
-    if (isOk || event.cause() == FailureCause.REJECTED) {
+    if (isOk || event.cause() == FailureCause.REJECTED && !active.contains(node)) {
       rest.remove(node);
     }
     var next = with(node, schedule.nextPoll(event.time()));
-    return new WriteProbe(schedule, write, count, hasSucceeded || isOk, rest, next);
+    return new WriteProbe(schedule, write, count, hasSucceeded || isOk, rest, active, next);
   }
 
   private Map<Integer, Long> with(int node, long time) {

@@ -179,6 +179,25 @@ class FinalPhaseTest {
     assertThat(run.text()).contains(seconds < 20 ? "is VALID" : "is INCONCLUSIVE");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {8, 1_000})
+  void a_node_that_accepted_writes_beside_others_must_stop_rejecting_them(int seconds) {
+    var readOnly =
+        Sets.durable(
+            node ->
+                op -> {
+                  boolean rejects =
+                      node.name().equals("n2")
+                          && op.f().equals("add")
+                          && world.now() > World.TIME.toNanos() / 2
+                          && isBefore(ofSeconds(seconds));
+                  return rejects ? op.fail("read-only") : Clients.set(elements).invoke(op);
+                });
+
+    assertThat(trial(readOnly).run().text())
+        .contains(seconds < 20 ? "is VALID" : "is INCONCLUSIVE");
+  }
+
   @Test
   void fewer_clients_than_nodes_wait_for_a_replica_that_lags() {
     var lagging =

@@ -85,7 +85,7 @@ final class FaultNotes {
       return Optional.empty();
     }
     var reasons = new ArrayList<String>();
-    reasons.addAll(Collections.nCopies(kind.skipped(), "the previous one was still being healed"));
+    reasons.addAll(Collections.nCopies(kind.skipped(), "the previous one was still in progress"));
     kind.missed().forEach(step -> reasons.add(step.reason()));
     return Optional.of(
         sentence(

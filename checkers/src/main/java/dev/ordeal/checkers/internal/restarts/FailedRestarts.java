@@ -82,9 +82,16 @@ public final class FailedRestarts {
       return Optional.of("as the trial expects");
     }
     return faultsOn(start.node())
-        .filter(fault -> EXCUSES.contains(fault.kind()))
+        .filter(fault -> EXCUSES.contains(fault.kind()) && !isOvercome(fault, start.node()))
         .findFirst()
         .map(fault -> "which is allowed after " + describe(fault));
+  }
+
+  /** A node that has started without its disk, and was crashed again later, has new data. */
+  private boolean isOvercome(AppliedFault fault, String node) {
+    return fault.kind().equals("lose-disk")
+        && faultsOn(node)
+            .anyMatch(later -> later.isCrash() && later.began().time() > fault.healed().time());
   }
 
   private List<String> mayDependOn(FailedStart start) {
