@@ -7,6 +7,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Leadership;
@@ -15,7 +16,6 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.history.Op;
-import dev.ordeal.nemesis.internal.schedule.ProgressMarks;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -201,7 +201,7 @@ class NodeFaultsTest extends SimulatedFaults {
   void a_nemesis_answers_to_the_functions_of_its_faults_alone() {
     var nemesis = nemesis(kill(Targets.one()), partition(Shape.HALVES));
     assertThat(nemesis.fs())
-        .filteredOn(f -> !ProgressMarks.ALL.contains(f))
+        .filteredOn(f -> !PlanMarks.isMark(f))
         .containsExactlyInAnyOrder("kill", "restart", "partition", "heal-partition");
     assertThatThrownBy(() -> nemesis.invoke(Op.invoke("pause"), world.cluster()))
         .isInstanceOf(IllegalArgumentException.class)

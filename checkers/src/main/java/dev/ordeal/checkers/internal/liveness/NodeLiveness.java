@@ -4,9 +4,8 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.Verdict.Count;
-import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Frequencies;
+import dev.ordeal.checkers.internal.NodeAnomalies;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
@@ -14,7 +13,6 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FailedStart;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
@@ -86,8 +84,7 @@ public final class NodeLiveness {
           .gap()
           .ifPresent(liveness.gaps::add);
     }
-    return liveness
-        .withAnomalies(verdict)
+    return NodeAnomalies.addedTo(verdict, liveness.anomalies)
         .withEvidence(Evidence.missing(liveness.gaps))
         .withEvidence(new Evidence(Map.of(), Map.of(), List.of(), liveness.notes));
   }
@@ -205,27 +202,5 @@ public final class NodeLiveness {
         "%s did not respond within the recovery time of %s: it responded to none of %s"
             .formatted(node, Notation.moment(recovery), requests(silent));
     return new Anomaly(ANOMALY, because, witness);
-  }
-
-  /** These anomalies come before a checker's of the same name, because they name the node. */
-  private Verdict withAnomalies(Verdict verdict) {
-    if (anomalies.isEmpty()) {
-      return verdict;
-    }
-    var counts = new LinkedHashMap<>(verdict.counts());
-    counts.merge(
-        ANOMALY,
-        Count.exactly(anomalies.size()),
-        (one, other) -> Count.atLeast(Math.max(one.number(), other.number())));
-    var all = Stream.concat(anomalies.stream(), verdict.anomalies().stream()).toList();
-    String reason = verdict.validity() == Validity.INVALID ? verdict.reason() : "";
-    return new Verdict(
-        Validity.INVALID,
-        all,
-        reason,
-        verdict.evidence(),
-        verdict.stats(),
-        verdict.parts(),
-        counts);
   }
 }

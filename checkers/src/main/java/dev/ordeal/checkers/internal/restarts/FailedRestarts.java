@@ -4,8 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.Verdict.Count;
-import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.NodeAnomalies;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
@@ -14,7 +13,6 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FailedStart;
 import dev.ordeal.history.internal.shared.FinalHeal;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +44,7 @@ public final class FailedRestarts {
   public static Verdict addedTo(Verdict verdict, FaultTimeline timeline) {
     var restarts = new FailedRestarts(timeline);
     restarts.failed.forEach(restarts::check);
-    return restarts.withAnomalies(verdict).withEvidence(restarts.evidence);
+    return NodeAnomalies.addedTo(verdict, restarts.anomalies).withEvidence(restarts.evidence);
   }
 
   private void check(FailedStart start) {
@@ -134,21 +132,5 @@ public final class FailedRestarts {
     because.append(start.log().isEmpty() ? "" : "; its log ends:");
     start.log().forEach(line -> because.append("\n| ").append(line));
     return new Anomaly(ANOMALY, because.toString(), witness);
-  }
-
-  private Verdict withAnomalies(Verdict verdict) {
-    if (anomalies.isEmpty()) {
-      return verdict;
-    }
-    var counts = new LinkedHashMap<>(verdict.counts());
-    counts.put(ANOMALY, Count.exactly(anomalies.size()));
-    return new Verdict(
-        Validity.INVALID,
-        Stream.concat(anomalies.stream(), verdict.anomalies().stream()).toList(),
-        verdict.validity() == Validity.INVALID ? verdict.reason() : "",
-        verdict.evidence(),
-        verdict.stats(),
-        verdict.parts(),
-        counts);
   }
 }

@@ -46,9 +46,11 @@ public record CycleSchedule(Turns turns, Place place, long begunAt, @Nullable Tu
           .map(begun -> begun.next(context))
           .orElseGet(Exhausted::new);
     }
-    if (turn.stage() == Stage.INJECTING || turn.stage() == Stage.HEALING) {
+    if (turn.stage() == Stage.INJECTING) {
+      return new Pending(Long.MAX_VALUE, this);
+    }
+    if (turn.stage() == Stage.HEALING) {
       return next(turn, context)
-          .filter(any -> turn.stage() == Stage.HEALING)
           .map(following -> skip(turn.number() + 1, following, context))
           .orElse(new Pending(Long.MAX_VALUE, this));
     }

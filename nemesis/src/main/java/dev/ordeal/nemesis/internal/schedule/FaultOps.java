@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.schedule;
 
+import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import java.util.LinkedHashMap;
@@ -44,7 +45,7 @@ public record FaultOps(String words, String inject, String heal, Map<String, Str
 
   /** Returns whether an event completes an injection or a heal. */
   static boolean completes(Op event) {
-    return event.isNemesis() && event.type().completes() && !ProgressMarks.ALL.contains(event.f());
+    return event.isNemesis() && event.type().completes() && !PlanMarks.isMark(event.f());
   }
 
   /** Heals what was injected under this name. */

@@ -23,9 +23,6 @@ public final class ProgressMarks implements Nemesis {
   /** A turn of a cycle is skipped, because its previous fault is still being healed. */
   public static final String SKIP = "skip";
 
-  /** All functions of a plan that neither inject nor heal. */
-  public static final Set<String> ALL = Set.of(PHASE, WATCH, UNWATCH, HIT, SKIP);
-
   @Override
   public Set<String> fs() {
     return Set.of(PHASE, HIT, SKIP);
