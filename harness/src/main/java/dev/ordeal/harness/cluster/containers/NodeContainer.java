@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster.containers;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.HostConfig;
 import dev.ordeal.harness.cluster.LastWords;
@@ -90,11 +91,22 @@ final class NodeContainer {
   synchronized void kill() {
     if (running()) {
       log.mark("kill " + name);
-      command("killing", () -> engine.client().killContainerCmd(id()).exec());
-      wasReady = false;
-    } else {
-      noteDeath();
+      command("killing", this::sendKill);
     }
+    noteDeath();
+  }
+
+  private @Nullable Void sendKill() {
+    try {
+      engine.client().killContainerCmd(id()).exec();
+      wasReady = false;
+    } catch (ConflictException notRunning) {
+      // The container may have exited by itself since it was inspected.
+      if (running()) {
+        throw notRunning;
+      }
+    }
+    return null;
   }
 
   /**
