@@ -5,6 +5,9 @@ import static java.time.Duration.ofSeconds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Targets;
+import dev.ordeal.systems.ClusterFaults;
 import dev.ordeal.systems.Clusters;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,8 +32,12 @@ class FencedLockTrial {
   @Test
   @RequiresContainers
   void containers(Trial trial) {
+    // On a busy machine the other faults can leave no leader to pause, so one pause runs alone
+    // first.
+    var plan = Fault.pause(Targets.leader()).once(ofSeconds(1)).then(ClusterFaults.crashes());
     LockTrials.fenced(trial.on(Clusters.containers(SYSTEM)))
-        .time(ofSeconds(12))
+        .faults(plan)
+        .time(ofSeconds(14))
         .run()
         .assertValid();
   }

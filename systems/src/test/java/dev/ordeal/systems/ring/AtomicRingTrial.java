@@ -4,6 +4,9 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Shape;
+import dev.ordeal.nemesis.Targets;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.WholeMachine;
 import java.time.Duration;
@@ -31,8 +34,16 @@ class AtomicRingTrial {
   @RequiresContainers
   @ExtendWith(WholeMachine.class)
   void containers(Trial trial) {
-    // On a busy machine each fault takes seconds to apply, and the last ones begin late.
-    RingTrials.atomic(trial.on(RingTrials.changing(Clusters.containers(SYSTEM))))
+    // On a busy machine the other faults can keep these two from being confirmed, so each runs
+    // alone first.
+    var plan =
+        Fault.leave(Targets.one())
+            .once(Duration.ofMillis(500))
+            .then(
+                Fault.slow(Shape.MAJORITIES_RING, Duration.ofMillis(200))
+                    .once(Duration.ofMillis(500)))
+            .then(RingTrials.overlappingFaults());
+    RingTrials.atomic(trial.on(RingTrials.changing(Clusters.containers(SYSTEM))), plan)
         .time(Duration.ofSeconds(22))
         .run()
         .assertValid();

@@ -120,15 +120,18 @@ public final class RingTrials {
    * sleeps, and two that crash while the first comes back.
    */
   public static Trial atomic(Trial trial) {
-    return sound(trial, ofSeconds(13))
-        .faults(
-            Plan.together(
-                in(slow(Shape.MAJORITIES_RING, ofMillis(200)), 200, 2_000),
-                in(partition(Shape.RANDOM_HALVES), 1_500, 800),
-                in(kill(one()), 2_000, 980),
-                in(leave(one()), 3_000, 1_800),
-                in(pause(one()), 4_000, 600),
-                in(kill(minority()), 5_000, 700)));
+    return atomic(trial, overlappingFaults());
+  }
+
+  /** Returns the plan of {@link #atomic(Trial)}. */
+  static Plan overlappingFaults() {
+    return Plan.together(
+        in(slow(Shape.MAJORITIES_RING, ofMillis(200)), 200, 2_000),
+        in(partition(Shape.RANDOM_HALVES), 1_500, 800),
+        in(kill(one()), 2_000, 980),
+        in(leave(one()), 3_000, 1_800),
+        in(pause(one()), 4_000, 600),
+        in(kill(minority()), 5_000, 700));
   }
 
   /** The sound one under all that the named plan has. */
