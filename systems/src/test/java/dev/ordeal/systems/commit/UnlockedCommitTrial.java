@@ -1,13 +1,17 @@
 package dev.ordeal.systems.commit;
 
 import dev.ordeal.harness.Trial;
+import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Locks that are given back before the decision let two transactions read the same. */
 class UnlockedCommitTrial extends ConvictedInEveryWorld {
+  private static final String SYSTEM = "2pc-unlocked";
+
   UnlockedCommitTrial() {
-    super("2pc-unlocked");
+    super(SYSTEM);
   }
 
   @Override
@@ -15,10 +19,15 @@ class UnlockedCommitTrial extends ConvictedInEveryWorld {
     CommitTrials.unlocked(trial).run().assertConvicted("lost-update");
   }
 
-  /** One of its family is tried on real nodes in every build. */
+  /**
+   * Runs in every build. Real timing decides how the bug shows, so any of its anomalies is
+   * accepted.
+   */
   @Test
   @Override
   protected void processes(Trial trial) {
-    super.processes(trial);
+    CommitTrials.unlocked(trial.on(Clusters.processes(SYSTEM)))
+        .run()
+        .assertConvicted(Set.of("lost-update", "read-skew", "stale-read", "aborted-read"));
   }
 }
