@@ -65,6 +65,11 @@
     <ordeal.results>${maven.multiModuleProjectDirectory}/results/runs</ordeal.results>
     <!-- Tests end before the optimising JIT pays: without it they take half the CPU. -->
     <testJvm>-Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</testJvm>
+    <!-- Further options of the test JVMs that only some machines support. -->
+    <machineJvm/>
+    <!-- The order of a module's test classes: those that mostly wait should start first. -->
+    <testOrder>alphabetical</testOrder>
+    <trialOrder>reversealphabetical</trialOrder>
     <!-- JVMs that share a module's test classes: most of them wait more than they compute. -->
     <testForks>2</testForks>
     <trialForks>${testForks}</trialForks>
@@ -370,8 +375,8 @@
           <configuration>
             <skipTests>${skipUnitTests}</skipTests>
             <forkCount>${testForks}</forkCount>
-            <runOrder>alphabetical</runOrder>
-            <argLine>${testJvm}</argLine>
+            <runOrder>${testOrder}</runOrder>
+            <argLine>${testJvm} ${machineJvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <ordeal.results>${ordeal.results}</ordeal.results>
@@ -387,11 +392,10 @@
               <include>**/*Trial.java</include>
             </includes>
             <forkCount>${trialForks}</forkCount>
-            <!-- Those over several machines take longest, and are among the last by name. -->
-            <runOrder>reversealphabetical</runOrder>
+            <runOrder>${trialOrder}</runOrder>
             <groups>${trials.groups}</groups>
             <excludedGroups>${trials.excludedGroups}</excludedGroups>
-            <argLine>${testJvm}</argLine>
+            <argLine>${testJvm} ${machineJvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <!-- Nothing is pulled while we build; our own reaper and sweep clean up. -->

@@ -16,6 +16,8 @@
     <!-- Its tests wait for nodes to start and end, and leave the processors idle. -->
     <testForks>3</testForks>
     <trialForks>4</trialForks>
+    <testOrder>reversealphabetical</testOrder>
+    <trialOrder>alphabetical</trialOrder>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
     <!-- Its samples run in real time, and mostly wait. -->
     <testForks>3</testForks>
     <trialForks>2</trialForks>
+    <testOrder>reversealphabetical</testOrder>
   </properties>
 
   <dependencies>
