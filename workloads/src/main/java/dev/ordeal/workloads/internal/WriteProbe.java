@@ -4,12 +4,10 @@ import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.FailureCause;
-import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.ActiveNodes;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
@@ -47,7 +45,9 @@ public record WriteProbe(
           var writable = new HashSet<Integer>();
           var failing = new HashSet<Integer>();
           String f = write.apply(FIRST_NUMBER).f();
-          for (int at : history.invocations().filter(one -> isWrite(history, one, f)).toArray()) {
+          var writes =
+              history.invocations().filter(at -> ActiveNodes.function(history, at).equals(f));
+          for (int at : writes.toArray()) {
             int node = schedule.node(history.process(at));
             if (history.outcome(at) == Op.Type.OK) {
               writable.add(node);
@@ -56,23 +56,16 @@ public record WriteProbe(
               failing.add(node);
             }
           }
-          // A read-only standby completes transactions side by side with its primary.
+
           var sideBySide = new ActiveNodes(history, schedule.nodes());
           var active =
               writable.stream()
-                  .filter(node -> !f.equals("txn") && sideBySide.isActive(node, f))
+                  .filter(node -> sideBySide.isActive(node, f))
                   .collect(Collectors.toSet());
           var probe =
               new WriteProbe(schedule, write, 0, false, Set.copyOf(writable), active, Map.of());
           return failing.isEmpty() ? reads : Generators.phases(reads, probe);
         });
-  }
-
-  private static boolean isWrite(History history, int at, String f) {
-    return history.f(at).equals(f)
-        && !(f.equals("txn")
-            && history.value(at) instanceof List<?> steps
-            && steps.stream().allMatch(step -> "r".equals(Written.part(step, 0))));
   }
 
   @Override

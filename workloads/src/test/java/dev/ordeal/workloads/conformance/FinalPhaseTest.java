@@ -16,6 +16,7 @@ import dev.ordeal.harness.interpreter.Setup;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
+import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.FinalPolls;
 import dev.ordeal.workloads.Jobs;
@@ -27,6 +28,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +36,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the final phase ends, and what it concludes at the limits of the recovery time. */
@@ -196,6 +199,38 @@ class FinalPhaseTest {
 
     assertThat(trial(readOnly).run().text())
         .contains(seconds < 20 ? "is VALID" : "is INCONCLUSIVE");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1000, is VALID", "1, 8, is VALID", "1, 1000, is INCONCLUSIVE"})
+  void only_a_standby_may_keep_rejecting_transactions_that_write(
+      int fromSecond, int secondsAfterHeal, String verdict) {
+    var lists = new HashMap<Object, List<Object>>();
+    var conflicts = new SplittableRandom(1);
+    Client.Connector connector =
+        node ->
+            op -> {
+              boolean isReadOnly =
+                  node.name().equals("n2")
+                      && world.now() >= ofSeconds(fromSecond).toNanos()
+                      && isBefore(ofSeconds(secondsAfterHeal));
+              boolean rejects = isReadOnly || isBefore(Duration.ZERO) && conflicts.nextInt(10) == 0;
+              var steps = ((List<?>) op.value()).stream().map(step -> (List<?>) step).toList();
+              return rejects && steps.stream().anyMatch(step -> step.get(0).equals("append"))
+                  ? op.fail("aborted")
+                  : op.ok(steps.stream().map(step -> apply(step, lists)).toList());
+            };
+
+    assertThat(trial(Appends.of(connector).strictlySerializable()).run().text()).contains(verdict);
+  }
+
+  private static List<?> apply(List<?> step, Map<Object, List<Object>> lists) {
+    var list = lists.computeIfAbsent(step.get(1), any -> new ArrayList<>());
+    if (step.get(0).equals("r")) {
+      return List.of("r", step.get(1), List.copyOf(list));
+    }
+    list.add(step.get(2));
+    return step;
   }
 
   @Test

@@ -32,6 +32,7 @@ public final class NodeResponses {
   private final Map<String, Usage> usages = new HashMap<>();
   private final boolean[] hasResponded;
   private final ActiveNodes active;
+  private final int finalHeal;
   private final Set<String> spares = new HashSet<>();
 
   /** What the nodes did with one function. */
@@ -81,19 +82,20 @@ public final class NodeResponses {
     this.exempt = exempt;
     this.hasResponded = new boolean[nodes.size()];
     this.active = new ActiveNodes(history, nodes.size());
-    read(timeline.windows(), timeline.finalHeal());
+    this.finalHeal = timeline.finalHeal();
+    read(timeline.windows());
     if (timeline.kinds().containsKey("join")) {
       findSpares(timeline.faults());
     }
   }
 
-  private void read(FaultWindows faults, int finalHeal) {
+  private void read(FaultWindows faults) {
     int period = 0;
     for (int at = 0; at < history.size(); at++) {
       period += history.process(at) == Op.NEMESIS ? 1 : 0;
       int node = node(at);
       if (node >= 0 && history.type(at).completes()) {
-        Usage usage = usages.computeIfAbsent(history.f(at), any -> new Usage());
+        Usage usage = usages.computeIfAbsent(ActiveNodes.function(history, at), any -> new Usage());
         usage.add(node, at, period, !faults.meet(history.time(at), history.time(at)));
         usage.isInMainPhase |= finalHeal < 0 || history.partner(at) < finalHeal;
         hasResponded[node] |= isResponse(at);
@@ -169,13 +171,18 @@ public final class NodeResponses {
       return history.type(completion) == Type.OK;
     }
     int node = node(completion);
-    String f = history.f(completion);
+    String f = ActiveNodes.function(history, completion);
     Usage usage = Objects.requireNonNull(usages.get(f));
     boolean mustSucceed =
         active.isActive(node, f)
             || (!usage.isInMainPhase
                 && usages.keySet().stream().anyMatch(any -> active.isActive(node, any)));
-    return !mustSucceed
-        || (history.cause(completion) == FailureCause.REJECTED && usage.isRejectionNormal());
+    // Transactions abort under load, but the few of the final phase do not conflict for long.
+    boolean isUncontended =
+        f.equals(ActiveNodes.TRANSACTION)
+            && finalHeal >= 0
+            && history.partner(completion) > finalHeal;
+    boolean mayReject = usage.isRejectionNormal() && !isUncontended;
+    return !mustSucceed || (history.cause(completion) == FailureCause.REJECTED && mayReject);
   }
 }

@@ -4,13 +4,18 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the nodes that are <em>active</em> for a function: they completed it side by side with
  * other nodes. A standby is not active, and neither is a leader that alone serves clients.
  */
 public final class ActiveNodes {
+  /** The {@linkplain #function function} of transactions that write. */
+  public static final String TRANSACTION = "txn";
+
   /** A change of leader alternates successes between nodes once or twice, but not this often. */
   private static final int ALTERNATIONS = 3;
 
@@ -26,7 +31,7 @@ public final class ActiveNodes {
         lastOk.clear();
         alternations.clear();
       } else if (history.type(at) == Op.Type.OK) {
-        String f = history.f(at);
+        String f = function(history, at);
         int node = history.process(at) % nodes;
         Integer before = lastOk.put(f, node);
         int[] counts = alternations.computeIfAbsent(f, any -> new int[nodes]);
@@ -37,7 +42,28 @@ public final class ActiveNodes {
     }
   }
 
-  /** Returns whether the node at this index is active for the function. */
+  /**
+   * Returns the function of the operation at a position. Read-only transactions count as a function
+   * of their own, because a standby completes them side by side with its primary.
+   */
+  public static String function(History history, int at) {
+    String f = history.f(at);
+    if (!f.equals(TRANSACTION)) {
+      return f;
+    }
+    int invocation = history.type(at).completes() ? history.partner(at) : at;
+    boolean isReadOnly =
+        invocation >= 0
+            && history.value(invocation) instanceof List<?> steps
+            && steps.stream().allMatch(ActiveNodes::isRead);
+    return isReadOnly ? "read-only " + f : f;
+  }
+
+  private static boolean isRead(@Nullable Object step) {
+    return step instanceof List<?> parts && !parts.isEmpty() && "r".equals(parts.get(0));
+  }
+
+  /** Returns whether the node at this index is active for the {@linkplain #function function}. */
   public boolean isActive(int node, String f) {
     BitSet active = byFunction.get(f);
     return active != null && active.get(node);
