@@ -31,6 +31,8 @@ public record Gap(Cause cause, String function, Phase.Part part, String text) {
     NODE_NOT_REACHED,
     /** A node had not recovered when clients stopped sending requests to it. */
     NODE_NOT_RECOVERED,
+    /** A fault never took effect, and another one was active during most of its injections. */
+    OVERLAPPING_FAULT,
     /** Anything else; the text says what. */
     OTHER
   }

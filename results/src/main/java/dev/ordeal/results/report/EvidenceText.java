@@ -146,6 +146,10 @@ final class EvidenceText {
       case NODE_NOT_RECOVERED ->
           Optional.of(
               "read that node's log; if it is only slow, raise .recovery(...) and retry until ok");
+      case OVERLAPPING_FAULT ->
+          Optional.of(
+              "give that fault time without the other: Mix.of(...).or(...), a.then(b), or longer"
+                  + " periods; a crash lasts until its node is ready again");
       case NO_TARGET, INTERRUPTED, OTHER -> Optional.empty();
     };
   }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,8 +35,11 @@ class FaultReportTest {
 
   /** Returns the console text on one line. */
   private String run(String kind, String heal, String ops, Checker checker) {
+    return run(Map.of(kind, heal), ops, checker);
+  }
+
+  private String run(Map<String, String> kinds, String ops, Checker checker) {
     RunInfo any = Samples.info("faults");
-    var kinds = Map.of(kind, heal);
     info =
         new RunInfo(
             any.trial(),
@@ -46,7 +50,7 @@ class FaultReportTest {
             any.cluster(),
             any.concurrency(),
             any.timeLimit(),
-            new RunInfo.Faults(kind, kinds),
+            new RunInfo.Faults(String.join("; and ", new TreeSet<>(kinds.keySet())), kinds),
             any.expected(),
             any.options(),
             any.commit(),
@@ -109,6 +113,38 @@ class FaultReportTest {
                 + " up to 1.500s late, 1 of 3 operations interrupted",
             "The restart after kill failed at 6.000s: n1 exited with code 1.",
             "Only 1 of 4 planned kill faults were applied; 2 times: the previous one was still");
+  }
+
+  private String runBesideAKill(String f, int second, String result) {
+    var kill =
+        """
+        10s nemesis invoke kill {id a}
+        10s nemesis info   kill {nodes [n1], bit true, id a}
+        11s p0 invoke read
+        11s p0 ok     read
+        12s nemesis invoke restart {id a}
+        """;
+    var restarted = "20s nemesis info restart {id a}\n";
+    var attempt =
+        "%1$ds nemesis invoke %2$s {id b}\n%1$ds nemesis info %2$s %3$s\n"
+            .formatted(second, f, result);
+    var ops = kill + (second < 20 ? attempt + restarted : restarted + attempt) + END.formatted("");
+    return run(Map.of("kill", "restart", f, "undo"), ops, any -> Verdict.valid());
+  }
+
+  @Test
+  void a_fault_that_never_takes_effect_names_the_fault_that_overlapped_it() {
+    var noLeader = "{failed \"no leader\", nodes [], id b}";
+    var unconfirmed = "{nodes [n1], bit false, probe \"still a member\", id b}";
+
+    assertThat(runBesideAKill("pause", 15, noLeader))
+        .contains("1 of 1 attempts to inject pause, such as kill of n1 from 10.000s to 20.000s.")
+        .contains("a.then(b)");
+    assertThat(runBesideAKill("leave", 15, unconfirmed))
+        .contains("attempts to inject leave, such as kill of n1", "a.then(b)");
+    assertThat(runBesideAKill("pause", 25, noLeader))
+        .contains("never applied")
+        .doesNotContain("Another fault", "a.then(b)");
   }
 
   @Test

@@ -51,6 +51,7 @@ final class FaultTallies {
           KindRecord kind = timeline.ofKind(name);
           if (requiresProbes || kind.isProbed()) {
             gap(kind, tally).ifPresent(gaps::add);
+            FaultOverlaps.of(kind, timeline).ifPresent(gaps::add);
           }
         });
     return gaps;
