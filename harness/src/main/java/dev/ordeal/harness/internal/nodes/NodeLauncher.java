@@ -10,6 +10,10 @@ public abstract class NodeLauncher implements Launcher {
   /** The exit codes by which a shell or an engine reports that it cannot run a program. */
   private static final Set<Long> NOT_EXECUTABLE = Set.of(126L, 127L);
 
+  private static final String FAKETIME_DEADLOCK =
+      "; try it without withClocks(): libfaketime can deadlock a program with a built-in memory"
+          + " allocator, such as mongod, before it prints anything";
+
   private final RealCluster cluster;
   private final NodeSettings settings;
 
@@ -57,7 +61,9 @@ public abstract class NodeLauncher implements Launcher {
   @Override
   public final String explanation(Node node) {
     String text = logText(node);
-    return cluster.hint(text) + "; " + text;
+    boolean mayBeDeadlocked =
+        settings.has(NodeSettings.Option.CLOCKS) && alive(node) && log(node).isEmpty();
+    return cluster.hint(text) + (mayBeDeadlocked ? FAKETIME_DEADLOCK : "") + "; " + text;
   }
 
   @Override
