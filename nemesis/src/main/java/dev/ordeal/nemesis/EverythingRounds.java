@@ -58,26 +58,18 @@ final class EverythingRounds {
   /** Partitions and pauses grow from pass to pass, so that they exceed most failure detectors. */
   private static final List<Long> OUTAGE_MILLIS = List.of(1_500L, 6_000L, 15_000L);
 
-  /**
-   * One round.
-   *
-   * @param start the time in its cycles at which the round starts
-   * @param length its planned length
-   */
-  record Round(List<Cycle> cycles, Duration start, Duration length) {}
-
   private EverythingRounds() {}
 
-  static Round simulated(long number) {
+  static PlanRound simulated(long number) {
     Duration start = SIMULATED_ROUND.multipliedBy(number);
-    return new Round(until(start.plus(SIMULATED_ROUND), SIMULATED), start, SIMULATED_ROUND);
+    return PlanRound.of(SIMULATED, start, SIMULATED_ROUND, Duration.ZERO);
   }
 
   /**
    * Real nodes take long to restart, so a round has at most one crash. A crash or pause can keep a
    * probe from seeing slow links and wrong clocks, so those also have a round without either.
    */
-  static Round real(long number) {
+  static PlanRound real(long number) {
     long outage = OUTAGE_MILLIS.get((int) (number / REAL_ROUNDS % OUTAGE_MILLIS.size()));
     List<Cycle> cycles =
         switch ((int) (number % REAL_ROUNDS)) {
@@ -96,11 +88,7 @@ final class EverythingRounds {
             .max(Duration::compareTo)
             .orElseThrow();
     Duration start = SLOT.multipliedBy(number);
-    return new Round(until(start.plus(length).plus(RETRIES), cycles), start, length);
-  }
-
-  private static List<Cycle> until(Duration end, List<Cycle> cycles) {
-    return cycles.stream().map(cycle -> cycle.during(end)).toList();
+    return PlanRound.of(cycles, start, length, RETRIES);
   }
 
   private static Cycle once(Fault fault, long fromMillis, long lastingMillis) {

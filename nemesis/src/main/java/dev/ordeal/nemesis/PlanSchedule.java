@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /**
  * What the nemesis does by a plan: a generator for each part of it.
@@ -84,7 +85,11 @@ record PlanSchedule(List<String> nodes, boolean isReal) {
     } else if (plan instanceof Swizzle swizzle) {
       return SwizzleSchedule.of(swizzled(swizzle), place);
     } else if (plan instanceof Everything everything) {
-      return Rounds.of(number -> round(everything, number, place));
+      LongFunction<PlanRound> rounds =
+          isReal ? EverythingRounds::real : EverythingRounds::simulated;
+      return paced(everything, rounds, place);
+    } else if (plan instanceof Turnover turnover && isReal) {
+      return paced(turnover, turnover::round, place);
     } else if (plan instanceof NamedPlan named) {
       return cycles(named, named.whole(), Duration.ZERO, place);
     } else if (plan instanceof Script script) {
@@ -102,10 +107,13 @@ record PlanSchedule(List<String> nodes, boolean isReal) {
     return all.toArray(Generator[]::new);
   }
 
-  private Rounds.Round round(Everything plan, long number, Place place) {
-    var round = isReal ? EverythingRounds.real(number) : EverythingRounds.simulated(number);
-    var faults = cycles(plan, round.cycles(), round.start(), place);
-    return new Rounds.Round(faults, round.length());
+  private Generator paced(NamedPlan plan, LongFunction<PlanRound> rounds, Place place) {
+    return Rounds.of(
+        number -> {
+          PlanRound round = rounds.apply(number);
+          return new Rounds.Round(
+              cycles(plan, round.cycles(), round.start(), place), round.length());
+        });
   }
 
   /** Returns those cycles of a named plan that are not left out, fitted to the nodes. */

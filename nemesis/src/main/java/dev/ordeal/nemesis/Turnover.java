@@ -26,6 +26,8 @@ import java.util.List;
  *       nodes lose power.
  * </ol>
  *
+ * <p>On real nodes, the next round starts when operations succeed again.
+ *
  * @param election how long it takes at most until another node leads
  * @param without the faults that are left out
  * @param exempt the names of the nodes that no fault targets
@@ -81,6 +83,12 @@ public record Turnover(Duration election, List<Fault> without, List<String> exem
             reigns(2.2),
             reigns(0.55)),
         in(powerLoss(all()), reigns(2.7), MOMENT));
+  }
+
+  /** Returns a round by its number, from 0. */
+  PlanRound round(long number) {
+    Duration length = reigns(ROUND);
+    return PlanRound.of(whole(), length.multipliedBy(number), length, Duration.ZERO);
   }
 
   /** In every round from so long after its beginning on. */

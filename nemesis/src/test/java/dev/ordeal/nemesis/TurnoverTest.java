@@ -3,11 +3,22 @@ package dev.ordeal.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.harness.FaultPlan;
+import dev.ordeal.harness.Nemesis;
+import dev.ordeal.harness.Workload;
+import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Disks;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.results.RunStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +56,56 @@ class TurnoverTest {
     assertThat(Plan.shifts(Duration.ofSeconds(4)).parts().text())
         .contains(
             "partition random-halves blackhole or ", ", 5940 ms of every 6 s after 3 s; and ");
+  }
+
+  /** A plan with the schedule that it has on real nodes, but in virtual time. */
+  private record AsOnRealNodes(Plan plan) implements FaultPlan {
+    @Override
+    public String text() {
+      return plan.text();
+    }
+
+    @Override
+    public Nemesis nemesis() {
+      return plan.nemesis();
+    }
+
+    @Override
+    public Generator schedule() {
+      return new PlanSchedule(List.of("n1", "n2", "n3", "n4", "n5"), true).of(plan);
+    }
+
+    @Override
+    public Map<String, String> kinds() {
+      return plan.kinds();
+    }
+  }
+
+  @Test
+  void on_real_nodes_a_round_waits_until_operations_succeed_again() throws IOException {
+    Client slowToRecover = op -> op.time() > 2e9 && op.time() < 6e9 ? op.fail("starting") : op.ok();
+    var ops = Generators.invoke("write").repeat().stagger(Duration.ofMillis(20));
+    var workload =
+        new Workload(
+            "writes",
+            node -> slowToRecover,
+            ops,
+            Generators.nothing(),
+            "none",
+            any -> Verdict.valid());
+    try (var world = new World(folder.resolve("world"))) {
+      var stored =
+          RunStore.at(folder.resolve("runs")).withoutReports().create("plan", Instant.now());
+      var trial = Rehearsal.in(folder).trial(new AsOnRealNodes(PLAN)).workload(workload);
+      var run = trial.on(world.cluster(), stored).run();
+
+      // The first round ends at 2.5 s. The second is 3.5 s late, and waits half as long again.
+      assertThat(Rehearsal.times(run))
+          .filteredOn(op -> op.endsWith(" power-loss"))
+          .satisfiesExactly(
+              first -> assertThat(first).startsWith("2."),
+              second -> assertThat(second).startsWith("9."));
+    }
   }
 
   @Test
