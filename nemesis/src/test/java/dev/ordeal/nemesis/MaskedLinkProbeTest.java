@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +46,32 @@ class MaskedLinkProbeTest extends SimulatedFaults {
     world.tell("n1", "n2", 1);
 
     assertThat(confirmed(World.inject(nemesis(slow), slow, "a", cluster))).isEqualTo(true);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "partition n1|n2, slow n1|n2 50 ms, true",
+    "partition n1|n2, slow n1|n2 50 ms, false",
+    "reset n1|n2, narrow n1|n2 1000, true",
+    "reset n1|n2, narrow n1|n2 1000, false",
+    "partition n1|n2, reset n1|n2, true",
+    "partition n1|n2, reset n1|n2, false"
+  })
+  void a_fault_on_the_same_links_does_not_confirm_this_one(String cut, String text, boolean works)
+      throws Exception {
+    var other = Plan.parse(cut).faults().get(0);
+    var fault = Plan.parse(text).faults().get(0);
+    var nemesis = Plan.parse(cut + "; and " + text).nemesis();
+    Callable<Object> overlap = () -> World.inject(nemesis, other, "b", world.cluster());
+    var cluster = whileImposing(works, new FutureTask<>(overlap));
+    world.tell("n1", "n2", 1);
+
+    assertThat(World.inject(nemesis, fault, "a", cluster))
+        .asString()
+        .contains("bit=false", "another fault disturbed these links");
+    World.takeBack(nemesis, other, "b", cluster);
+
+    assertThat(confirmed(World.takeBack(nemesis, fault, "a", cluster))).isEqualTo(works);
   }
 
   private static Object confirmed(Object completion) {

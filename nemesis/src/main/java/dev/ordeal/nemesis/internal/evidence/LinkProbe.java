@@ -11,6 +11,7 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Probes.Reply;
 import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.nemesis.internal.time.BoundedWait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  *
  * <p>Another fault may kill or pause a node between the two looks. A link to it then fails whether
  * or not it is disturbed, so it counts only if its node responds before and after the second look.
+ * Nor does a link count that another fault disturbs during the second look.
  *
  * <p>If none answers at first, the machine may be busy: then both looks are more patient.
  */
@@ -36,7 +38,13 @@ public final class LinkProbe {
   /** How long a narrow link is to hold up a probe. */
   private static final Duration HOLD_UP = Duration.ofMillis(100);
 
-  private static final Duration MORE_PATIENCE = Duration.ofSeconds(1);
+  private static final Duration MORE_PATIENCE = Duration.ofMillis(600);
+
+  /** The longest time by which the first look delays a fault. */
+  private static final Duration BASELINE_LIMIT = Duration.ofSeconds(1);
+
+  /** The first look repeats a late probe only within this time. */
+  private static final Duration REPETITIONS = Duration.ofMillis(300);
 
   /**
    * So often it is asked how fast links are that shall be slow: one answer may be late by chance.
@@ -51,8 +59,9 @@ public final class LinkProbe {
   private final Set<Link> disturbed;
   private final Optional<Link> other;
   private final Disturbance disturbance;
-  private final Duration patience;
-  private final Map<Link, Reply> before;
+  private volatile Duration patience = Probes.PATIENCE;
+  private volatile Map<Link, Reply> before = Map.of();
+  private boolean isBaselineFinal;
 
   private LinkProbe(
       Cluster cluster, Set<Link> disturbed, Optional<Link> other, Disturbance disturbance) {
@@ -61,21 +70,39 @@ public final class LinkProbe {
     this.disturbed = disturbed;
     this.other = other;
     this.disturbance = disturbance;
-    var soon = replies(Probes.PATIENCE);
-    boolean isBusy = isAny(soon, Answer.SILENT) && !isAny(soon, Answer.ANSWERED);
-    this.patience = isBusy ? MORE_PATIENCE : Probes.PATIENCE;
-    this.before = fastest(isBusy ? replies(patience) : soon);
   }
 
-  /**
-   * Of a link that shall be slow the fastest answer counts: that of a busy machine says nothing.
-   */
-  private Map<Link, Reply> fastest(Map<Link, Reply> first) {
-    if (!(disturbance instanceof Slowed slowed)) {
-      return first;
+  /** For a link that is to be slowed, the fastest response counts: the machine may be busy. */
+  private void measureBaseline() {
+    long start = System.nanoTime();
+    var soon = replies(Probes.PATIENCE);
+    keep(soon, Probes.PATIENCE);
+    if (isAny(soon, Answer.SILENT) && !isAny(soon, Answer.ANSWERED)) {
+      keep(replies(MORE_PATIENCE), MORE_PATIENCE);
     }
-    var least = least(slowed);
-    return best(first, (link, reply) -> isLate(reply, least), LinkProbe::faster);
+    if (disturbance instanceof Slowed slowed) {
+      BiPredicate<Link, Reply> again =
+          (link, reply) ->
+              isLate(reply, least(slowed)) && System.nanoTime() - start < REPETITIONS.toNanos();
+      keep(best(before, again, LinkProbe::faster), patience);
+    }
+  }
+
+  /** Replies that arrive after the time limit may have met the fault, and are dropped. */
+  private synchronized void keep(Map<Link, Reply> replies, Duration timeout) {
+    if (!isBaselineFinal) {
+      before = replies;
+      patience = timeout;
+    }
+  }
+
+  private synchronized void endBaseline() {
+    isBaselineFinal = true;
+  }
+
+  /** Returns the links that are to be disturbed. */
+  Set<Link> links() {
+    return disturbed;
   }
 
   /** Looks again at some links, a few times at most, and keeps the better reply of each. */
@@ -117,7 +144,8 @@ public final class LinkProbe {
   }
 
   /** The first look: at the links that are to be disturbed, and at one that is not. */
-  public static LinkProbe at(Cluster cluster, Set<Link> disturbed, Disturbance disturbance) {
+  public static LinkProbe at(Cluster cluster, Set<Link> disturbed, Disturbance disturbance)
+      throws InterruptedException {
     var names =
         Stream.concat(cluster.nodes().stream().map(Node::name), Stream.of(Network.CLIENTS))
             .toList();
@@ -128,7 +156,10 @@ public final class LinkProbe {
             .filter(link -> !disturbed.contains(link))
             .filter(link -> !disturbed.contains(new Link(link.to(), link.from())))
             .findFirst();
-    return new LinkProbe(cluster, disturbed, other, disturbance);
+    var probe = new LinkProbe(cluster, disturbed, other, disturbance);
+    BoundedWait.run(cluster, "link-baseline", BASELINE_LIMIT, probe::measureBaseline);
+    probe.endBaseline();
+    return probe;
   }
 
   private Map<Link, Reply> replies(Duration patience) {
@@ -154,21 +185,32 @@ public final class LinkProbe {
   }
 
   /**
-   * The second look. Returns empty if the nodes behind all links that answered are unresponsive.
+   * The second look. Returns empty if each link that answered before is disturbed by another fault
+   * too, or leads to an unresponsive node.
    */
-  public Optional<Bite> again() {
+  Optional<Bite> again(DisturbedLinks.Claim claim) {
     var answered = disturbed.stream().filter(this::answeredBefore).toList();
-    var ends = responsive(answered.stream().map(Link::to).toList());
+    if (answered.isEmpty()) {
+      return Optional.of(told(List.of(), Optional.empty()));
+    }
+    claim.watch();
+    var ends =
+        responsive(answered.stream().filter(link -> !claim.isShared(link)).map(Link::to).toList());
+    if (ends.isEmpty()) {
+      return Optional.empty();
+    }
     var after = slowest(replies(patience));
+    var own = answered.stream().filter(link -> !claim.isShared(link)).toList();
     var stillResponsive = responsive(ends);
-    if (!answered.isEmpty() && stillResponsive.isEmpty()) {
+    var usable = own.stream().filter(link -> stillResponsive.contains(link.to())).toList();
+    if (usable.isEmpty()) {
       return Optional.empty();
     }
     var bites = new ArrayList<Bite>();
-    for (var link : answered) {
+    for (var link : usable) {
       var was = before.get(link);
       var is = after.get(link);
-      if (was != null && is != null && stillResponsive.contains(link.to())) {
+      if (was != null && is != null) {
         bites.add(new Bite(isDisturbed(was, is), words(link, is)));
       }
     }

@@ -6,12 +6,9 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Traffic;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Whether a disturbance of links meets what the system itself says: over one of them at least,
@@ -38,6 +35,11 @@ public final class LinkTraffic {
     return new LinkTraffic(cluster.capability(Traffic.class));
   }
 
+  /** Returns an instance for which every link counts as used. */
+  public static LinkTraffic ignored() {
+    return new LinkTraffic(Optional.empty());
+  }
+
   /**
    * The first of these that disturbs a link in use: who is drawn by chance shall be one whom it
    * concerns. If there is none, the first.
@@ -61,50 +63,26 @@ public final class LinkTraffic {
   }
 
   /**
-   * What a probe saw, if the links are in use; else that is left to be seen at the heal.
-   *
-   * @param atHeal takes what ends the listening, just before the links are well again, and what
-   *     then says whether the disturbance bit
+   * Checks a probe's result against the traffic. Returns empty if the probe saw the fault, but the
+   * system did not use the links shortly before; it may still use them during the fault.
    */
-  public Bite judge(Bite probed, Set<Link> disturbed, BiConsumer<Runnable, Supplier<Bite>> atHeal) {
+  Optional<Bite> check(Bite probed, Set<Link> disturbed) {
     if (traffic.isEmpty() || !probed.bit()) {
-      return probed;
+      return Optional.of(probed);
     }
-    var links = traffic.get();
-    var unused = new UnusedLinks(links, disturbed);
-    var past = unused.past();
-    if (past.isPresent()) {
-      return new Bite(false, past.get());
-    }
-    if (isInUse(disturbed)) {
-      return probed;
-    }
-    var ear = links.since(Duration.ZERO);
-    var met = new HashSet<Link>();
-    atHeal.accept(
-        () -> met.addAll(ear.heard()),
-        () -> {
-          met.retainAll(disturbed);
-          return met.isEmpty()
-              ? new Bite(false, unused.silence())
-              : new Bite(
-                  true,
-                  "the system spoke over " + met.size() + " of " + disturbed.size() + " links");
-        });
-    return new Bite(false, probed.how() + "; but the system has said nothing there of late");
+    return new UnusedLinks(traffic.get(), disturbed)
+        .past()
+        .map(bypass -> new Bite(false, bypass))
+        .or(() -> isInUse(disturbed) ? Optional.of(probed) : Optional.empty());
   }
 
-  /** Starts listening, and returns a function that checks a later probe against the traffic. */
-  public UnaryOperator<Bite> judgeLater(Set<Link> disturbed) {
-    if (traffic.isEmpty()) {
-      return UnaryOperator.identity();
-    }
-    var unused = new UnusedLinks(traffic.get(), disturbed);
-    var ear = traffic.get().since(Duration.ZERO);
-    return probed -> {
-      boolean isUsed = isInUse(disturbed) || !Collections.disjoint(ear.heard(), disturbed);
-      var flaw = unused.past().or(() -> isUsed ? Optional.empty() : Optional.of(unused.silence()));
-      return probed.bit() && flaw.isPresent() ? new Bite(false, flaw.get()) : probed;
-    };
+  /** Listens to the traffic since this long ago. Requires that it is observable. */
+  Traffic.Ear since(Duration ago) {
+    return traffic.orElseThrow().since(ago);
+  }
+
+  /** Explains why these links had no traffic. Requires that it is observable. */
+  String silence(Set<Link> disturbed) {
+    return new UnusedLinks(traffic.orElseThrow(), disturbed).silence();
   }
 }

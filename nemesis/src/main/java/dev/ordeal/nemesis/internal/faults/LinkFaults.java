@@ -10,7 +10,7 @@ import dev.ordeal.harness.cluster.Network.Disturbance.Resetting;
 import dev.ordeal.harness.cluster.Network.Disturbance.Severed;
 import dev.ordeal.harness.cluster.Network.Disturbance.Slowed;
 import dev.ordeal.harness.cluster.Probes;
-import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.LinkObserver;
 import dev.ordeal.nemesis.internal.evidence.LinkProbe;
 import dev.ordeal.nemesis.internal.evidence.LinkTraffic;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
@@ -24,10 +24,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Faults of the links between nodes, and to clients. They bite if a probe sees it, and the system
@@ -55,6 +53,12 @@ public final class LinkFaults {
   /** Connections are reset. */
   public static final FaultKind RESET =
       FaultKind.of("reset shape", "heal-reset", does("reset links", any -> new Resetting()));
+
+  /**
+   * An injection waits for its probe until this long after its start. The heal follows the
+   * injection, so this lets a probe see a very short fault, and delays the heal of no longer one.
+   */
+  private static final Duration PROBE_WAIT = Duration.ofMillis(500);
 
   private LinkFaults() {}
 
@@ -101,41 +105,32 @@ public final class LinkFaults {
     }
 
     @Override
-    public Effect inject(Parameters parameters, Cluster cluster, Undo undo) {
+    public Effect inject(Parameters parameters, Cluster cluster, Undo undo)
+        throws InterruptedException {
+      long start = System.nanoTime();
       var network = Capabilities.require(cluster, Network.class, what);
-      var traffic = LinkTraffic.shortlyBefore(cluster);
       boolean isSilenceMeant = parameters.has(TRAFFIC);
-      var draws = parameters.links(cluster);
-      Grudge grudge = isSilenceMeant ? draws.get() : traffic.firstInUse(draws);
+      var traffic = isSilenceMeant ? LinkTraffic.ignored() : LinkTraffic.shortlyBefore(cluster);
+      Grudge grudge = traffic.firstInUse(parameters.links(cluster));
       Disturbance wanted = disturbance.apply(parameters);
       var probe = LinkProbe.at(cluster, grudge.links(), wanted);
-      var imposed = network.impose(grudge.links(), wanted);
-      undo.add(imposed::lift);
+      var claim = undo.links().claim(grudge.links());
+      undo.add(claim::release);
+      undo.add(network.impose(grudge.links(), wanted)::lift);
       var done = new LinkedHashMap<String, Object>();
       done.put(parameters.text(Parameters.SHAPE), new TreeMap<String, Object>(grudge.plain()));
       done.putAll(parameters.without(Parameters.SHAPE));
       if (!isSilenceMeant && !traffic.isObservable()) {
         done.put("unverified", TRAFFIC);
       }
-      var seen = probe.again();
-      if (seen.isEmpty()) {
-        var verdict =
-            isSilenceMeant ? UnaryOperator.<Bite>identity() : traffic.judgeLater(grudge.links());
-        return new Effect(done, probeAtHeal(probe, verdict, undo));
+      var observer = new LinkObserver(cluster, probe, claim, traffic);
+      undo.add(observer::end);
+      observer.begin(PROBE_WAIT.minusNanos(System.nanoTime() - start));
+      var decided = observer.decided();
+      if (decided.isEmpty()) {
+        undo.biteAtHeal(observer::result);
       }
-      return new Effect(
-          done,
-          isSilenceMeant
-              ? seen.get()
-              : traffic.judge(seen.get(), grudge.links(), undo::biteAtHeal));
-    }
-
-    /** Probes once more just before the heal, when the nodes may respond again. */
-    private static Bite probeAtHeal(LinkProbe probe, UnaryOperator<Bite> verdict, Undo undo) {
-      var masked = new Bite(false, "the nodes behind these links were down or paused when probed");
-      var seen = new AtomicReference<>(masked);
-      undo.biteAtHeal(() -> probe.again().map(verdict).ifPresent(seen::set), seen::get);
-      return masked;
+      return new Effect(done, decided.orElseGet(observer::soFar));
     }
   }
 }

@@ -1,17 +1,24 @@
 package dev.ordeal.nemesis.internal.injection;
 
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.nemesis.internal.evidence.DisturbedLinks;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Records which injections of one nemesis hold which nodes down. Thread-safe. */
+/** Records which injections of one nemesis hold which nodes down, and which links. Thread-safe. */
 public final class Holds {
   private final Set<Hold> holds = ConcurrentHashMap.newKeySet();
+
+  private final DisturbedLinks links = new DisturbedLinks();
 
   private record Hold(Outage holder, String node) {}
 
   /** Creates a record in which no node is held down. */
   public Holds() {}
+
+  DisturbedLinks links() {
+    return links;
+  }
 
   void add(Outage holder, Node node) {
     holds.add(new Hold(holder, node.name()));

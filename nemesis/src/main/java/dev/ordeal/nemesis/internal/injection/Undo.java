@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.internal.injection;
 
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.DisturbedLinks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,6 +26,11 @@ public final class Undo {
   /** Returns a new outage, by which the injection ends and starts nodes. */
   public Outage outage(Processes processes) {
     return new Outage(holds, processes);
+  }
+
+  /** Returns the links that the injections of this nemesis disturb. */
+  public DisturbedLinks links() {
+    return holds.links();
   }
 
   /** One step back. */

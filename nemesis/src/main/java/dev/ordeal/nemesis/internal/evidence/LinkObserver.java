@@ -1,0 +1,152 @@
+package dev.ordeal.nemesis.internal.evidence;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.nemesis.internal.time.BackgroundTask;
+import dev.ordeal.nemesis.internal.time.BoundedWait;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the evidence for one active link fault: first a probe, then the system's own traffic.
+ *
+ * <p>On real nodes it works in the background until it has a result, and the heal never waits for
+ * it. Only what it saw before {@link #end} counts. In simulation a probe takes no time, so it looks
+ * at the injection and again just before the heal.
+ */
+public final class LinkObserver {
+  private static final Duration INTERVAL = Duration.ofMillis(100);
+  private static final Bite CUT_SHORT =
+      new Bite(false, "the probe had not finished yet; let the fault last longer");
+  private static final Bite MASKED =
+      new Bite(
+          false,
+          "when probed, another fault disturbed these links, or their nodes were down or paused");
+
+  private final Cluster cluster;
+  private final Optional<VirtualTime> virtual;
+  private final LinkProbe probe;
+  private final DisturbedLinks.Claim claim;
+  private final LinkTraffic traffic;
+  private final Set<Link> links;
+  private final BackgroundTask repetition;
+  private final long imposedAt;
+  private Traffic.@Nullable Ear ear;
+  private State state = new State(CUT_SHORT, Stage.PROBING);
+  private boolean isOver;
+
+  private enum Stage {
+    PROBING,
+    LISTENING,
+    DECIDED
+  }
+
+  private record State(Bite seen, Stage stage) {}
+
+  /** Creates an observer of links that have just been disturbed. */
+  public LinkObserver(
+      Cluster cluster, LinkProbe probe, DisturbedLinks.Claim claim, LinkTraffic traffic) {
+    this.cluster = cluster;
+    this.virtual = cluster.capability(VirtualTime.class);
+    this.probe = probe;
+    this.claim = claim;
+    this.traffic = traffic;
+    this.links = probe.links();
+    this.repetition = new BackgroundTask(cluster, "link-probe", this::repeat);
+    this.imposedAt = now();
+  }
+
+  private long now() {
+    return virtual.map(VirtualTime::now).orElseGet(System::nanoTime);
+  }
+
+  /** Starts to observe, and waits at most this long for the first probe. */
+  public void begin(Duration limit) throws InterruptedException {
+    BoundedWait.run(
+        cluster,
+        "link-probe",
+        limit,
+        () -> {
+          look();
+          if (virtual.isEmpty() && isOpen()) {
+            repetition.begin(INTERVAL);
+          }
+        });
+  }
+
+  private Optional<Duration> repeat() {
+    look();
+    return isOpen() ? Optional.of(INTERVAL) : Optional.empty();
+  }
+
+  private void look() {
+    if (state().stage() == Stage.PROBING) {
+      record(probe.again(claim).map(this::checked).orElse(new State(MASKED, Stage.PROBING)));
+    }
+    if (ear != null && isOpen()) {
+      var used = new HashSet<>(ear.heard());
+      used.retainAll(links);
+      if (!used.isEmpty()) {
+        var how = "the system spoke over " + used.size() + " of " + links.size() + " links";
+        record(new State(new Bite(true, how), Stage.DECIDED));
+      }
+    }
+  }
+
+  /** Listens only after the probe, because a packet counter would count the probe as traffic. */
+  private State checked(Bite probed) {
+    var decided = traffic.check(probed, links);
+    if (decided.isPresent()) {
+      return new State(decided.get(), Stage.DECIDED);
+    }
+    ear = traffic.since(Duration.ofNanos(now() - imposedAt));
+    var how = probed.how() + "; but the system has said nothing there of late";
+    return new State(new Bite(false, how), Stage.LISTENING);
+  }
+
+  private synchronized void record(State next) {
+    if (!isOver) {
+      state = next;
+    }
+  }
+
+  private synchronized State state() {
+    return state;
+  }
+
+  private synchronized boolean isOpen() {
+    return !isOver && state.stage() != Stage.DECIDED;
+  }
+
+  /** Returns the result, if later evidence cannot change it. */
+  public Optional<Bite> decided() {
+    return Optional.of(state()).filter(now -> now.stage() == Stage.DECIDED).map(State::seen);
+  }
+
+  /** Returns what it has seen so far. */
+  public Bite soFar() {
+    return state().seen();
+  }
+
+  /** Stops observing, without waiting for a probe. To be called before the links are restored. */
+  public void end() {
+    if (virtual.isPresent() && isOpen()) {
+      look();
+    }
+    synchronized (this) {
+      isOver = true;
+    }
+    repetition.end();
+  }
+
+  /** Returns the result after {@link #end}. */
+  public Bite result() {
+    var last = state();
+    return last.stage() == Stage.LISTENING ? new Bite(false, traffic.silence(links)) : last.seen();
+  }
+}

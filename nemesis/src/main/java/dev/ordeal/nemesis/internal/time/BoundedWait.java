@@ -1,0 +1,42 @@
+package dev.ordeal.nemesis.internal.time;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.VirtualTime;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Runs a task that may hold up the nemesis only for a limited time. */
+public final class BoundedWait {
+  private BoundedWait() {}
+
+  /**
+   * Runs a task, and returns when it ends or the limit has passed. A late task continues in the
+   * background. In simulation the task takes no time, and runs on the calling thread.
+   *
+   * @param name the name of its thread
+   * @return whether the task ended in time
+   */
+  public static boolean run(Cluster cluster, String name, Duration limit, Runnable task)
+      throws InterruptedException {
+    if (cluster.capability(VirtualTime.class).isPresent()) {
+      task.run();
+      return true;
+    }
+    var running = new FutureTask<>(task, true);
+    var thread = new Thread(running, "ordeal-" + name);
+    thread.setDaemon(true);
+    thread.start();
+    try {
+      return running.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException late) {
+      return false;
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof RuntimeException unchecked
+          ? unchecked
+          : new IllegalStateException(name + " failed: " + failed.getCause(), failed);
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package dev.ordeal.nemesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.VirtualTime;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A link probe that hangs in real time holds back neither the injection nor the heal. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class SlowLinkProbeTest extends SimulatedFaults {
+  private static final Fault CUT = Fault.partition(Shape.pair("n1", "n2")).withoutTraffic();
+
+  private final CompletableFuture<Boolean> testEnded = new CompletableFuture<>();
+
+  @AfterEach
+  void releasesTheProbe() {
+    testEnded.complete(true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void the_links_are_restored_and_the_fault_is_not_confirmed(int hangingLook) throws Exception {
+    var nemesis = nemesis(CUT);
+    var cluster = hangingAt(hangingLook);
+
+    assertThat(World.inject(nemesis, CUT, "a", cluster)).asString().contains("bit=false");
+    assertThat(world.heard()).doesNotContain(new Link("n1", "n2"));
+    var healed = World.takeBack(nemesis, CUT, "a", cluster);
+
+    assertThat(String.valueOf(healed)).doesNotContain("bit=true");
+    assertThat(world.heard()).isEqualTo(World.links());
+  }
+
+  private Cluster hangingAt(int look) {
+    var real = world.cluster().capability(Probes.class).orElseThrow();
+    var looks = new AtomicInteger();
+    var hanging =
+        new Probes() {
+          @Override
+          public Map<Link, Reply> links(Collection<Link> links, int bytes, Duration patience) {
+            var replies = real.links(links, bytes, patience);
+            if (looks.incrementAndGet() == look) {
+              testEnded.join();
+            }
+            return replies;
+          }
+
+          @Override
+          public Reply node(Node node) {
+            return real.node(node);
+          }
+        };
+    return new Lacking(
+        world.cluster(),
+        Map.of(Probes.class, Optional.of(hanging), VirtualTime.class, Optional.empty()));
+  }
+}
