@@ -6,6 +6,7 @@ import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.schedule.AfterFirstSuccess;
+import dev.ordeal.nemesis.internal.schedule.AfterMainSuccesses;
 import dev.ordeal.nemesis.internal.schedule.Awaited;
 import dev.ordeal.nemesis.internal.schedule.CycleSchedule;
 import dev.ordeal.nemesis.internal.schedule.FaultOps;
@@ -54,7 +55,12 @@ record PlanSchedule(List<String> nodes, boolean isReal) {
       return Generators.any(all(together.plans(), place, this::first));
     }
     Generator schedule = of(plan, place);
-    return isReal && !definesItsStart(plan) ? new AfterFirstSuccess(schedule) : schedule;
+    if (!isReal || definesItsStart(plan)) {
+      return schedule;
+    }
+    return plan instanceof NamedPlan
+        ? AfterMainSuccesses.of(schedule)
+        : new AfterFirstSuccess(schedule);
   }
 
   private static boolean definesItsStart(Plan plan) {

@@ -11,6 +11,7 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,31 +83,41 @@ class TurnoverTest {
     }
   }
 
-  @Test
-  void on_real_nodes_a_round_waits_until_operations_succeed_again() throws IOException {
-    Client slowToRecover = op -> op.time() > 2e9 && op.time() < 6e9 ? op.fail("starting") : op.ok();
-    var ops = Generators.invoke("write").repeat().stagger(Duration.ofMillis(20));
+  /** Returns the whole seconds at which all nodes lose power. */
+  private List<Long> powerLosses(Predicate<Op> isRejected) throws IOException {
+    Client client = op -> isRejected.test(op) ? op.fail("starting") : op.ok();
+    var ops =
+        Generators.mix(Generators.invoke("read").repeat(), Generators.invoke("write").repeat())
+            .stagger(Duration.ofMillis(20));
     var workload =
         new Workload(
-            "writes",
-            node -> slowToRecover,
-            ops,
-            Generators.nothing(),
-            "none",
-            any -> Verdict.valid());
+            "idle", node -> client, ops, Generators.nothing(), "none", any -> Verdict.valid());
     try (var world = new World(folder.resolve("world"))) {
       var stored =
           RunStore.at(folder.resolve("runs")).withoutReports().create("plan", Instant.now());
       var trial = Rehearsal.in(folder).trial(new AsOnRealNodes(PLAN)).workload(workload);
-      var run = trial.on(world.cluster(), stored).run();
-
-      // The first round ends at 2.5 s. The second is 3.5 s late, and waits half as long again.
-      assertThat(Rehearsal.times(run))
-          .filteredOn(op -> op.endsWith(" power-loss"))
-          .satisfiesExactly(
-              first -> assertThat(first).startsWith("2."),
-              second -> assertThat(second).startsWith("9."));
+      return Rehearsal.ops(trial.time(Duration.ofSeconds(21)).on(world.cluster(), stored).run())
+          .stream()
+          .filter(op -> op.f().equals("power-loss"))
+          .map(op -> Duration.ofNanos(op.time()).toSeconds())
+          .toList();
     }
+  }
+
+  @Test
+  void on_real_nodes_a_round_waits_until_operations_succeed_again() throws IOException {
+    // The first round ends at 3 s. The second is 3 s late, and waits half as long again.
+    assertThat(powerLosses(op -> op.time() > 2e9 && op.time() < 6e9)).startsWith(2L, 9L);
+  }
+
+  @Test
+  void on_real_nodes_the_first_round_waits_for_writes_although_reads_succeed() throws IOException {
+    assertThat(powerLosses(op -> op.f().equals("write") && op.time() < 5e9)).startsWith(7L);
+  }
+
+  @Test
+  void a_function_that_never_succeeds_delays_only_the_first_round() throws IOException {
+    assertThat(powerLosses(op -> op.f().equals("write"))).startsWith(17L).hasSizeGreaterThan(1);
   }
 
   @Test
