@@ -1,20 +1,27 @@
 package dev.ordeal.harness.cluster.containers;
 
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Mount;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.internal.clock.Faketime;
 import dev.ordeal.harness.internal.clock.FileClocks;
 import dev.ordeal.harness.internal.clock.NodeClockReader;
+import dev.ordeal.harness.internal.clock.SharedState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 
 /**
@@ -25,7 +32,11 @@ final class ContainerClocks extends FileClocks {
   private static final String MOUNTED = "/ordeal-clock";
   private static final String LIBRARY = "libfaketime.so";
 
+  private static final String SHM = "/dev/shm";
+  private static final long DEFAULT_SHM_BYTES = 64L << 20;
+
   private final Function<Node, NodeContainer> containers;
+  private final Optional<SharedState> shared;
 
   ContainerClocks(
       Path folder,
@@ -33,7 +44,24 @@ final class ContainerClocks extends FileClocks {
       Function<Node, NodeContainer> containers,
       Function<Node, HostPort> homes,
       Question question) {
-    super(folder, names, homes, question, Optional.empty());
+    this(
+        folder,
+        names,
+        containers,
+        homes,
+        question,
+        SharedState.create().map(state -> state.in(folder.resolve(".shared"))));
+  }
+
+  private ContainerClocks(
+      Path folder,
+      Collection<String> names,
+      Function<Node, NodeContainer> containers,
+      Function<Node, HostPort> homes,
+      Question question,
+      Optional<SharedState> shared) {
+    super(folder, names, homes, question, shared);
+    this.shared = shared;
     this.containers = containers;
   }
 
@@ -47,6 +75,34 @@ final class ContainerClocks extends FileClocks {
     }
     Faketime.environment(MOUNTED + "/" + LIBRARY, MOUNTED + "/" + FILE).forEach(container::addEnv);
     SharedFolder.readOnly(folder, MOUNTED).into(container);
+    shared.ifPresent(state -> share(state, container, name));
+  }
+
+  /** The objects that libfaketime would create are unreadable once the entrypoint drops root. */
+  private static void share(SharedState state, GenericContainer<?> container, String name) {
+    state.environment(name).forEach(container::addEnv);
+    for (Path file : state.objects(name)) {
+      SharedFolder.writable(file, SHM + "/" + file.getFileName()).into(container);
+    }
+    container.withCreateContainerCmdModifier(
+        command -> clearStickyBit(Objects.requireNonNull(command.getHostConfig())));
+  }
+
+  /**
+   * In a sticky folder, {@code fs.protected_regular} keeps libfaketime from opening a file of
+   * another user, such as the one who runs the tests. A user's own mount stays as it is.
+   */
+  private static void clearStickyBit(HostConfig host) {
+    var mounts = Objects.requireNonNullElse(host.getMounts(), List.<Mount>of());
+    if (Stream.of(host.getBinds()).anyMatch(bind -> SHM.equals(bind.getVolume().getPath()))
+        || mounts.stream().anyMatch(mount -> SHM.equals(mount.getTarget()))) {
+      return;
+    }
+    long size = Objects.requireNonNullElse(host.getShmSize(), DEFAULT_SHM_BYTES);
+    var tmpfs =
+        new HashMap<>(Objects.requireNonNullElse(host.getTmpFs(), Map.<String, String>of()));
+    tmpfs.putIfAbsent(SHM, "rw,mode=0777,size=" + size);
+    host.withTmpFs(tmpfs);
   }
 
   @Override
@@ -66,6 +122,8 @@ final class ContainerClocks extends FileClocks {
 
   @Override
   protected Optional<Reading> readByHelper(Node node) {
-    return NodeClockReader.ofHelper(command -> containers.apply(node).ask(command), 1);
+    return NodeClockReader.ofHelper(
+        command -> containers.apply(node).ask(command),
+        shared.map(state -> state.environment(node.name())).orElse(Map.of()));
   }
 }

@@ -41,10 +41,12 @@ public final class NodeClockReader {
    * Asks {@code date} where a node is.
    *
    * @param shell runs a command there, and answers what it said
-   * @param pid the process whose clock it shares, as it is numbered there
+   * @param shared selects libfaketime's state; if empty, that of the process with number 1 there
    */
-  public static Optional<Reading> ofHelper(Function<String[], Optional<String>> shell, long pid) {
-    String[] command = {"env", "FAKETIME_SHARED=" + Faketime.sharedWith(pid), "date", "+%s%N"};
+  public static Optional<Reading> ofHelper(
+      Function<String[], Optional<String>> shell, Map<String, String> shared) {
+    var state = shared.getOrDefault(Faketime.SHARED_VARIABLE, Faketime.sharedWith(1));
+    String[] command = {"env", Faketime.SHARED_VARIABLE + "=" + state, "date", "+%s%N"};
     return ClockReader.best(
         () -> shell.apply(command).map(DateCommandSource::parsed).orElseGet(OptionalLong::empty),
         Duration.ZERO,

@@ -31,9 +31,31 @@ public final class SharedState {
   private final List<byte[]> template;
   private final Instant origin;
 
-  private SharedState(List<byte[]> template, Instant origin) {
+  private final Path home;
+
+  private SharedState(List<byte[]> template, Instant origin, Path home) {
     this.template = template;
     this.origin = origin;
+    this.home = home;
+  }
+
+  /**
+   * Returns a copy that keeps the nodes' objects in a new private folder, from which they can be
+   * mounted into containers.
+   */
+  public SharedState in(Path folder) {
+    try {
+      Files.createDirectories(folder);
+      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+    } catch (IOException failure) {
+      throw new UncheckedIOException("cannot create " + folder, failure);
+    }
+    return new SharedState(template, origin, folder);
+  }
+
+  /** Returns the files of a node's objects. */
+  public List<Path> objects(String node) {
+    return files(id + "-" + node).stream().map(file -> home.resolve(file.getFileName())).toList();
   }
 
   /** Returns empty if this machine's libfaketime does not keep its state in such files. */
@@ -57,7 +79,8 @@ public final class SharedState {
   private static SharedState copyOf(List<Path> files) throws IOException {
     return new SharedState(
         List.of(Files.readAllBytes(files.get(0)), Files.readAllBytes(files.get(1))),
-        Files.getLastModifiedTime(files.get(1)).toInstant());
+        Files.getLastModifiedTime(files.get(1)).toInstant(),
+        Faketime.SHARED);
   }
 
   private static List<Path> files(String suffix) {
@@ -84,8 +107,9 @@ public final class SharedState {
   /** Creates a node's objects anew: a process that was killed may have held the semaphore. */
   void reset(String node) {
     boolean isRoot = "root".equals(System.getProperty("user.name"));
-    var permissions = PosixFilePermissions.fromString(isRoot ? "rw-rw-rw-" : "rw-------");
-    List<Path> files = files(id + "-" + node);
+    boolean mayChangeUser = isRoot || !home.equals(Faketime.SHARED);
+    var permissions = PosixFilePermissions.fromString(mayChangeUser ? "rw-rw-rw-" : "rw-------");
+    List<Path> files = objects(node);
     created.addAll(files);
     try {
       for (int at = 0; at < files.size(); at++) {
