@@ -67,12 +67,27 @@ class JvmFaultsTest extends SimulatedFaults {
 
   @Test
   void what_does_nothing_is_seen_not_to_bite() throws Exception {
-    var idle = new Lacking(world.cluster(), Map.of(Jvms.class, Optional.of(new Idle())));
+    var idle = new Lacking(world.cluster(), Map.of(Jvms.class, Optional.of(new Idle(1))));
     for (Fault fault : new Fault[] {STALL, Fault.exhaustHeap(Targets.named("n2"))}) {
       assertThat(World.inject(nemesis(fault), fault, 0, idle))
           .asInstanceOf(InstanceOfAssertFactories.MAP)
           .containsEntry("bit", false);
     }
+  }
+
+  @Test
+  void a_stall_of_a_paused_node_is_not_confirmed() throws Exception {
+    world.cluster().capability(Processes.class).orElseThrow().pause(world.node("n2"));
+    assertThat(World.inject(nemesis(STALL), STALL, 0, world.cluster()))
+        .asString()
+        .contains("bit=false", "did not respond before the stall either");
+  }
+
+  @Test
+  void exhausting_a_heap_that_was_full_is_not_confirmed() throws Exception {
+    var full = new Lacking(world.cluster(), Map.of(Jvms.class, Optional.of(new Idle(100))));
+    var fault = Fault.exhaustHeap(Targets.named("n2"));
+    assertThat(World.inject(nemesis(fault), fault, 0, full)).asString().contains("bit=false");
   }
 
   @Test
@@ -86,7 +101,7 @@ class JvmFaultsTest extends SimulatedFaults {
         .hasMessageContaining("the simulated backend cannot stall nodes");
   }
 
-  private static final class Idle implements Jvms {
+  private record Idle(long used) implements Jvms {
     @Override
     public Optional<String> obstacle(Deed deed, Node node) {
       return Optional.empty();
@@ -104,7 +119,7 @@ class JvmFaultsTest extends SimulatedFaults {
 
     @Override
     public Optional<Heap> heap(Node node) {
-      return Optional.of(new Heap(1, 100));
+      return Optional.of(new Heap(used, 100));
     }
   }
 }

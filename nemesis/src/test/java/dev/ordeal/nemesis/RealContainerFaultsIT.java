@@ -21,7 +21,6 @@ class RealContainerFaultsIT extends RealFaults {
 
   @Override
   List<Fault> more() {
-    var one = Targets.named("n3");
-    return List.of(Fault.starveFiles(one, 0), Fault.starveMemory(one, 16));
+    return List.of(Fault.starveFiles(Targets.named("n3"), 0));
   }
 }

@@ -78,7 +78,26 @@ abstract class RealFaults {
         .filteredOn(fault -> fault.aim().containsKey("targets"))
         .filteredOn(fault -> ExampleFaults.isSupported(fault, cluster))
         .extracting(Fault::inject)
-        .isSubsetOf(faults().map(Fault::inject).toList());
+        .isSubsetOf(Stream.concat(faults(), generousLimits()).map(Fault::inject).toList());
+  }
+
+  Stream<Fault> generousLimits() {
+    var one = Targets.named("n3");
+    return Stream.of(Fault.starveFiles(one, 50), Fault.starveMemory(one, 256));
+  }
+
+  @ParameterizedTest
+  @MethodSource("generousLimits")
+  void a_limit_that_an_idle_node_never_reaches_is_not_confirmed(Fault fault) throws Exception {
+    var nemesis = nemesis(fault);
+    try {
+      assertThat(World.inject(nemesis, fault, 0, cluster)).asString().contains("bit=false");
+      assertThat(World.takeBack(nemesis, fault, cluster))
+          .asString()
+          .contains("bit=false", "of at most", "did not run into the limit");
+    } finally {
+      nemesis.heal(cluster);
+    }
   }
 
   @ParameterizedTest

@@ -11,8 +11,11 @@ import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -22,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledOnOs(OS.LINUX)
 class RealProcessFaultsTest extends RealFaults {
@@ -38,8 +43,44 @@ class RealProcessFaultsTest extends RealFaults {
 
   @Override
   List<Fault> more() {
-    var one = Targets.named("n3");
-    return List.of(Fault.starveFiles(one, 0), Fault.starveMemory(one, 8));
+    return List.of(Fault.starveFiles(Targets.named("n3"), 0));
+  }
+
+  /** Each connection takes a descriptor, and a thread with its stack. */
+  @ParameterizedTest
+  @ValueSource(strings = {"starve-files n1 5", "starve-memory n1 16 MiB"})
+  void a_limit_that_a_node_reaches_under_load_is_confirmed(String text) throws Exception {
+    var fault = Plan.parse(text).faults().get(0);
+    var nemesis = nemesis(fault);
+    var processes = cluster().capability(Processes.class).orElseThrow();
+    var connections = new ArrayList<Socket>();
+    try {
+      var injected = World.inject(nemesis, fault, 0, cluster());
+      while (connections.size() < 200 && isServed(connections)) {
+        continue;
+      }
+      var healed = World.takeBack(nemesis, fault, cluster());
+      assertThat(injected + " " + healed).contains("bit=true");
+    } finally {
+      for (Socket connection : connections) {
+        connection.close();
+      }
+      processes.kill(node(1));
+      processes.start(node(1));
+    }
+  }
+
+  private boolean isServed(List<Socket> connections) {
+    var socket = new Socket();
+    connections.add(socket);
+    try {
+      socket.connect(node(1).address());
+      socket.setSoTimeout(1_500);
+      socket.getOutputStream().write('\n');
+      return socket.getInputStream().read() >= 0;
+    } catch (IOException starved) {
+      return false;
+    }
   }
 
   @Test

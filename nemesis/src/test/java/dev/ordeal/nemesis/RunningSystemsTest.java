@@ -23,6 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -103,9 +104,29 @@ class RunningSystemsTest {
   void a_library_in_this_jvm_is_killed_as_told() {
     var isOpen = new AtomicBoolean(true);
     trial(node -> op -> isOpen.get() ? op.ok() : op.fail("closed"), Fault.stop(Targets.all()))
-        .on(RunningBackend.inThisJvm().stops(node -> isOpen.set(false), node -> isOpen.set(true)))
+        .on(
+            RunningBackend.inThisJvm()
+                .stops(node -> isOpen.set(false), node -> isOpen.set(true))
+                .readyWhen(node -> isOpen.get()))
         .run()
         .assertValid();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kill all", "stop all", "bounce all", "power-loss all"})
+  void an_action_without_effect_on_a_library_is_not_confirmed(String text) throws Exception {
+    var fault = Plan.parse(text).faults().get(0);
+    var immune =
+        RunningBackend.inThisJvm().kills(node -> {}, node -> {}).stops(node -> {}, node -> {});
+    var expected =
+        Map.of(immune, "set .readyWhen(...)", immune.readyWhen(node -> true), "was answered");
+    for (var backend : expected.entrySet()) {
+      try (var cluster = backend.getKey().open(new Site(7, store, store.resolve("data")))) {
+        assertThat(World.inject(fault.once(ofSeconds(1)).nemesis(), fault, 0, cluster))
+            .asString()
+            .contains("bit=false", backend.getValue());
+      }
+    }
   }
 
   @ParameterizedTest

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What it means for simulated nodes to be starved, and who says that they cannot be. */
 class StarvationFaultsTest extends SimulatedFaults {
@@ -70,6 +72,40 @@ class StarvationFaultsTest extends SimulatedFaults {
   }
 
   @Test
+  void starving_a_paused_node_of_processor_time_is_not_confirmed() throws Exception {
+    world.cluster().capability(Processes.class).orElseThrow().pause(world.node("n2"));
+    assertThat(World.inject(nemesis(STARVE), STARVE, 0, world.cluster()))
+        .asString()
+        .contains("bit=false");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "starve-memory n2 8 MiB, 1048576, false",
+    "starve-memory n2 8 MiB, 8000000, true",
+    "starve-memory n2 0 MiB, 0, false",
+    "starve-files n2 5, 4, false",
+    "starve-files n2 5, 5, true",
+    "starve-files n2 0, 0, false"
+  })
+  void a_limit_is_confirmed_only_if_the_node_grows_into_it(String text, long peak, boolean reaches)
+      throws Exception {
+    var fault = Plan.parse(text).faults().get(0);
+    var nemesis = nemesis(fault);
+    var limit = new Limit();
+    var cluster = new Lacking(world.cluster(), Map.of(Pressure.class, Optional.of(limit)));
+    assertThat(World.inject(nemesis, fault, 0, cluster)).asString().contains("bit=false");
+
+    limit.used += peak;
+    world.pass(ofSeconds(1));
+    limit.used -= peak;
+
+    assertThat(World.takeBack(nemesis, fault, cluster))
+        .asString()
+        .contains("bit=" + reaches, reaches ? "of at most" : "leave it less, add load");
+  }
+
+  @Test
   void what_simulated_nodes_cannot_be_starved_of_is_said_before_the_run() {
     var memory = nemesis(Fault.starveMemory(Targets.one(), 1));
     assertThatThrownBy(() -> memory.requireSupport(world.cluster()))
@@ -91,6 +127,27 @@ class StarvationFaultsTest extends SimulatedFaults {
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> Fault.starveFiles(Targets.one(), -1))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  private static final class Limit implements Pressure {
+    private long used = 100;
+    private long limit = Long.MAX_VALUE;
+
+    @Override
+    public Optional<String> obstacle(Resource resource, Node node) {
+      return Optional.empty();
+    }
+
+    @Override
+    public Pressed press(Node node, Resource resource, double left) {
+      limit = used + (long) left;
+      return () -> limit = Long.MAX_VALUE;
+    }
+
+    @Override
+    public Optional<Reading> read(Node node, Resource resource) {
+      return Optional.of(new Reading(used, limit, 0));
+    }
   }
 
   private static final class Idle implements Pressure {

@@ -61,8 +61,7 @@ final class RunningCluster implements Cluster {
         .with(Supervision.class, () -> supervisor)
         .with(Processes.class, () -> processes)
         .withAny(Network.class, this::links)
-        .withSingle(
-            Probes.class, () -> links().map(there -> there.probes(settings.nodes().probe())))
+        .withSingle(Probes.class, this::probes)
         .withAny(Traffic.class, () -> links().flatMap(ClientLinks::traffic))
         .withAny(
             Leadership.class, () -> settings.nodes().leader().map(ask -> () -> ask.apply(nodes())));
@@ -81,6 +80,12 @@ final class RunningCluster implements Cluster {
     }
     nodes = List.copyOf(found);
     supervisor.awaitFirstStart();
+  }
+
+  private Optional<Probes> probes() {
+    return settings.isInThisJvm() && settings.nodes().hasReadinessCheck()
+        ? Optional.of(new ReadinessProbes(settings.nodes().readyWhen()))
+        : links().map(there -> there.probes(settings.nodes().probe()));
   }
 
   private Optional<ClientLinks> links() {

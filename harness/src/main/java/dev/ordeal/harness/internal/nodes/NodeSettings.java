@@ -33,6 +33,8 @@ public record NodeSettings(
     Question probe,
     Set<Option> options) {
 
+  private static final Predicate<Node> ALWAYS_READY = node -> true;
+
   /** What is not so by default. */
   public enum Option {
     /** Links between nodes are cut by dropping packets, and not by proxies. */
@@ -54,11 +56,16 @@ public record NodeSettings(
         count,
         startTimeout,
         Optional.empty(),
-        node -> true,
+        ALWAYS_READY,
         Optional.empty(),
         Optional.empty(),
         Question.ours(),
         Set.of());
+  }
+
+  /** Returns whether the user has set a readiness check. */
+  public boolean hasReadinessCheck() {
+    return !ALWAYS_READY.equals(readyWhen);
   }
 
   /** The same with this timeout. */

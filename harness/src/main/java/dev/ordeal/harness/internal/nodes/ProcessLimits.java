@@ -56,7 +56,7 @@ public final class ProcessLimits {
     try {
       for (long pid : pids) {
         long before = reading(pid, resource).limit();
-        long limit = (resource == Resource.FILES ? settledFiles(pid) : used(pid, resource)) + left;
+        long limit = (resource == Resource.FILES ? settledFiles(pid) : memory(pid)) + left;
         if (limit < before) {
           var process = ProcessIdentity.of(pid).orElseThrow(() -> gone(pid));
           moved.add(new Moved(process, option(resource), before));
@@ -70,13 +70,13 @@ public final class ProcessLimits {
     }
   }
 
-  /** What the kernel says of the one that has the most of it. */
+  /** What the kernel says of the one that is nearest to its limit. */
   public static Optional<Reading> read(List<Long> pids, Resource resource) {
     Reading most = null;
     for (long pid : pids) {
       try {
         var reading = reading(pid, resource);
-        most = most == null || reading.used() > most.used() ? reading : most;
+        most = most == null || room(reading) < room(most) ? reading : most;
       } catch (IllegalStateException hasEnded) {
         // Then it holds nothing.
       }
@@ -84,8 +84,18 @@ public final class ProcessLimits {
     return Optional.ofNullable(most);
   }
 
+  private static long room(Reading reading) {
+    return reading.limit() - reading.used();
+  }
+
+  /** The limit of descriptors bounds their numbers, so those above it take up no room. */
   private static Reading reading(long pid, Resource resource) {
-    return new Reading(used(pid, resource), limit(pid, resource), 0);
+    long limit = limit(pid, resource);
+    long used =
+        resource == Resource.FILES
+            ? files(pid).stream().filter(number -> number < limit).count()
+            : memory(pid);
+    return new Reading(used, limit, 0);
   }
 
   private static String option(Resource resource) {
@@ -103,10 +113,7 @@ public final class ProcessLimits {
     return soft.equals("unlimited") ? Long.MAX_VALUE : Long.parseLong(soft);
   }
 
-  private static long used(long pid, Resource resource) {
-    if (resource == Resource.FILES) {
-      return files(pid).size();
-    }
+  private static long memory(long pid) {
     return lines(pid, "status")
         .filter(line -> line.startsWith("VmData:"))
         .map(line -> Long.parseLong(line.replaceAll("\\D", "")) * KIBI)

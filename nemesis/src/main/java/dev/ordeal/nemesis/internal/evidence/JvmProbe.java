@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Jvms.Heap;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
+import dev.ordeal.harness.cluster.Probes.Reply;
 import dev.ordeal.nemesis.internal.time.Polling;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,14 +16,28 @@ public record JvmProbe(Cluster cluster, Node node) {
   private static final Duration HEAP_FILLS = Duration.ofSeconds(2);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
 
-  /** Says nothing, or answers only when a short stall is over. */
-  public Bite stalled(Duration time) {
-    var probes = cluster.capability(Probes.class);
-    if (probes.isEmpty()) {
+  /** Probes the node. Returns empty if the backend has no probes. */
+  public Optional<Reply> reply() {
+    return cluster.capability(Probes.class).map(probes -> probes.node(node));
+  }
+
+  /** Confirms a stall if the node responded before, and now does not, or only after the stall. */
+  public Bite stalled(Optional<Reply> before, Duration time) {
+    if (before.isEmpty()) {
       return new Bite(false, "there is nothing to probe " + node.name() + " with");
     }
-    var reply = probes.get().node(node);
-    boolean isLate = reply.after().compareTo(time.dividedBy(2)) >= 0;
+    var was = before.get();
+    if (was.answer() != Answer.ANSWERED) {
+      return new Bite(
+          false,
+          node.name()
+              + " did not respond before the stall either (it was "
+              + was.words()
+              + "); stall it while no other fault affects it, or set .probe(...) to a request"
+              + " that it responds to");
+    }
+    var reply = reply().orElseThrow();
+    boolean isLate = reply.after().minus(was.after()).compareTo(time.dividedBy(2)) >= 0;
     boolean stood =
         reply.answer() == Answer.SILENT || (reply.answer() == Answer.ANSWERED && isLate);
     return new Bite(stood, node.name() + " was " + reply.words());

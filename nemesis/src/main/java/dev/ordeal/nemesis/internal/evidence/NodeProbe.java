@@ -6,7 +6,9 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Looks whether a node is gone, stands still, or answers. */
@@ -14,19 +16,16 @@ public final class NodeProbe {
   private final Processes processes;
   private final Optional<Probes> probes;
 
-  /** The targets whose silence would prove nothing. */
-  private final List<Node> silentBefore;
+  /** How the targets responded before the fault, if the backend cannot see their processes. */
+  private final Map<Node, Answer> before = new HashMap<>();
 
   /** Creates a probe, before the fault is applied to these targets. */
   public NodeProbe(Cluster cluster, Processes processes, List<Node> targets) {
     this.processes = processes;
     this.probes = cluster.capability(Probes.class);
-    this.silentBefore =
-        processes.isObserved() ? List.of() : targets.stream().filter(this::isSilent).toList();
-  }
-
-  private boolean isSilent(Node node) {
-    return probes.filter(looking -> looking.node(node).answer() == Answer.SILENT).isPresent();
+    if (!processes.isObserved() && probes.isPresent()) {
+      targets.forEach(node -> before.put(node, probes.orElseThrow().node(node).answer()));
+    }
   }
 
   /** All of them have no process, and do not answer. */
@@ -47,11 +46,18 @@ public final class NodeProbe {
   private Bite look(Node node, boolean leavesProcess) {
     boolean isAlive = processes.alive(node);
     var process = node.name() + (isAlive ? " has a process" : " has no process");
+    if (probes.isEmpty() && !processes.isObserved()) {
+      return new Bite(
+          false,
+          "nothing shows whether "
+              + node.name()
+              + " is down; set .readyWhen(...) on the backend to a check that fails while it is");
+    }
     if (probes.isEmpty()) {
       return new Bite(!isAlive && !leavesProcess, process);
     }
     var reply = probes.get().node(node);
-    if (reply.answer() == Answer.SILENT && silentBefore.contains(node)) {
+    if (reply.answer() != Answer.ANSWERED && reply.answer() == before.get(node)) {
       return new Bite(
           false,
           node.name()

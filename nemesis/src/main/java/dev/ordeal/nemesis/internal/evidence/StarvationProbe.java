@@ -87,23 +87,13 @@ public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resou
     }
   }
 
-  /**
-   * Whether it is short of the resource now, and was not before.
-   *
-   * @param left how much it was left
-   */
-  public Bite since(Sight before, double left) {
+  /** Returns whether the node is short of processor time now, and was not before. */
+  public Bite throttledSince(Sight before) {
     var after = look();
-    boolean bit =
-        switch (resource) {
-          case CPU -> isSlower(before, after) || isHeldBack(before, after);
-          case MEMORY -> isNarrower(before, after) || isHeldBack(before, after);
-          case FILES -> isNarrower(before, after) && (left > 0 || isDeafer(before, after));
-        };
-    return new Bite(bit, words(before, after));
+    return new Bite(isSlower(before, after) || isHeldBack(before, after), words(before, after));
   }
 
-  private String words(Sight before, Sight after) {
+  String words(Sight before, Sight after) {
     var words = new StringBuilder(node.name());
     after.reading.ifPresent(reading -> words.append(words(reading)));
     after
@@ -120,7 +110,7 @@ public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resou
     return words.toString();
   }
 
-  private String words(Reading reading) {
+  String words(Reading reading) {
     if (resource == Resource.CPU) {
       return " was held back " + reading.heldBack() + " times";
     }
@@ -148,15 +138,5 @@ public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resou
     return before.reading.isPresent()
         && after.reading.isPresent()
         && after.reading.get().heldBack() > before.reading.get().heldBack();
-  }
-
-  private static boolean isNarrower(Sight before, Sight after) {
-    return before.reading.isPresent()
-        && after.reading.isPresent()
-        && after.reading.get().limit() < before.reading.get().limit();
-  }
-
-  private static boolean isDeafer(Sight before, Sight after) {
-    return before.isAnswered() && !after.replies.isEmpty() && !after.isAnswered();
   }
 }

@@ -63,9 +63,11 @@ public final class JvmFaults {
             });
     undo.add(() -> release(held.get()));
     undo.add(end::stop);
+    var probe = new JvmProbe(cluster, node);
+    var before = probe.reply();
     held.set(jvms.stall(node));
     end.begin(time);
-    return new JvmProbe(cluster, node).stalled(time);
+    return probe.stalled(before, time);
   }
 
   private static Bite exhaustHeap(Node node, Parameters parameters, Cluster cluster, Undo undo)

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Pressure;
 import dev.ordeal.harness.cluster.Pressure.Resource;
 import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.LimitObserver;
 import dev.ordeal.nemesis.internal.evidence.StarvationProbe;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.EachNode;
@@ -80,13 +81,26 @@ public final class StarvationFaults {
   }
 
   private static Bite press(StarvationProbe probe, double left, Undo undo) {
+    if (probe.resource() != Resource.CPU) {
+      return limit(probe, left, undo);
+    }
     var before = probe.look();
-    for (int press = 1; ; press++) {
+    undo.add(probe.pressure().press(probe.node(), Resource.CPU, left)::lift);
+    return probe.throttledSince(before);
+  }
+
+  private static Bite limit(StarvationProbe probe, double left, Undo undo) {
+    var observer = new LimitObserver(probe, left);
+    int presses = probe.resource() == Resource.FILES && left == 0 ? PRESSES_MAX : 1;
+    for (int press = 0; press < presses; press++) {
       undo.add(probe.pressure().press(probe.node(), probe.resource(), left)::lift);
-      var bite = probe.since(before, left);
-      if (bite.bit() || probe.resource() != Resource.FILES || press == PRESSES_MAX) {
-        return bite;
+      if (observer.first().bit()) {
+        return observer.result();
       }
     }
+    var soFar = observer.result();
+    undo.biteAtHeal(observer::end, observer::result);
+    observer.begin();
+    return soFar;
   }
 }
