@@ -2,6 +2,7 @@ package dev.ordeal.checkers;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,13 +17,28 @@ import java.util.Optional;
  * @param gaps what is missing, a sentence each; a gap makes a trial inconclusive
  * @param notes what a reader should know though nothing is missing, a sentence each
  * @param causes the typed causes of those gaps that have one
+ * @param noteKinds the kinds of those notes that have one; the notes are ordered by their kinds
  */
 public record Evidence(
     Map<String, Tally> operations,
     Map<String, FaultTally> faults,
     List<String> gaps,
     List<String> notes,
-    List<Gap> causes) {
+    List<Gap> causes,
+    Map<String, NoteKind> noteKinds) {
+  /** What a note is about, the most important first. */
+  public enum NoteKind {
+    /** A node crashed, or cannot start. */
+    CRASH,
+    /** A fault was not tested as planned, or its effect was not verified. */
+    UNTESTED,
+    /** A step of the nemesis failed. */
+    FAILED_STEP,
+    /** Any other limit of the verdict; the default. */
+    LIMITATION,
+    /** Does not limit the verdict. Only such notes may be left off the console. */
+    OBSERVATION
+  }
 
   private static final Evidence NONE = new Evidence(Map.of(), Map.of(), List.of());
 
@@ -31,8 +47,20 @@ public record Evidence(
     operations = Collections.unmodifiableMap(new LinkedHashMap<>(operations));
     faults = Collections.unmodifiableMap(new LinkedHashMap<>(faults));
     gaps = List.copyOf(gaps);
-    notes = List.copyOf(notes);
+    var kinds = Map.copyOf(noteKinds);
+    notes = notes.stream().sorted(Comparator.comparing(note -> kindIn(kinds, note))).toList();
     causes = List.copyOf(causes);
+    noteKinds = kinds;
+  }
+
+  /** Creates evidence whose notes have the default kind. */
+  public Evidence(
+      Map<String, Tally> operations,
+      Map<String, FaultTally> faults,
+      List<String> gaps,
+      List<String> notes,
+      List<Gap> causes) {
+    this(operations, faults, gaps, notes, causes, Map.of());
   }
 
   /** Creates evidence whose gaps have no typed causes. */
@@ -60,6 +88,22 @@ public record Evidence(
     return new Evidence(Map.of(), Map.of(), List.of(), List.of(note));
   }
 
+  /** Returns evidence that consists of these notes of one kind. */
+  public static Evidence noting(NoteKind kind, List<String> notes) {
+    var kinds = new LinkedHashMap<String, NoteKind>();
+    notes.forEach(note -> kinds.put(note, kind));
+    return new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), kinds);
+  }
+
+  /** Returns the kind of one of the notes. */
+  public NoteKind kindOf(String note) {
+    return kindIn(noteKinds, note);
+  }
+
+  private static NoteKind kindIn(Map<String, NoteKind> kinds, String note) {
+    return kinds.getOrDefault(note, NoteKind.LIMITATION);
+  }
+
   /** Returns evidence that consists of these gaps. */
   public static Evidence missing(List<Gap> gaps) {
     return new Evidence(Map.of(), Map.of(), gaps.stream().map(Gap::text).toList(), List.of(), gaps);
@@ -67,7 +111,7 @@ public record Evidence(
 
   /** The same evidence, of which nobody says what is missing. */
   public Evidence withoutGaps() {
-    return new Evidence(operations, faults, List.of(), notes);
+    return new Evidence(operations, faults, List.of(), notes, List.of(), noteKinds);
   }
 
   /** This evidence and that. Tallies of the same name are the same tallies, not added up. */
@@ -76,12 +120,15 @@ public record Evidence(
     allOperations.putAll(more.operations);
     var allFaults = new LinkedHashMap<>(faults);
     allFaults.putAll(more.faults);
+    var allKinds = new LinkedHashMap<>(noteKinds);
+    allKinds.putAll(more.noteKinds);
     return new Evidence(
         allOperations,
         allFaults,
         both(gaps, more.gaps),
         both(notes, more.notes),
-        both(causes, more.causes));
+        both(causes, more.causes),
+        allKinds);
   }
 
   private static <T> List<T> both(List<T> some, List<T> more) {

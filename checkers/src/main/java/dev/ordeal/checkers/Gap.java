@@ -23,6 +23,8 @@ public record Gap(Cause cause, String function, Phase.Part part, String text) {
     NOTHING_AFTER_FAULT,
     /** A fault was never applied, because no node matched its targets. */
     NO_TARGET,
+    /** A fault was never applied, because its injection failed or the plan waited for a heal. */
+    FAILED_STEP,
     /** A main function of the workload hardly ever succeeded between faults. */
     HARDLY_EXERCISED,
     /** The run was killed or broke before its end. */

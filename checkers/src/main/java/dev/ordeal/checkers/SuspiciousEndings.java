@@ -31,6 +31,11 @@ public final class SuspiciousEndings {
 
   /** What a reader should look at, a sentence each; mostly nothing. */
   public static List<String> of(History history) {
+    return evidence(history).notes();
+  }
+
+  /** Returns the notes of {@link #of} with their kinds. */
+  public static Evidence evidence(History history) {
     var notes = new ArrayList<String>();
     ReturnedValues.of(history).ifPresent(notes::add);
     var endings = new Endings();
@@ -39,10 +44,10 @@ public final class SuspiciousEndings {
         endings.add(history, at);
       }
     }
-    endings.unsent().ifPresent(notes::add);
     endings.unfound().ifPresent(notes::add);
     notes.addAll(endings.unknown());
-    return notes;
+    return new Evidence(Map.of(), Map.of(), List.of(), notes)
+        .and(Evidence.noting(Evidence.NoteKind.OBSERVATION, endings.unsent().stream().toList()));
   }
 
   /** A value, or its beginning: notes are short. */

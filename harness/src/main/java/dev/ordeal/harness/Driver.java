@@ -51,6 +51,8 @@ final class Driver {
   private long began;
   private boolean isLossTold;
   private volatile boolean isSettled;
+  private volatile Map<String, Object> lateReport = Map.of();
+  private boolean areCrashesRecorded;
   private @Nullable Journal journal;
   private @Nullable Interpreter used;
   private @Nullable HangGuard guard;
@@ -68,6 +70,7 @@ final class Driver {
   void drive() throws InterruptedException {
     nemesis.requireSupport(cluster);
     nodes.requireKnown(cluster.nodes());
+    nodes.begin();
     setUp();
     try (nodes;
         Journal opened = journal = folder.journal();
@@ -129,6 +132,7 @@ final class Driver {
         requireHealed();
         interpreter.runFinalPhase(
             trial.workload().finalGenerator().onClients(), history.build(), trial.recovery());
+        reportLateCrashes(interpreter);
       } catch (InterruptedException interrupt) {
         throw hangs.explained(interrupt);
       }
@@ -144,6 +148,21 @@ final class Driver {
     return kept == null || kept.written() >= whole.size()
         ? whole
         : History.of(whole.stream().limit(kept.written()).toList());
+  }
+
+  /** A node must not be dead at the end. The history gets a further op only if one crashed. */
+  private void reportLateCrashes(Interpreter interpreter) throws InterruptedException {
+    lateReport = nodes.lateReport();
+    if (!lateReport.isEmpty()) {
+      var report = Generators.invoke(FinalHeal.LATE_REPORT).onNemesis();
+      interpreter.run(Generators.sequence(report, new Healing()));
+    }
+    areCrashesRecorded = nodes.seesCrashes();
+  }
+
+  /** Returns whether the history has every crash of a node. */
+  boolean areCrashesRecorded() {
+    return areCrashesRecorded;
   }
 
   /** What went wrong on the way and broke nothing. */
@@ -218,6 +237,9 @@ final class Driver {
   private final class Injector implements Setup.NemesisCall {
     @Override
     public @Nullable Object invoke(Op op) throws Exception {
+      if (op.f().equals(FinalHeal.LATE_REPORT)) {
+        return lateReport;
+      }
       nodes.begins(op);
       if (op.f().equals(Healing.HEAL)) {
         return heal(FinalHeal.isInput(op.value()));
@@ -235,6 +257,7 @@ final class Driver {
     public boolean isConcurrent(Op op) {
       return cluster.capability(VirtualTime.class).isEmpty()
           && !op.f().equals(Healing.HEAL)
+          && !op.f().equals(FinalHeal.LATE_REPORT)
           && trial.faults().isConcurrent(op);
     }
   }
@@ -300,7 +323,11 @@ final class Driver {
    * done when the trial broke must not look like the end that it did not come to.
    */
   private void healAfter(Throwable broken, Interpreter interpreter) {
-    nodes.beginFinalHeal(Duration.ZERO);
+    try {
+      nodes.beginFinalHeal(Duration.ZERO);
+    } catch (RuntimeException unreachable) {
+      problems.add("the state of the nodes is unknown: " + unreachable);
+    }
     // A trial that stands still would stand still in that as well.
     if (guard == null || !guard.hasFired()) {
       try {

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.NodeCrash;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects one run with the node lifecycle of its cluster. It reports whether faults are active,
- * and adds the nodes that cannot start to the result of the final heal.
+ * and records the nodes that crashed or cannot start.
  */
 final class NodeWatch implements AutoCloseable {
   private final Trial trial;
@@ -69,20 +70,47 @@ final class NodeWatch implements AutoCloseable {
     supervision.ifPresent(nodes -> nodes.beginFinalHeal(recovery));
   }
 
-  /** Waits for all restarts, and returns the result of the final heal with those that failed. */
+  /** Forgets the crashes from before this run, on a cluster that serves several. */
+  void begin() {
+    supervision.ifPresent(Supervision::newCrashes);
+  }
+
+  /** Returns whether the backend sees a node crash. */
+  boolean seesCrashes() {
+    return supervision.filter(Supervision::seesCrashes).isPresent();
+  }
+
+  /** Waits for all restarts, and returns the result of the final heal with the nodes' report. */
   @Nullable Object settled(@Nullable Object healed) {
-    var failed = supervision.map(Supervision::settle).orElse(List.of());
-    if (failed.isEmpty()) {
+    var report = withCrashes(supervision.map(Supervision::settle).orElse(List.of()));
+    if (report.isEmpty()) {
       return healed;
     }
     var result = new LinkedHashMap<Object, @Nullable Object>();
     if (healed instanceof Map<?, ?> known) {
       result.putAll(known);
     }
-    result.put(
-        FailedStart.KEY,
-        failed.stream().map(start -> start.withExpected(isExpected(start.node())).data()).toList());
+    result.putAll(report);
     return result;
+  }
+
+  /** Returns what happened to the nodes in the final phase; empty if none crashed. */
+  Map<String, Object> lateReport() {
+    return withCrashes(supervision.map(Supervision::settleAfterFinalPhase).orElse(List.of()));
+  }
+
+  private Map<String, Object> withCrashes(List<FailedStart> failed) {
+    var report = new LinkedHashMap<String, Object>();
+    if (!failed.isEmpty()) {
+      report.put(
+          FailedStart.KEY,
+          failed.stream().map(one -> one.withExpected(isExpected(one.node())).data()).toList());
+    }
+    var crashes = supervision.map(Supervision::newCrashes).orElse(List.of());
+    if (!crashes.isEmpty()) {
+      report.put(NodeCrash.KEY, crashes.stream().map(NodeCrash::data).toList());
+    }
+    return report;
   }
 
   private boolean isExpected(String node) {

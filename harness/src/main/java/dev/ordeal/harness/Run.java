@@ -5,6 +5,8 @@ import dev.ordeal.checkers.AvailabilityOf;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.timeline.internal.shared.Crash;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.results.run.Outcome;
 import java.nio.file.Path;
@@ -30,6 +32,7 @@ public final class Run {
   private final Outcome outcome;
   private final Path directory;
   private final String text;
+  private final boolean areCrashesRecorded;
   private final Assertions assertions;
 
   /** What the test has asserted so far. */
@@ -38,8 +41,15 @@ public final class Run {
     volatile boolean expectedAnomaly;
   }
 
-  Run(Trial trial, History history, Verdict verdict, Outcome outcome, Path directory, String text) {
-    this(trial, history, verdict, outcome, directory, text, new Assertions());
+  Run(
+      Trial trial,
+      History history,
+      Verdict verdict,
+      Outcome outcome,
+      Path directory,
+      String text,
+      boolean areCrashesRecorded) {
+    this(trial, history, verdict, outcome, directory, text, areCrashesRecorded, new Assertions());
   }
 
   private Run(
@@ -49,7 +59,9 @@ public final class Run {
       Outcome outcome,
       Path directory,
       String text,
+      boolean areCrashesRecorded,
       Assertions assertions) {
+    this.areCrashesRecorded = areCrashesRecorded;
     this.assertions = assertions;
     this.trial = trial;
     this.history = history;
@@ -61,7 +73,8 @@ public final class Run {
 
   /** The same run, told in other words: who asserts one asserts both. */
   Run told(String newText) {
-    return new Run(trial, history, verdict, outcome, directory, newText, assertions);
+    return new Run(
+        trial, history, verdict, outcome, directory, newText, areCrashesRecorded, assertions);
   }
 
   /** The trial that ran. */
@@ -224,6 +237,30 @@ public final class Run {
     var availability =
         AvailabilityOf.history(history, trial.faults().kinds(), trial.workload().expected());
     return claim(claims -> claims.staysAvailable(availability, List.of(functions)));
+  }
+
+  /**
+   * Asserts that the run is valid and that no node crashed by itself. A crash that an injected
+   * disk, memory or membership fault explains is not counted, nor is a start that was retried.
+   *
+   * @throws ViolationError if a node crashed, or the run is invalid
+   * @throws InconclusiveError if the run is inconclusive, or the backend cannot see crashes
+   */
+  public Run assertNoCrashes() {
+    return claim(unused -> requireNoCrashes());
+  }
+
+  private void requireNoCrashes() {
+    var timeline = FaultTimeline.of(history, trial.faults().kinds());
+    var crashes = Crash.in(timeline).stream().filter(crash -> crash.cause().isEmpty()).toList();
+    if (!crashes.isEmpty()) {
+      String found = String.join("\n", Crash.sentences(crashes));
+      throw new ViolationError("expected no crashes, but " + found + "\n" + text);
+    }
+    if (!areCrashesRecorded) {
+      throw new InconclusiveError(
+          "crashes were not recorded: the backend cannot see them, or the trial broke\n" + text);
+    }
   }
 
   /** A violation is reported before the claim, missing evidence after it. */

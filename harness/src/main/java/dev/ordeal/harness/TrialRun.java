@@ -58,6 +58,7 @@ final class TrialRun {
   private final List<String> problems = new CopyOnWriteArrayList<>();
   private final List<String> leftOut = new ArrayList<>();
   private @Nullable RunInfo info;
+  private boolean areCrashesRecorded;
 
   TrialRun(Trial trial) {
     this.trial = trial;
@@ -99,7 +100,10 @@ final class TrialRun {
       broke = driver.explained(failure);
     }
     problems.addAll(driver.problems());
-    deaths(cluster);
+    areCrashesRecorded = driver.areCrashesRecorded();
+    if (!areCrashesRecorded) {
+      deaths(cluster);
+    }
     close(cluster);
     var history = driver.history();
     if (broke instanceof SetupFailure failure && history.size() == 0) {
@@ -210,7 +214,7 @@ final class TrialRun {
     return new SetupFailure(message + whereAndAgain(), failure);
   }
 
-  /** Nodes that died by themselves: the verdict is on a system that lost them. */
+  /** Reports the nodes that died by themselves, where the history does not have them. */
   private void deaths(Cluster cluster) {
     try {
       Bounded.undisturbed(
@@ -263,7 +267,15 @@ final class TrialRun {
     }
     var conclusion = Conclusion.of(verdict, Instant.now());
     var text = conclude(conclusion, history);
-    var run = new Run(trial, history, verdict, conclusion.outcome(), folder.directory(), text);
+    var run =
+        new Run(
+            trial,
+            history,
+            verdict,
+            conclusion.outcome(),
+            folder.directory(),
+            text,
+            areCrashesRecorded);
     var told =
         tell(observer -> observer.ended(run)) ? run : run.told(conclude(conclusion, history));
     if (!trial.isQuiet()) {

@@ -225,7 +225,7 @@ class MembershipFaultsTest {
     assertThatThrownBy(() -> nemesis.requireSupport(Lacking.of(cluster, Membership.class)))
         .isInstanceOf(SetupFailure.class)
         .hasMessage(
-            "the simulated backend cannot let leave nodes, as nobody told it how: add"
+            "the simulated backend cannot remove nodes, as nobody told it how: add"
                 + " .membership(...) to the backend");
     var replace = Plan.of(Fault.replace(one())).nemesis();
     assertThatThrownBy(() -> replace.requireSupport(Lacking.of(cluster, Storage.class)))

@@ -76,7 +76,7 @@ abstract class Matrix {
         String.join(" ", StoredRun.open(run.directory()).conclusion().orElseThrow().suppressed());
     assertThat(flat(run.text() + beside)).contains(failure.told());
     if (failure.ending().name().endsWith("TOLD")) {
-      assertThat(run.text()).contains("also:");
+      assertThat(run.text()).containsAnyOf("also:", "crashed by itself");
     }
   }
 

@@ -85,7 +85,7 @@ class ProcessFailuresTest extends Matrix {
             "a node dies by itself in mid-run",
             VALID_AND_TOLD,
             (sound, bench) -> pings(sound).faults(once(ProcessFailuresTest::crash)),
-            "n2 died though nobody killed it",
+            "n2 crashed by itself at",
             "told to crash"),
         Failure.of(
             "the program of a killed node is gone",

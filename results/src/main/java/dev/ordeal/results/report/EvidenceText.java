@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 
 /** What a verdict rests on, in numbers, and what would mend what is missing. */
 final class EvidenceText {
+  static final String MORE_TIME = "run for longer, or let the first fault come sooner";
+
   private static final int NAME_WIDTH = 30;
   private static final int TRIGGER_WIDTH = 60;
 
@@ -89,7 +91,7 @@ final class EvidenceText {
   }
 
   /** What to do about each thing that the numbers show to be missing. */
-  static List<String> cures(Evidence evidence) {
+  static List<String> cures(Evidence evidence, String moreTime) {
     Set<String> cures = new LinkedHashSet<>();
     evidence
         .operations()
@@ -100,18 +102,19 @@ final class EvidenceText {
                 cures.add("look at the client's " + name + ", and at its answers in history.jsonl");
               }
             });
-    boolean metNobody =
-        evidence.causes().stream().anyMatch(gap -> gap.cause() == Gap.Cause.NO_TARGET);
+    boolean isUnappliedExplained =
+        evidence.causes().stream()
+            .map(Gap::cause)
+            .anyMatch(cause -> cause == Gap.Cause.NO_TARGET || cause == Gap.Cause.FAILED_STEP);
     evidence.causes().forEach(gap -> hint(gap).ifPresent(cures::add));
     for (FaultTally tally : evidence.faults().values()) {
       if (!tally.unprobed().isEmpty()) {
         continue;
       }
       if (tally.applied() == 0) {
-        cures.add(
-            metNobody
-                ? "see that there are such nodes; the backend is told who leads by .leader(...)"
-                : "run for longer, or let the first fault come sooner");
+        if (!isUnappliedExplained) {
+          cures.add(moreTime);
+        }
       } else if (tally.bit() == 0) {
         cures.add("look at what the probe saw, and whether the backend does what it was asked");
       } else if (tally.inFlight() == 0) {
@@ -150,7 +153,12 @@ final class EvidenceText {
           Optional.of(
               "give that fault time without the other: Mix.of(...).or(...), a.then(b), or longer"
                   + " periods; a crash lasts until its node is ready again");
-      case NO_TARGET, INTERRUPTED, OTHER -> Optional.empty();
+      case NO_TARGET ->
+          Optional.of(
+              "see that there are such nodes; the backend is told who leads by .leader(...)");
+      case FAILED_STEP ->
+          Optional.of("fix the injection or heal that failed; the plan cannot go on without it");
+      case INTERRUPTED, OTHER -> Optional.empty();
     };
   }
 

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Evidence.Tally;
 import dev.ordeal.checkers.SuspiciousEndings;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.timeline.internal.shared.Crash;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.run.Conclusion;
@@ -54,7 +55,7 @@ public final class FailureText {
     screen.all(OpLines.witness(first, faults, Math.min(room, forWitness)));
     argument(screen, first.argument(), room - Math.min(needed, forWitness));
     screen.all(List.of(below.text().split("\n")));
-    VerdictText.figures(screen, conclusion, LINES - closing.height());
+    VerdictText.figures(screen, conclusion, summary, LINES - closing.height());
     return screen.text() + closing.text();
   }
 
@@ -100,6 +101,7 @@ public final class FailureText {
     below.paragraph("faults:      ", summary.text(verdict.evidence()), 3);
     below.paragraph("heal failed: ", summary.failedHeal(), 2);
     below.paragraph("triggers:    ", EvidenceText.triggers(history), 2);
+    Crash.sentences(Crash.in(summary.timeline())).forEach(one -> below.cause("note:        ", one));
     // A client that ends operations wrongly accuses a sound system.
     SuspiciousEndings.of(history).stream()
         .limit(1)

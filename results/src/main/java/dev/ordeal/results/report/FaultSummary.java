@@ -3,6 +3,7 @@ package dev.ordeal.results.report;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.FaultTally;
 import dev.ordeal.checkers.Evidence.Span;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FailedStep;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.KindRecord;
@@ -21,6 +22,12 @@ final class FaultSummary {
   /** A shorter delay is scheduling noise. */
   private static final Duration NOTABLE_LATENESS = Duration.ofMillis(250);
 
+  /** What {@code everything} needs for all kinds of fault on a system that recovers at once. */
+  private static final int ROUNDS_SECONDS = 15;
+
+  private static final int STEP_SECONDS = 5;
+
+  private final boolean isEverything;
   private final FaultTimeline timeline;
   private final List<String> nodes;
 
@@ -32,6 +39,7 @@ final class FaultSummary {
             ? FaultTimeline.inferred(history)
             : FaultTimeline.of(history, info.faults().kinds());
     this.nodes = info.cluster().clientsAt();
+    this.isEverything = info.faults().plan().startsWith("everything");
   }
 
   FaultTimeline timeline() {
@@ -45,9 +53,30 @@ final class FaultSummary {
     return texts.isEmpty() ? "none" : String.join("; ", texts);
   }
 
-  private String text(String kind, FaultTally tally) {
+  /** Returns what a kind of fault is called, by what it really did. */
+  String name(String kind) {
     String name = ValueText.escape(kind, NAME_WIDTH);
-    return (timeline.ofKind(kind).isAppliedAsKill() ? "kill (instead of " + name + ")" : name)
+    return timeline.ofKind(kind).isAppliedAsKill() ? "kill (instead of " + name + ")" : name;
+  }
+
+  /**
+   * Returns the hint for a run that ended before some faults were due. The rounds of {@code
+   * everything} are paced by the system, so their time is extrapolated from this run.
+   */
+  String moreTime() {
+    History history = timeline.history();
+    if (!isEverything || history.size() == 0) {
+      return EvidenceText.MORE_TIME;
+    }
+    double ran = history.time(Math.min(timeline.endOfMainPhase(), history.size() - 1)) / 1e9;
+    long reached = timeline.faults().stream().map(AppliedFault::kind).distinct().count();
+    double needed = Math.max(ROUNDS_SECONDS, ran * timeline.kinds().size() / Math.max(1, reached));
+    return "run for longer: at this system's pace, the rounds of everything need about %d s"
+        .formatted((long) Math.ceil(needed / STEP_SECONDS) * STEP_SECONDS);
+  }
+
+  private String text(String kind, FaultTally tally) {
+    return name(kind)
         + ": "
         + (tally.unprobed().isEmpty() ? counts(timeline.ofKind(kind), tally) : times(tally));
   }

@@ -153,7 +153,7 @@ final class PageData {
     verdict().ifPresent(one -> fact(facts, "isolation", IsolationText.of(one)));
     Evidence evidence = verdict().map(Verdict::evidence).orElse(Evidence.none());
     evidence.gaps().forEach(gap -> fact(facts, "missing", gap));
-    EvidenceText.cures(evidence).forEach(cure -> fact(facts, "cure", cure));
+    EvidenceText.cures(evidence, summary.moreTime()).forEach(cure -> fact(facts, "cure", cure));
     evidence.notes().forEach(note -> fact(facts, "note", note));
     conclusion.ifPresent(one -> one.suppressed().forEach(text -> fact(facts, "also", text)));
     fact(facts, "operations", EvidenceText.operations(evidence));

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** How a system bore its faults and came back from them, in two paragraphs of numbers. */
@@ -19,9 +20,9 @@ public final class RecoveryText {
   private RecoveryText() {}
 
   /** Nothing is said of a run without faults. */
-  static void add(Screen screen, Recovery recovery) {
+  static void add(Screen screen, Recovery recovery, UnaryOperator<String> names) {
     if (!recovery.kinds().isEmpty()) {
-      screen.paragraph("recovery:    ", recovered(recovery), 2);
+      screen.paragraph("recovery:    ", recovered(recovery, names), 2);
       screen.paragraph(
           "worst node:  ", recovery.worstNode().map(RecoveryText::worst).orElse(""), 1);
       screen.paragraph("storm:       ", borne(recovery), 2);
@@ -56,21 +57,22 @@ public final class RecoveryText {
   }
 
   /** The worst of each kind; after how many healings, if not after all. */
-  private static String recovered(Recovery recovery) {
+  private static String recovered(Recovery recovery, UnaryOperator<String> names) {
     var texts = new ArrayList<String>();
-    texts.add("first ok after " + each(recovery, OfKind::firstOk, OfKind::returned));
+    texts.add("first ok after " + each(recovery, names, OfKind::firstOk, OfKind::returned));
     recovery
         .calmThroughput()
         .ifPresent(
             rate ->
                 texts.add(
                     String.format(Locale.ROOT, "90 %% of %.0f ok/s after ", rate)
-                        + each(recovery, OfKind::throughput, OfKind::regained)));
+                        + each(recovery, names, OfKind::throughput, OfKind::regained)));
     return String.join("; ", texts);
   }
 
   private static String each(
       Recovery recovery,
+      UnaryOperator<String> names,
       Function<OfKind, Optional<Duration>> time,
       Function<OfKind, Integer> times) {
     return recovery.kinds().entrySet().stream()
@@ -78,7 +80,7 @@ public final class RecoveryText {
             entry -> {
               OfKind kind = entry.getValue();
               int seen = times.apply(kind);
-              String name = ValueText.escape(entry.getKey(), NAME_WIDTH) + " ";
+              String name = names.apply(entry.getKey()) + " ";
               String part =
                   seen == kind.injected() ? "" : " (" + seen + " of " + kind.injected() + ")";
               return name + time.apply(kind).map(RecoveryText::words).orElse("?") + part;

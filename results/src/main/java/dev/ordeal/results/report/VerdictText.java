@@ -1,5 +1,7 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.EvidenceOf;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
@@ -80,40 +82,41 @@ public final class VerdictText {
     screen.line(name(info) + (valid ? " is VALID" : " is INCONCLUSIVE") + ": " + counts(history));
     // Where the checker is content, what is missing is the message, and comes first.
     boolean lacksEvidence = !valid && verdict.validity() == Verdict.Validity.VALID;
+    var summary = new FaultSummary(info, history);
     if (lacksEvidence) {
-      gaps(screen, verdict);
+      gaps(screen, verdict, summary);
     }
     screen.cause("", verdict.reason());
     if (!conclusion.message().equals(verdict.reason())) {
       screen.cause("", conclusion.message());
     }
     if (!valid && !lacksEvidence) {
-      gaps(screen, verdict);
+      gaps(screen, verdict, summary);
     }
-    notes(screen, verdict.evidence().notes(), valid ? NOTES : 1);
+    // Without a stored run, there is no other place to read the notes.
+    notes(screen, verdict.evidence(), dir.equals(NOWHERE) ? Integer.MAX_VALUE : valid ? NOTES : 1);
     screen.paragraph("isolation:   ", IsolationText.of(verdict), 1);
     screen.paragraph("certificate: ", figures(verdict), 2);
     screen.paragraph("parts:       ", parts(verdict), 1);
     screen.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), 2);
-    screen.paragraph(
-        "faults:      ", new FaultSummary(info, history).text(verdict.evidence()), FAULT_LINES);
+    screen.paragraph("faults:      ", summary.text(verdict.evidence()), FAULT_LINES);
     screen.paragraph("triggers:    ", EvidenceText.triggers(history), 2);
     var closing = new Screen();
     closing(closing, info, conclusion, dir);
     int room = FailureText.LINES - closing.height();
-    figures(screen, conclusion, room);
+    figures(screen, conclusion, summary, room);
     String served = EvidenceText.served(verdict.evidence(), history, info.faults().kinds());
     part(screen, room, s -> s.paragraph("served:      ", served, 1));
     return screen.text() + closing.text();
   }
 
   /** How fast it was, as far as there is room: what is missing, or a witness, matters more. */
-  static void figures(Screen screen, Conclusion conclusion, int most) {
+  static void figures(Screen screen, Conclusion conclusion, FaultSummary summary, int most) {
     var recovered = conclusion.verdict().flatMap(Recovery::in);
     boolean isValid = conclusion.outcome() != Outcome.INVALID;
     recovered
         .filter(any -> isValid)
-        .ifPresent(r -> part(screen, most, s -> RecoveryText.add(s, r)));
+        .ifPresent(r -> part(screen, most, s -> RecoveryText.add(s, r, summary::name)));
     recovered.ifPresent(r -> part(screen, most, s -> RecoveryText.addCalm(s, r)));
     part(screen, most, s -> FigureText.add(s, conclusion.figures()));
     PhaseText.add(screen, conclusion.phases(), most - screen.height());
@@ -127,22 +130,30 @@ public final class VerdictText {
     }
   }
 
-  private static void gaps(Screen screen, Verdict verdict) {
+  private static void gaps(Screen screen, Verdict verdict, FaultSummary summary) {
     List<String> gaps = verdict.evidence().gaps();
     gaps.stream().limit(GAPS).forEach(gap -> screen.cause("missing:     ", gap));
     if (gaps.size() > GAPS) {
-      screen.line(INDENT + "             ... " + (gaps.size() - GAPS) + " more");
+      more(screen, gaps.size() - GAPS);
     }
-    EvidenceText.cures(verdict.evidence()).stream()
+    EvidenceText.cures(verdict.evidence(), summary.moreTime()).stream()
         .limit(CURES)
         .forEach(cure -> screen.cause("cure:        ", cure));
   }
 
-  private static void notes(Screen screen, List<String> notes, int most) {
+  /** Shows every note that limits the verdict, and observations up to {@code room} notes in all. */
+  private static void notes(Screen screen, Evidence evidence, int room) {
+    List<String> notes = evidence.notes();
+    long important = notes.stream().filter(n -> evidence.kindOf(n) != NoteKind.OBSERVATION).count();
+    long most = Math.max(room, important);
     notes.stream().limit(most).forEach(note -> screen.cause("note:        ", note));
     if (notes.size() > most) {
-      screen.line(INDENT + "             ... " + (notes.size() - most) + " more");
+      more(screen, notes.size() - most);
     }
+  }
+
+  private static void more(Screen screen, long hidden) {
+    screen.line(INDENT + "             ... " + hidden + " more in report.html and verdict.json");
   }
 
   private static String failed(RunInfo info, History history, Conclusion conclusion, Path dir) {

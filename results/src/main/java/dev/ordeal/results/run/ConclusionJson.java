@@ -133,6 +133,13 @@ final class ConclusionJson {
     if (!evidence.notes().isEmpty()) {
       json.put("notes", evidence.notes());
     }
+    if (!evidence.noteKinds().isEmpty()) {
+      var kinds = new LinkedHashMap<String, @Nullable Object>();
+      evidence.notes().stream()
+          .filter(evidence.noteKinds()::containsKey)
+          .forEach(note -> kinds.put(note, word(evidence.kindOf(note)).replace('_', '-')));
+      json.put("note_kinds", kinds);
+    }
     return json;
   }
 
@@ -221,7 +228,11 @@ final class ConclusionJson {
         fields.maybeTexts("notes").orElse(List.of()),
         fields.plain("gap_causes") == null
             ? fields.texts("gaps").stream().flatMap(text -> Gap.ofStored(text).stream()).toList()
-            : fields.objects("gap_causes", ConclusionJson::gap));
+            : fields.objects("gap_causes", ConclusionJson::gap),
+        fields.plain("note_kinds") == null
+            ? Map.of()
+            : fields.entries(
+                "note_kinds", (all, note) -> all.constant(note, Evidence.NoteKind.class)));
   }
 
   private static Gap gap(JsonFields fields) {

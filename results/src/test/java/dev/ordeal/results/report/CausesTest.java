@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Phase.Part;
 import dev.ordeal.checkers.Verdict;
@@ -96,6 +97,21 @@ class CausesTest {
   }
 
   @Test
+  void stored_notes_are_ordered_by_kind_and_only_observations_are_hidden() {
+    var evidence =
+        Evidence.noting(NoteKind.OBSERVATION, List.of("Odd.", "Odder."))
+            .and(Evidence.noting("Limited."))
+            .and(Evidence.noting(NoteKind.FAILED_STEP, List.of("Failed.")))
+            .and(Evidence.noting(NoteKind.UNTESTED, List.of("Untested.")))
+            .and(Evidence.noting(NoteKind.CRASH, List.of("Crashed.")));
+    Path run = stored(FAILED, Conclusion.of(Verdict.valid().withEvidence(evidence), Samples.END));
+    assertThat(unwrapped(FAILED, StoredRun.open(run).conclusion().orElseThrow()))
+        .contains(
+            "note: Crashed. note: Untested. note: Failed. note: Limited. ... 2 more in"
+                + " report.html");
+  }
+
+  @Test
   void counts_are_stored_and_shown() throws IOException {
     var lost =
         Verdict.of(List.of(Anomaly.of("lost-job", "gone", FAILED.get(1))))
@@ -116,7 +132,7 @@ class CausesTest {
         StoredRun.open(stored(FAILED, Conclusion.of(verdict, Samples.END)))
             .conclusion()
             .orElseThrow();
-    assertThat(EvidenceText.cures(read.verdict().orElseThrow().evidence()))
+    assertThat(EvidenceText.cures(read.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME))
         .containsExactly("give the workload a final generator");
   }
 
@@ -126,9 +142,10 @@ class CausesTest {
     Path json = stored(FAILED, judged).resolve("verdict.json");
     Files.writeString(json, Files.readString(json).replace("gap_causes", "unknown_field"));
     Conclusion read = StoredRun.open(json.getParent()).conclusion().orElseThrow();
-    assertThat(EvidenceText.cures(read.verdict().orElseThrow().evidence()))
+    assertThat(EvidenceText.cures(read.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME))
         .isNotEmpty()
-        .isEqualTo(EvidenceText.cures(judged.verdict().orElseThrow().evidence()));
+        .isEqualTo(
+            EvidenceText.cures(judged.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME));
   }
 
   @ParameterizedTest

@@ -1,7 +1,10 @@
 package dev.ordeal.checkers.internal.evidence;
 
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.internal.Frequencies;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.Crash;
 import dev.ordeal.checkers.timeline.internal.shared.FailedStep;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.KindRecord;
@@ -20,20 +23,29 @@ final class FaultNotes {
   private static final String ONLY_KILLS =
       "Unsynced writes were not tested: power-loss only killed the nodes. Use withDisks(), and"
           + " keep the nodes' data in place.data().";
+  private static final String UNUSED_DISKS =
+      "Unsynced writes were not tested: power-loss only killed the nodes, because their data"
+          + " folders were empty. Keep the nodes' data in place.data().";
   private static final String UNVERIFIED_TRAFFIC =
       "It was not verified that the system uses the disturbed links: the proxies do not report"
           + " traffic. For containers, use ProxyServer.embedded().";
 
   private FaultNotes() {}
 
-  /** Returns the notes, the most important first. */
-  static List<String> of(FaultTimeline timeline) {
+  /** Returns the notes as evidence. */
+  static Evidence of(FaultTimeline timeline) {
+    return Evidence.noting(NoteKind.CRASH, Crash.sentences(Crash.in(timeline)))
+        .and(Evidence.noting(NoteKind.UNTESTED, untested(timeline)))
+        .and(Evidence.noting(NoteKind.FAILED_STEP, failedHeals(timeline)));
+  }
+
+  private static List<String> untested(FaultTimeline timeline) {
     var notes = new ArrayList<String>();
     var kinds = timeline.kinds().keySet().stream().map(timeline::ofKind).toList();
     if (kinds.stream().anyMatch(KindRecord::isAppliedAsKill)) {
-      notes.add(ONLY_KILLS);
+      boolean hasDisks = timeline.faults().stream().anyMatch(AppliedFault::foundDisksUnused);
+      notes.add(hasDisks ? UNUSED_DISKS : ONLY_KILLS);
     }
-    notes.addAll(failedHeals(timeline));
     if (timeline.faults().stream().anyMatch(AppliedFault::isTrafficUnverified)) {
       notes.add(UNVERIFIED_TRAFFIC);
     }
@@ -97,7 +109,7 @@ final class FaultNotes {
     return reasons.isEmpty() ? "" : "; " + Frequencies.mostOftenAlike(reasons);
   }
 
-  private static String sentence(String text) {
+  static String sentence(String text) {
     return text.endsWith(".") || text.endsWith("?") ? text : text + ".";
   }
 }

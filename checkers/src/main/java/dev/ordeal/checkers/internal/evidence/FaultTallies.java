@@ -65,23 +65,27 @@ final class FaultTallies {
         .collect(toSet());
   }
 
-  private static Optional<Gap> gap(KindRecord kind, FaultTally tally) {
+  private Optional<Gap> gap(KindRecord kind, FaultTally tally) {
     String fault = "The fault " + kind.kind();
     if (tally.applied() == 0) {
-      boolean lackedTargets =
-          kind.failures().stream().anyMatch(step -> step.type() == FailedStep.Type.NO_TARGET);
-      return Optional.of(
-          new Gap(
-              lackedTargets ? Gap.Cause.NO_TARGET : Gap.Cause.OTHER,
-              fault + " was asked for, but never applied" + lastFailure(kind.failures()) + "."));
+      String text = fault + " was asked for, but never applied" + lastFailure(kind.failures());
+      return Optional.of(new Gap(whyUnapplied(kind), FaultNotes.sentence(text)));
     }
     if (tally.bit() == 0) {
-      String text = fault + " was never seen to bite" + lastObservation(kind) + ".";
-      return Optional.of(new Gap(Gap.Cause.OTHER, text));
+      String text = fault + " was never seen to bite" + lastObservation(kind);
+      return Optional.of(new Gap(Gap.Cause.OTHER, FaultNotes.sentence(text)));
     }
     return tally.inFlight() == 0
         ? Optional.of(new Gap(Gap.Cause.OTHER, fault + " met no client operation in flight."))
         : Optional.empty();
+  }
+
+  private Gap.Cause whyUnapplied(KindRecord kind) {
+    if (kind.failures().stream().anyMatch(step -> step.type() == FailedStep.Type.NO_TARGET)) {
+      return Gap.Cause.NO_TARGET;
+    }
+    boolean hasFailed = !kind.failures().isEmpty() || !timeline.failedHeals().isEmpty();
+    return hasFailed ? Gap.Cause.FAILED_STEP : Gap.Cause.OTHER;
   }
 
   private static String lastFailure(List<FailedStep> failures) {

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.evidence;
 
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.Evidence.Tally;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Gap;
@@ -39,10 +40,11 @@ public final class RunEvidence {
     var standstills = new Standstills(AvailabilityMeter.measure(timeline, expected.exempt()));
     gaps.addAll(standstills.gaps());
     gaps.addAll(Exercise.gaps(timeline, expected.exempt()));
-    var notes = new ArrayList<>(FaultNotes.of(timeline));
-    notes.addAll(SuspiciousEndings.of(history));
-    notes.addAll(standstills.notes());
-    return new Evidence(tallies, faults.all(), List.of(), notes).and(Evidence.missing(gaps));
+    return new Evidence(tallies, faults.all(), List.of())
+        .and(FaultNotes.of(timeline))
+        .and(SuspiciousEndings.evidence(history))
+        .and(Evidence.noting(NoteKind.OBSERVATION, standstills.notes()))
+        .and(Evidence.missing(gaps));
   }
 
   /** Returns the evidence of a history without a plan, such as an imported one. */
@@ -59,15 +61,16 @@ public final class RunEvidence {
       gaps.addAll(standstills.gaps());
       gaps.addAll(standstills.silences(roles.momentary()));
     }
-    var notes = new ArrayList<>(FaultNotes.of(timeline));
-    notes.addAll(standstills.notes());
-    notes.addAll(standstills.unmet(faults.unmet()));
+    var notes = new ArrayList<>(standstills.unmet(faults.unmet()));
     notes.addAll(Successes.of(timeline).nevers());
     if (timeline.kinds().isEmpty() && !roles.others().isEmpty()) {
       notes.add(
           "The nemesis began no fault, but did this: " + String.join(", ", roles.others()) + ".");
     }
-    return new Evidence(tallies, faults.all(), List.of(), notes).and(Evidence.missing(gaps));
+    return new Evidence(tallies, faults.all(), List.of(), notes)
+        .and(FaultNotes.of(timeline))
+        .and(Evidence.noting(NoteKind.OBSERVATION, standstills.notes()))
+        .and(Evidence.missing(gaps));
   }
 
   private static List<Gap> missedTriggers(History history) {

@@ -2,10 +2,12 @@ package dev.ordeal.checkers.internal.restarts;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.NodeAnomalies;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.Crash;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
@@ -66,8 +68,8 @@ public final class FailedRestarts {
 
   private void note(FailedStart start, String why) {
     String text = "%s cannot start again, %s: it %s";
-    evidence =
-        evidence.and(Evidence.noting(text.formatted(start.node(), why, reasonAndLog(start))));
+    String note = text.formatted(start.node(), why, reasonAndLog(start));
+    evidence = evidence.and(Evidence.noting(NoteKind.CRASH, List.of(note)));
   }
 
   private static String reasonAndLog(FailedStart start) {
@@ -108,6 +110,19 @@ public final class FailedRestarts {
         .or(() -> last(timeline.faults().stream().filter(one -> one.targets().mayAffect(node))));
   }
 
+  /** Returns the node's first crash by itself, unless a fault explains it or crashed it before. */
+  private Optional<Crash> ownCrash(String node) {
+    return Crash.in(timeline).stream()
+        .filter(crash -> crash.report().node().equals(node) && crash.cause().isEmpty())
+        .filter(
+            crash -> faultsOn(node).noneMatch(fault -> fault.isCrash() && !isLater(fault, crash)))
+        .findFirst();
+  }
+
+  private static boolean isLater(AppliedFault fault, Crash crash) {
+    return fault.isCrash() && fault.began().time() > crash.time();
+  }
+
   private static Optional<AppliedFault> last(Stream<AppliedFault> faults) {
     return faults.reduce((earlier, later) -> later);
   }
@@ -118,16 +133,23 @@ public final class FailedRestarts {
 
   private Anomaly anomaly(FailedStart start) {
     History history = timeline.history();
-    var crash = crash(start.node());
+    var own = ownCrash(start.node());
+    var crash = crash(start.node()).filter(fault -> own.isEmpty() || isLater(fault, own.get()));
     var witness = new ArrayList<Op>();
     crash.ifPresent(fault -> witness.add(fault.injection()));
-    witness.add(history.get(FinalHeal.position(history).orElseThrow()));
+    FinalHeal.reports(history).forEach(report -> witness.add(history.get(report)));
     var because =
         new StringBuilder(
             "%s cannot start again%s, although every fault is healed: it %s"
                 .formatted(
                     start.node(),
-                    crash.map(fault -> " after " + describe(fault)).orElse(""),
+                    crash
+                        .map(fault -> " after " + describe(fault))
+                        .or(
+                            () ->
+                                own.map(
+                                    one -> " after it crashed at " + Notation.moment(one.time())))
+                        .orElse(""),
                     start.reason()));
     because.append(start.log().isEmpty() ? "" : "; its log ends:");
     start.log().forEach(line -> because.append("\n| ").append(line));

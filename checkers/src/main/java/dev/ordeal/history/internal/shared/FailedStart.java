@@ -37,14 +37,11 @@ public record FailedStart(
     alsoDown = List.copyOf(alsoDown);
   }
 
-  /** Returns the failed starts that the final heal recorded; none for older runs. */
+  /** Returns the failed starts that a run recorded; none for older runs. */
   public static List<FailedStart> in(History history) {
-    var heal = FinalHeal.position(history);
     var found = new ArrayList<FailedStart>();
-    if (heal.isPresent()
-        && history.value(heal.getAsInt()) instanceof Map<?, ?> value
-        && value.get(KEY) instanceof List<?> entries) {
-      for (Object entry : entries) {
+    for (int report : FinalHeal.reports(history)) {
+      for (Object entry : FinalHeal.entries(history, report, KEY)) {
         if (entry instanceof Map<?, ?> data && data.get("node") instanceof String node) {
           found.add(parse(node, data));
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param recovery the longest duration of the final phase
  */
 public record FinalHeal(List<String> nodes, Duration recovery) {
+  /**
+   * The function of the nemesis op that follows the final phase if a node crashed in it. It neither
+   * injects nor heals.
+   */
+  public static final String LATE_REPORT = "node-report";
+
   private static final String NODES = "clients";
   private static final String RECOVERY = "recovery-ms";
   private static final Duration LONGEST_STABILITY = Duration.ofSeconds(2);
@@ -33,12 +40,27 @@ public record FinalHeal(List<String> nodes, Duration recovery) {
   /** Returns the position of the final heal's completion: the last op of the nemesis, if a heal. */
   public static OptionalInt position(History history) {
     for (int at = history.size() - 1; at >= 0; at--) {
-      if (history.process(at) == Op.NEMESIS) {
+      if (history.process(at) == Op.NEMESIS && !history.f(at).equals(LATE_REPORT)) {
         boolean heals = history.type(at) == Op.Type.INFO && history.f(at).equals("heal");
         return heals ? OptionalInt.of(at) : OptionalInt.empty();
       }
     }
     return OptionalInt.empty();
+  }
+
+  /** Returns the positions of the completions that report on nodes: the heal's, and a late one. */
+  public static List<Integer> reports(History history) {
+    return IntStream.range(position(history).orElse(history.size()), history.size())
+        .filter(at -> history.process(at) == Op.NEMESIS && history.type(at).completes())
+        .boxed()
+        .toList();
+  }
+
+  /** Returns the list under a key of one of the {@link #reports}; empty if there is none. */
+  public static List<?> entries(History history, int report, String key) {
+    return history.value(report) instanceof Map<?, ?> value && value.get(key) instanceof List<?> all
+        ? all
+        : List.of();
   }
 
   /** Returns what the final heal recorded; empty for imported histories and older runs. */

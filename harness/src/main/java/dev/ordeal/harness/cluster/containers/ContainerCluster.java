@@ -264,7 +264,7 @@ final class ContainerCluster extends RealCluster {
     var deaths = new ArrayList<String>();
     containers.values().stream()
         .filter(container -> !container.engine().isLost())
-        .forEach(container -> deaths.addAll(container.unaskedDeaths()));
+        .forEach(container -> container.unaskedDeaths().forEach(one -> deaths.add(one.text())));
     deaths.replaceAll(death -> death + hint(death));
     return List.copyOf(deaths);
   }

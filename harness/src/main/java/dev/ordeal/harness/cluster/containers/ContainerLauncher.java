@@ -2,6 +2,7 @@ package dev.ordeal.harness.cluster.containers;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeLauncher;
 import dev.ordeal.harness.internal.packets.PacketNetwork;
 import dev.ordeal.harness.internal.ports.Listening;
@@ -73,6 +74,18 @@ final class ContainerLauncher extends NodeLauncher {
   public void exited(Node node) {
     cluster.process(node).finishLog();
     cluster.disconnect(node);
+  }
+
+  /** Nothing is known of a node whose machine is lost. */
+  @Override
+  public boolean isDead(Node node) {
+    return !cluster.process(node).engine().isLost() && !alive(node);
+  }
+
+  @Override
+  public List<Death> deaths(Node node) {
+    var container = cluster.process(node);
+    return container.engine().isLost() ? List.of() : container.unaskedDeaths();
   }
 
   @Override

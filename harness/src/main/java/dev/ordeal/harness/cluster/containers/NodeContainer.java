@@ -7,9 +7,13 @@ import com.github.dockerjava.api.model.HostConfig;
 import dev.ordeal.harness.cluster.LastWords;
 import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.packets.NetworkNamespace;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +34,7 @@ final class NodeContainer {
   private final String name;
   private final Supplier<GenericContainer<?>> make;
   private final ContainerLog log;
-  private final List<String> unaskedDeaths = new ArrayList<>();
+  private final List<Death> unaskedDeaths = new ArrayList<>();
   private GenericContainer<?> container;
   private int starts;
   private boolean wasReady;
@@ -177,8 +181,8 @@ final class NodeContainer {
     return starts > 1;
   }
 
-  /** A line for each of its ends, after it had got ready, that nobody asked for. */
-  synchronized List<String> unaskedDeaths() {
+  /** Returns each of its ends, after it was ready, that nothing had requested. */
+  synchronized List<Death> unaskedDeaths() {
     noteDeath();
     return List.copyOf(unaskedDeaths);
   }
@@ -190,8 +194,21 @@ final class NodeContainer {
               how -> {
                 wasReady = false;
                 log.finish();
-                unaskedDeaths.add(LastWords.of(name, how, log.tail(LastWords.TAIL_LINES)));
+                unaskedDeaths.add(
+                    new Death(name, finishedAt(), how, log.tail(LastWords.TAIL_LINES)));
               });
+    }
+  }
+
+  /** Returns when the engine saw it end, or else the present time. */
+  private Instant finishedAt() {
+    try {
+      return state()
+          .map(InspectContainerResponse.ContainerState::getFinishedAt)
+          .map(text -> OffsetDateTime.parse(text).toInstant())
+          .orElseGet(Instant::now);
+    } catch (DateTimeParseException unknown) {
+      return Instant.now();
     }
   }
 

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Pressure.Pressed;
 import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
 import dev.ordeal.harness.internal.reaper.SharedMemory;
@@ -13,6 +14,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +51,8 @@ final class NodeProcess {
   private boolean killSent;
   private boolean endWanted;
   private boolean wasReady;
-  private final List<String> unaskedDeaths = new ArrayList<>();
+  private CompletableFuture<Instant> exitedAt = new CompletableFuture<>();
+  private final List<Death> unaskedDeaths = new ArrayList<>();
 
   NodeProcess(Path logFile) {
     this.log = new NodeLog(logFile);
@@ -77,6 +80,7 @@ final class NodeProcess {
     try {
       var child = builder.start();
       process = child;
+      exitedAt = child.onExit().thenApply(ended -> Instant.now());
       var handle = child.toHandle();
       REAPER.watch(handle);
       child.onExit().thenRun(() -> REAPER.forget(handle));
@@ -271,8 +275,8 @@ final class NodeProcess {
     sharedMemory.remove();
   }
 
-  /** A line for each of its ends, after it had got ready, that nobody asked for. */
-  synchronized List<String> unaskedDeaths(String name) {
+  /** Returns each of its ends, after it was ready, that nothing had requested. */
+  synchronized List<Death> unaskedDeaths(String name) {
     noteDeath(name);
     return List.copyOf(unaskedDeaths);
   }
@@ -285,7 +289,8 @@ final class NodeProcess {
         .ifPresent(
             how -> {
               wasReady = false;
-              unaskedDeaths.add(LastWords.of(name, how, log.tail(startedAt, LastWords.TAIL_LINES)));
+              var lines = log.tail(startedAt, LastWords.TAIL_LINES);
+              unaskedDeaths.add(new Death(name, exitedAt.getNow(Instant.now()), how, lines));
             });
   }
 

@@ -245,7 +245,8 @@ final class ProcessCluster extends RealCluster {
   @Override
   public List<String> unasked() {
     var deaths = new ArrayList<String>();
-    processes.forEach((name, process) -> deaths.addAll(process.unaskedDeaths(name)));
+    processes.forEach(
+        (name, process) -> process.unaskedDeaths(name).forEach(one -> deaths.add(one.text())));
     deaths.replaceAll(death -> death + hint(death));
     return List.copyOf(deaths);
   }

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster.processes;
 
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeLauncher;
 import dev.ordeal.harness.internal.ports.Listening;
 import java.util.List;
@@ -75,12 +76,23 @@ final class ProcessLauncher extends NodeLauncher {
     return isTaken;
   }
 
+  /** Closed connections block a port for a node that does not set {@code SO_REUSEADDR}. */
+  @Override
+  public boolean isHeldUp(Node node) {
+    return cluster.process(node).portTaken()
+        && !homes.allOf(node.name()).stream().allMatch(Listening::isFree);
+  }
+
+  /** A node that runs holds its ports itself. Its log alone never decides. */
   @Override
   public Optional<String> harnessTrouble(Node node) {
-    return cluster.process(node).portTaken()
-            && !homes.allOf(node.name()).stream().allMatch(Listening::isFree)
-        ? Optional.of("one of its ports is in use")
-        : super.harnessTrouble(node);
+    boolean isBlocked = !alive(node) && (obstacle(node).isPresent() || isHeldUp(node));
+    return isBlocked ? Optional.of("one of its ports is in use") : super.harnessTrouble(node);
+  }
+
+  @Override
+  public List<Death> deaths(Node node) {
+    return cluster.process(node).unaskedDeaths(node.name());
   }
 
   @Override

@@ -4,9 +4,11 @@ import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.cluster.LastWords;
 import dev.ordeal.harness.cluster.Logs;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.history.internal.shared.NodeCrash;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,6 +41,10 @@ final class Member implements Node {
   private long startedAt;
   private @Nullable String restartCrash;
   private final Deque<String> tail = new ArrayDeque<>();
+
+  private final List<Thrown> crashes = new ArrayList<>();
+
+  private record Thrown(long time, String what, List<String> log) {}
 
   /** The program threw from its {@code start} method. */
   static final class CrashAtStart extends IllegalStateException {
@@ -129,6 +135,17 @@ final class Member implements Node {
     return Optional.ofNullable(restartCrash);
   }
 
+  /** Returns and forgets its crashes, apart from those of a restart. */
+  List<NodeCrash> takeCrashes() {
+    var taken = new ArrayList<NodeCrash>();
+    for (Thrown one : crashes) {
+      var ago = Duration.ofNanos(cluster.now() - one.time());
+      taken.add(NodeCrash.of(name, ago, "threw " + one.what(), one.log()));
+    }
+    crashes.clear();
+    return taken;
+  }
+
   Logs.Following follow(Consumer<String> line) {
     // One who follows twice is two who follow.
     Consumer<String> told = line::accept;
@@ -157,6 +174,8 @@ final class Member implements Node {
   void crash(Throwable cause) {
     if (life != null && lives > 1 && cluster.now() - startedAt <= START_NANOS) {
       restartCrash = "crashed while it started: " + cause;
+    } else if (life != null) {
+      crashes.add(new Thrown(cluster.now(), cause.toString(), tail()));
     }
     end("crash: " + trace(cause));
   }

@@ -4,7 +4,9 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.NodeCrash;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the simulated nodes that still crash at their restart when every fault is healed. */
@@ -55,6 +57,18 @@ final class SimulatedRestarts implements Supervision {
                     .map(
                         why -> new FailedStart(one.name(), true, why, one.tail(), alsoDown, false)))
         .toList();
+  }
+
+  @Override
+  public boolean seesCrashes() {
+    return true;
+  }
+
+  @Override
+  public List<NodeCrash> newCrashes() {
+    var crashes = new ArrayList<NodeCrash>();
+    cluster.nodes().forEach(node -> crashes.addAll(cluster.member(node).takeCrashes()));
+    return crashes;
   }
 
   @Override

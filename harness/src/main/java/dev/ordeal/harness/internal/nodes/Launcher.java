@@ -21,6 +21,26 @@ public interface Launcher {
   /** Returns whether the node's process exists. */
   boolean alive(Node node);
 
+  /** Returns whether the node's process is known to have ended. */
+  default boolean isDead(Node node) {
+    return !alive(node);
+  }
+
+  /** Returns whether the backend sees a node crash. */
+  default boolean seesCrashes() {
+    return false;
+  }
+
+  /** Returns all ends of the node that nothing had requested, in order. */
+  default List<Death> deaths(Node node) {
+    return List.of();
+  }
+
+  /** Returns whether the last launch may have failed for a cause that soon ends by itself. */
+  default boolean isHeldUp(Node node) {
+    return false;
+  }
+
   /** Returns how the node's process ended, if it is known to have: "ended with exit code 3". */
   Optional<String> end(Node node);
 

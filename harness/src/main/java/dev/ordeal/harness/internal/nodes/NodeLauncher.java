@@ -44,6 +44,11 @@ public abstract class NodeLauncher implements Launcher {
   }
 
   @Override
+  public final boolean seesCrashes() {
+    return true;
+  }
+
+  @Override
   public final boolean alive(Node node) {
     return cluster.alive(node);
   }

@@ -20,6 +20,9 @@ final class NodeStart {
   private static final long PROBATION = Duration.ofSeconds(3).toNanos();
   private static final int RELOCATIONS = 4;
 
+  /** Linux keeps a closed connection, and so its port, for 60 s. */
+  private static final long LONGEST_HOLDUP = Duration.ofSeconds(65).toNanos();
+
   /** The occasion of a start. */
   enum Mode {
     /** An exit is retried only while another node's start may remove its cause. */
@@ -65,10 +68,6 @@ final class NodeStart {
 
   Node node() {
     return node;
-  }
-
-  Mode mode() {
-    return mode;
   }
 
   CompletableFuture<Optional<StartFailure>> result() {
@@ -132,6 +131,7 @@ final class NodeStart {
     boolean isLaunched = mode == Mode.FIRST || launcher.alive(node);
     long backoff = FIRST_BACKOFF;
     int relocations = 0;
+    boolean hasWaited = false;
     for (; isLaunched || launch(); isLaunched = false) {
       long launched = isLaunched ? began : System.nanoTime();
       var exit = awaitReady(launched);
@@ -140,12 +140,31 @@ final class NodeStart {
       }
       if (mode == Mode.FIRST && relocations < RELOCATIONS && launcher.relocate(node)) {
         relocations++;
+      } else if (mode != Mode.FIRST && !hasWaited && launcher.isHeldUp(node)) {
+        hasWaited = true;
+        awaitEndOfHoldup();
       } else {
         lastExit = new Exit(launched, failure(Kind.EXITED, exit.get()));
         backOff(backoff);
         backoff = Math.min(LONGEST_BACKOFF, 2 * backoff);
       }
     }
+  }
+
+  /** Only a launch without that cause shows whether the node itself is at fault. */
+  private void awaitEndOfHoldup() {
+    lastExit = null;
+    long from = System.nanoTime();
+    while (isPending() && System.nanoTime() - from < LONGEST_HOLDUP && launcher.isHeldUp(node)) {
+      Waiting.pause(Duration.ofNanos(FIRST_BACKOFF));
+    }
+  }
+
+  /** Returns the failure of a node that this start made ready, and that has died since. */
+  StartFailure diedInFinalPhase() {
+    launcher.exited(node);
+    String end = launcher.end(node).orElse("ended");
+    return failure(Kind.EXITED, end + " in the final phase, after the final heal had started it");
   }
 
   /** Returns whether the node was launched. */

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.harness.cluster.LastWords;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
@@ -7,18 +8,24 @@ import dev.ordeal.harness.internal.nodes.NodeStart.Mode;
 import dev.ordeal.harness.internal.nodes.StartFailure.Kind;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.NodeCrash;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The lifecycle of the real nodes of one cluster, whatever the backend. All nodes of a request are
@@ -34,6 +41,12 @@ public final class Supervisor implements Supervision {
 
   /** The latest start of each node that should be up. A node that was ended on purpose has none. */
   private final Map<String, NodeStart> starts = new ConcurrentSkipListMap<>();
+
+  /** The starts that were over when the final heal began. */
+  private Set<NodeStart> beforeFinalHeal = Set.of();
+
+  /** How many deaths of each node {@link #newCrashes} has returned. */
+  private final Map<String, Integer> reported = new ConcurrentHashMap<>();
 
   private boolean closed;
 
@@ -108,18 +121,67 @@ public final class Supervisor implements Supervision {
   public synchronized void beginFinalHeal(Duration recovery) {
     if (!timer.isFinalHeal()) {
       timer.beginFinalHeal(recovery);
+      beforeFinalHeal =
+          starts.values().stream().filter(one -> !one.isPending()).collect(Collectors.toSet());
       starts.values().stream()
           .filter(start -> start.failure().isPresent())
           .forEach(start -> begin(start.node(), Mode.RESTART));
-      reviveDead();
+      revive(dead());
     }
   }
 
   @Override
   public List<FailedStart> settle() {
     await(List.copyOf(starts.values()));
-    reviveDead();
-    var failures = await(List.copyOf(starts.values()));
+    revive(dead());
+    return failedStarts(await(List.copyOf(starts.values())));
+  }
+
+  @Override
+  public List<FailedStart> settleAfterFinalPhase() {
+    var failures = new ArrayList<StartFailure>();
+    var revived = new ArrayList<NodeStart>();
+    for (NodeStart start : dead()) {
+      if (isOfFinalHeal(start)) {
+        failures.add(start.diedInFinalPhase());
+      } else {
+        revived.add(begin(start.node(), Mode.REVIVAL));
+      }
+    }
+    failures.addAll(await(revived));
+    return failedStarts(failures);
+  }
+
+  private synchronized boolean isOfFinalHeal(NodeStart start) {
+    return !beforeFinalHeal.contains(start);
+  }
+
+  @Override
+  public boolean seesCrashes() {
+    return launcher.seesCrashes();
+  }
+
+  @Override
+  public List<NodeCrash> newCrashes() {
+    var deaths = new ArrayList<Death>();
+    for (Node node : nodes.get()) {
+      var all = launcher.deaths(node);
+      all.stream().skip(reported.getOrDefault(node.name(), 0)).forEach(deaths::add);
+      reported.merge(node.name(), all.size(), Math::max);
+    }
+    var now = Instant.now();
+    return deaths.stream()
+        .map(
+            one ->
+                NodeCrash.of(
+                    one.node(),
+                    Duration.between(one.at(), now),
+                    one.how(),
+                    LastWords.last(LastWords.TAIL_LINES, one.log())))
+        .toList();
+  }
+
+  private List<FailedStart> failedStarts(List<StartFailure> failures) {
     raise(ofHarness(failures), IllegalStateException::new);
     var failed = failures.stream().map(StartFailure::node).toList();
     var alsoDown =
@@ -146,13 +208,16 @@ public final class Supervisor implements Supervision {
     timer.endTrial();
   }
 
-  /** Starts the nodes that became ready after a restart, and then died. */
-  private synchronized void reviveDead() {
-    starts.values().stream()
-        .filter(start -> start.mode() == Mode.RESTART)
+  /** Returns the starts of the nodes that became ready, and then died. */
+  private List<NodeStart> dead() {
+    return starts.values().stream()
         .filter(start -> !start.isPending() && start.failure().isEmpty())
-        .filter(start -> !launcher.alive(start.node()))
-        .forEach(start -> begin(start.node(), Mode.REVIVAL));
+        .filter(start -> launcher.isDead(start.node()))
+        .toList();
+  }
+
+  private void revive(List<NodeStart> dead) {
+    dead.forEach(start -> begin(start.node(), Mode.REVIVAL));
   }
 
   private synchronized NodeStart ensureStarted(Node node) {

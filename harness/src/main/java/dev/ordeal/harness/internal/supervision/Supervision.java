@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.supervision;
 
 import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.NodeCrash;
 import java.time.Duration;
 import java.util.List;
 
@@ -24,6 +25,20 @@ public interface Supervision {
    * @throws IllegalStateException if the harness is why a node cannot start
    */
   List<FailedStart> settle();
+
+  /**
+   * Like {@link #settle}, after the final phase. A node that the final heal started and that has
+   * died since has failed, and is not started again.
+   */
+  default List<FailedStart> settleAfterFinalPhase() {
+    return List.of();
+  }
+
+  /** Returns whether the backend sees a node crash. */
+  boolean seesCrashes();
+
+  /** Returns the crashes of nodes by themselves that no earlier call has returned. */
+  List<NodeCrash> newCrashes();
 
   /** Ends the trial; the cluster may serve another one. */
   void endTrial();

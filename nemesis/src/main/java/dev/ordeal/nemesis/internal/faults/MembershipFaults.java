@@ -23,11 +23,11 @@ import java.util.Set;
 public final class MembershipFaults {
   /** Members leave, and join again. */
   public static final FaultKind LEAVE =
-      FaultKind.of("leave targets", "rejoin", () -> new Change("let leave", false, false));
+      FaultKind.of("leave targets", "rejoin", () -> new Change("remove", false, false));
 
   /** Nodes that are no members join, and leave again. */
   public static final FaultKind JOIN =
-      FaultKind.of("join targets", "unjoin", () -> new Change("let join", true, false));
+      FaultKind.of("join targets", "unjoin", () -> new Change("add", true, false));
 
   /** Members leave and lose all they know; new ones join. */
   public static final FaultKind REPLACE =

@@ -54,13 +54,17 @@ public final class PowerFaults {
 
     @Override
     public Effect inject(Parameters parameters, Cluster cluster, Undo undo) throws Exception {
-      boolean isOnlyKill = cluster.capability(Disks.class).isEmpty() || bypassesDisks(cluster);
+      boolean hasDisks = cluster.capability(Disks.class).isPresent();
+      boolean isOnlyKill = !hasDisks || bypassesDisks(cluster);
       var effect = ending.inject(parameters, cluster, undo);
       if (!isOnlyKill) {
         return effect;
       }
       var done = new LinkedHashMap<>(effect.done());
       done.put("applied-as", ProcessFaults.KILL.name());
+      if (hasDisks) {
+        done.put("disks", "unused");
+      }
       return new Effect(done, effect.bite());
     }
   }

@@ -69,6 +69,11 @@ public record AppliedFault(
     return NemesisValue.of(injection.value()).isAppliedAsKill();
   }
 
+  /** Returns whether it was only a kill because no node had data on its faulty disk. */
+  public boolean foundDisksUnused() {
+    return NemesisValue.of(injection.value()).foundDisksUnused();
+  }
+
   /** Returns whether the backend could not observe if the system used the disturbed links. */
   public boolean isTrafficUnverified() {
     return NemesisValue.of(injection.value()).isTrafficUnverified();

@@ -62,6 +62,10 @@ public final class NemesisValue {
     return "kill".equals(fields.get("applied-as"));
   }
 
+  boolean foundDisksUnused() {
+    return "unused".equals(fields.get("disks"));
+  }
+
   boolean isTrafficUnverified() {
     return "traffic".equals(fields.get("unverified"));
   }

@@ -1,12 +1,14 @@
 package dev.ordeal.checkers.timeline.internal.shared;
 
+import dev.ordeal.history.internal.shared.FinalHeal;
 import java.util.Set;
 
 /** The functions of the nemesis that record a plan's progress, and neither inject nor heal. */
 public final class PlanMarks {
   static final String SKIP = "skip";
 
-  private static final Set<String> ALL = Set.of("phase", "watch", "unwatch", "hit", SKIP);
+  private static final Set<String> ALL =
+      Set.of("phase", "watch", "unwatch", "hit", SKIP, FinalHeal.LATE_REPORT);
 
   private PlanMarks() {}
 

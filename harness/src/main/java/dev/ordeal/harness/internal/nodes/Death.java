@@ -1,0 +1,23 @@
+package dev.ordeal.harness.internal.nodes;
+
+import dev.ordeal.harness.cluster.LastWords;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The end of a node that was ready, which nothing had requested.
+ *
+ * @param how completes a sentence that begins with the node's name
+ * @param log the end of its log
+ */
+public record Death(String node, Instant at, String how, List<String> log) {
+  /** Copies the log. */
+  public Death {
+    log = List.copyOf(log);
+  }
+
+  /** Returns one line for the user. */
+  public String text() {
+    return LastWords.of(node, how, log);
+  }
+}
