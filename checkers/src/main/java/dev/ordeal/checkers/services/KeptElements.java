@@ -9,6 +9,7 @@ import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.Notation;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -58,8 +59,11 @@ record KeptElements(
       return finalState.deciding().undecided("whether anything is lost", read + " succeeded");
     }
     String reason = "all that was acknowledged is there, once";
+    var stats = new LinkedHashMap<String, Long>();
+    stats.put("elements", (long) sources.all().size());
+    stats.put("acknowledged", adds.stream().filter(ClientOperation::isOk).count());
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), Map.of(), Map.of())
-        .withStats(Map.of("elements", (long) sources.all().size()));
+        .withStats(stats);
   }
 
   /** What one read finds that cannot be there, or not so often. */

@@ -45,6 +45,13 @@ class ServiceCheckersTest {
     return Checkers.named(checker).orElseThrow().check(History.parse(text.toString()));
   }
 
+  @Test
+  void the_certificate_of_a_set_counts_acknowledged_elements_apart_from_attempts() {
+    assertThat(judged("set-durable", "add 1; add 2 > no; add 3 > no; read > [1]").stats())
+        .containsEntry("elements", 3L)
+        .containsEntry("acknowledged", 1L);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "set-durable, lost-element, add 1; add 2; read > [1]",
