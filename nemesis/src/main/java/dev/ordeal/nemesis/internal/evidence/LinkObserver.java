@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LinkObserver {
   private static final Duration INTERVAL = Duration.ofMillis(100);
+  private static final Duration CHECK_LIMIT = Duration.ofSeconds(2);
   private static final Bite CUT_SHORT =
       new Bite(false, "the probe had not finished yet; let the fault last longer");
   private static final Bite MASKED =
@@ -39,6 +41,9 @@ public final class LinkObserver {
   private Traffic.@Nullable Ear ear;
   private State state = new State(CUT_SHORT, Stage.PROBING);
   private boolean isOver;
+
+  /** Whether a probe got its replies before the heal, and they are still being checked. */
+  private boolean isChecking;
 
   private enum Stage {
     PROBING,
@@ -86,7 +91,12 @@ public final class LinkObserver {
 
   private void look() {
     if (state().stage() == Stage.PROBING) {
-      record(probe.again(claim).map(this::checked).orElse(new State(MASKED, Stage.PROBING)));
+      try {
+        var probed = probe.again(claim, this::beginCheck);
+        record(probed.map(this::checked).orElse(new State(MASKED, Stage.PROBING)));
+      } finally {
+        endCheck();
+      }
     }
     if (ear != null && isOpen()) {
       var used = new HashSet<>(ear.heard());
@@ -109,8 +119,29 @@ public final class LinkObserver {
     return new State(new Bite(false, how), Stage.LISTENING);
   }
 
+  private synchronized void beginCheck() {
+    isChecking = !isOver;
+  }
+
+  private synchronized void endCheck() {
+    isChecking = false;
+    notifyAll();
+  }
+
+  private synchronized State stateAfterCheck() {
+    long deadline = System.nanoTime() + CHECK_LIMIT.toNanos();
+    try {
+      for (long left; isChecking && (left = deadline - System.nanoTime()) > 0; ) {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      }
+    } catch (InterruptedException early) {
+      Thread.currentThread().interrupt();
+    }
+    return state;
+  }
+
   private synchronized void record(State next) {
-    if (!isOver) {
+    if (!isOver || isChecking) {
       state = next;
     }
   }
@@ -144,9 +175,9 @@ public final class LinkObserver {
     repetition.end();
   }
 
-  /** Returns the result after {@link #end}. */
+  /** Returns the result once the links are restored; replies that came in time still count. */
   public Bite result() {
-    var last = state();
+    var last = stateAfterCheck();
     return last.stage() == Stage.LISTENING ? new Bite(false, traffic.silence(links)) : last.seen();
   }
 }

@@ -187,8 +187,10 @@ public final class LinkProbe {
   /**
    * The second look. Returns empty if each link that answered before is disturbed by another fault
    * too, or leads to an unresponsive node.
+   *
+   * @param onReplies called when the links have been probed; the rest does not need the fault
    */
-  Optional<Bite> again(DisturbedLinks.Claim claim) {
+  Optional<Bite> again(DisturbedLinks.Claim claim, Runnable onReplies) {
     var answered = disturbed.stream().filter(this::answeredBefore).toList();
     if (answered.isEmpty()) {
       return Optional.of(told(List.of(), Optional.empty()));
@@ -200,6 +202,7 @@ public final class LinkProbe {
       return Optional.empty();
     }
     var after = slowest(replies(patience));
+    onReplies.run();
     var own = answered.stream().filter(link -> !claim.isShared(link)).toList();
     var stillResponsive = responsive(ends);
     var usable = own.stream().filter(link -> stillResponsive.contains(link.to())).toList();

@@ -55,8 +55,9 @@ public final class LinkFaults {
       FaultKind.of("reset shape", "heal-reset", does("reset links", any -> new Resetting()));
 
   /**
-   * An injection waits for its probe until this long after its start. The heal follows the
-   * injection, so this lets a probe see a very short fault, and delays the heal of no longer one.
+   * An injection waits for its probe at most this long once the fault is active. The heal follows
+   * the injection, so this lets a probe see a very short fault, and delays the heal of no longer
+   * one.
    */
   private static final Duration PROBE_WAIT = Duration.ofMillis(500);
 
@@ -107,7 +108,7 @@ public final class LinkFaults {
     @Override
     public Effect inject(Parameters parameters, Cluster cluster, Undo undo)
         throws InterruptedException {
-      long start = System.nanoTime();
+
       var network = Capabilities.require(cluster, Network.class, what);
       boolean isSilenceMeant = parameters.has(TRAFFIC);
       var traffic = isSilenceMeant ? LinkTraffic.ignored() : LinkTraffic.shortlyBefore(cluster);
@@ -125,7 +126,7 @@ public final class LinkFaults {
       }
       var observer = new LinkObserver(cluster, probe, claim, traffic);
       undo.add(observer::end);
-      observer.begin(PROBE_WAIT.minusNanos(System.nanoTime() - start));
+      observer.begin(PROBE_WAIT);
       var decided = observer.decided();
       if (decided.isEmpty()) {
         undo.biteAtHeal(observer::result);
