@@ -1,6 +1,8 @@
 package dev.ordeal.checkers;
 
 import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What clients hold for a time only, as data: a lock, a session, an office.
@@ -22,6 +24,11 @@ public record Lease(String what, String gained, String returned, Duration length
     if (length.isNegative()) {
       throw new IllegalArgumentException("a lease of " + length + ": give it more than 0");
     }
+  }
+
+  /** Returns whether the input of a release is marked with {@link #NON_HOLDER}. */
+  public static boolean isByNonHolder(@Nullable Object input) {
+    return input instanceof Map<?, ?> fields && fields.containsKey(NON_HOLDER);
   }
 
   /** The same, which lasts so long. */

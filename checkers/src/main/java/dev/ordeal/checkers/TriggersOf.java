@@ -1,15 +1,14 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.timeline.internal.shared.Moment;
 import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a plan of faults waited for, and whether it happened, as the ops of the nemesis tell: each
@@ -17,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * that it did.
  */
 public final class TriggersOf {
-
-  private static final String WATCH = "watch";
-  private static final String HIT = "hit";
 
   private TriggersOf() {}
 
@@ -51,38 +47,22 @@ public final class TriggersOf {
 
   /** Whether the nemesis only says by this that it waits for something, or that it came. */
   public static boolean isTrigger(String f) {
-    return f.equals(WATCH) || f.equals(HIT);
+    return PlanMarks.isTrigger(f);
   }
 
   /** What was waited for in a trial, in the order in which that began. */
   public static List<Trigger> history(History history) {
-    var watches = new LinkedHashMap<List<String>, Set<String>>();
-    var hits = new LinkedHashMap<String, Long>();
-    for (int at = 0; at < history.size(); at++) {
-      if (history.process(at) != Op.NEMESIS || !history.type(at).completes()) {
-        continue;
-      }
-      String f = history.f(at);
-      if (f.equals(WATCH)) {
-        Op op = history.get(at);
-        var what = List.of(text(op, "when"), text(op, "plan"));
-        watches.computeIfAbsent(what, none -> new LinkedHashSet<>()).add(text(op, "id"));
-      } else if (f.equals(HIT)) {
-        hits.putIfAbsent(text(history.get(at), "id"), history.time(at));
-      }
+    var alike = new LinkedHashMap<List<String>, List<Moment>>();
+    for (var watch : FaultTimeline.of(history, Map.of()).watches()) {
+      var what = List.of(watch.condition(), watch.plan());
+      alike.computeIfAbsent(what, any -> new ArrayList<>()).add(watch.hit());
     }
     var triggers = new ArrayList<Trigger>();
-    watches.forEach(
-        (what, ids) -> {
-          var times = new ArrayList<Long>();
-          ids.stream().filter(hits::containsKey).forEach(id -> times.add(hits.get(id)));
-          triggers.add(new Trigger(what.get(0), what.get(1), ids.size(), times));
+    alike.forEach(
+        (what, hits) -> {
+          var times = hits.stream().filter(Moment::happened).map(Moment::time).toList();
+          triggers.add(new Trigger(what.get(0), what.get(1), hits.size(), times));
         });
     return triggers;
-  }
-
-  private static String text(Op op, String key) {
-    @Nullable Object value = op.value() instanceof Map<?, ?> map ? map.get(key) : null;
-    return String.valueOf(value);
   }
 }

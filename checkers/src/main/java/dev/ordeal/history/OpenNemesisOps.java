@@ -1,8 +1,8 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.internal.shared.NemesisIds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,17 +15,14 @@ final class OpenNemesisOps {
   private final List<Open> open = new ArrayList<>();
 
   void add(int position, Op invocation) {
-    open.add(new Open(position, invocation.f(), id(invocation)));
+    open.add(new Open(position, invocation.f(), NemesisIds.of(invocation)));
   }
 
   /** Returns the position of a completion's invocation, else of the oldest open one, else -1. */
   int invocationOf(Op completion) {
-    Object id = id(completion);
+
     var sameF = open.stream().filter(one -> one.f.equals(completion.f())).toList();
-    return sameF.stream()
-        .filter(one -> id != null && id.equals(one.id))
-        .findFirst()
-        .or(() -> sameF.stream().findFirst())
+    return NemesisIds.invocation(sameF, completion.value(), Open::id)
         .or(() -> open.stream().findFirst())
         .map(Open::position)
         .orElse(-1);
@@ -33,9 +30,5 @@ final class OpenNemesisOps {
 
   void remove(int position) {
     open.removeIf(one -> one.position == position);
-  }
-
-  private static @Nullable Object id(Op op) {
-    return op.value() instanceof Map<?, ?> value ? value.get("id") : null;
   }
 }

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.NemesisIds;
 import dev.ordeal.history.internal.shared.NodeCrash;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,11 +55,8 @@ final class NodeWatch implements AutoCloseable {
   private boolean isHealOf(Op op, Op injection) {
     return op.f().equals(Healing.HEAL)
         || (op.f().equals(heals.get(injection.f()))
-            && (id(op) == null || Objects.equals(id(op), id(injection))));
-  }
-
-  private static @Nullable Object id(Op op) {
-    return op.value() instanceof Map<?, ?> value ? value.get("id") : null;
+            && (NemesisIds.of(op) == null
+                || Objects.equals(NemesisIds.of(op), NemesisIds.of(injection))));
   }
 
   private void report() {

@@ -58,7 +58,7 @@ class LockClient implements Client {
 
   /** Returns whether an operation was made by {@link #nonHolderRelease}. */
   static boolean isMarked(Op op) {
-    return op.value() instanceof Map<?, ?> input && input.containsKey(Lease.NON_HOLDER);
+    return Lease.isByNonHolder(op.value());
   }
 
   @Override

@@ -24,9 +24,7 @@ final class NonHolderReleases {
   static boolean isMarked(History history, Op op) {
     return op.f().equals("release")
         && !op.isNemesis()
-        && (op.type() == Type.INVOKE ? op : history.invocation(op)).value()
-            instanceof Map<?, ?> input
-        && input.containsKey(Lease.NON_HOLDER);
+        && Lease.isByNonHolder((op.type() == Type.INVOKE ? op : history.invocation(op)).value());
   }
 
   /** Returns the history in which marked releases have failed. All positions stay the same. */

@@ -3,9 +3,9 @@ package dev.ordeal.history.formats;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.shared.NemesisIds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -40,14 +40,10 @@ final class ImportedNemesis {
   /** Returns the open op with this function and id, or else the oldest with this function. */
   private Optional<RecordedOp> reportedBy(RecordedOp report) {
     var candidates = open.stream().filter(one -> one.f().equals(report.f())).toList();
-    Object id = id(report);
-    return candidates.stream()
-        .filter(one -> id != null && id.equals(id(one)))
-        .findFirst()
-        .or(() -> candidates.stream().findFirst());
+    return NemesisIds.invocation(candidates, report.value(), ImportedNemesis::id);
   }
 
   private static @Nullable Object id(RecordedOp op) {
-    return op.value() instanceof Map<?, ?> value ? value.get("id") : null;
+    return NemesisIds.in(op.value());
   }
 }

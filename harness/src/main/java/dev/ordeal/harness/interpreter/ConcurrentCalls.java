@@ -1,6 +1,7 @@
 package dev.ordeal.harness.interpreter;
 
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.NemesisIds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * beside them, but completes after them, so that nothing of a fault follows the final heal.
  */
 final class ConcurrentCalls {
-  private static final String ID = "id";
 
   private final List<Call> open = new ArrayList<>();
   private Call.@Nullable Answer exclusive;
@@ -50,7 +50,8 @@ final class ConcurrentCalls {
 
   /** Returns the completion with the {@code id} of its invocation, which pairs the two. */
   static Op identified(Op completion, Op invocation) {
-    if (!(invocation.value() instanceof Map<?, ?> input) || input.get(ID) == null) {
+    Object id = NemesisIds.of(invocation);
+    if (id == null) {
       return completion;
     }
     var value = new LinkedHashMap<Object, @Nullable Object>();
@@ -59,7 +60,7 @@ final class ConcurrentCalls {
     } else if (completion.value() != null) {
       value.put("result", completion.value());
     }
-    value.put(ID, input.get(ID));
+    value.put(NemesisIds.KEY, id);
     return completion.withValue(value);
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.results.report;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.NemesisValue;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.NemesisIds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -73,7 +74,8 @@ final class NemesisOpText {
   }
 
   private static @Nullable Object healed(@Nullable Object one) {
-    return one instanceof Map<?, ?> map && map.get("id") != null ? map.get("id") : one;
+    Object id = NemesisIds.in(one);
+    return id == null ? one : id;
   }
 
   private static String shape(String name, List<String> sides, int width) {

@@ -29,6 +29,7 @@ class FaultReportTest {
       """;
 
   @TempDir private Path dir;
+  private String plan = "";
   private RunInfo info;
   private History history;
   private Conclusion conclusion;
@@ -50,7 +51,9 @@ class FaultReportTest {
             any.cluster(),
             any.concurrency(),
             any.timeLimit(),
-            new RunInfo.Faults(String.join("; and ", new TreeSet<>(kinds.keySet())), kinds),
+            new RunInfo.Faults(
+                plan.isEmpty() ? String.join("; and ", new TreeSet<>(kinds.keySet())) : plan,
+                kinds),
             any.expected(),
             any.options(),
             any.commit(),
@@ -82,6 +85,45 @@ class FaultReportTest {
     assertThat(ReportPage.render(info, history, Optional.of(conclusion), "", dir))
         .contains("\"bit\":true", "7 syncs")
         .doesNotContain("\"bit\":false", "no sync yet");
+  }
+
+  private static final String POWER_LOSS =
+      """
+      0s p0 invoke read
+      1s nemesis invoke power-loss {id a}
+      1s nemesis info   power-loss {nodes [n1], bit true, applied-as kill, disks unused}
+      2s nemesis invoke restore-power {id a}
+      2s nemesis info   restore-power {id a%s}
+      3s p0 ok read
+      3s p0 invoke read
+      4s p0 ok read
+      """;
+
+  private String everything(String ops) {
+    plan = "everything";
+    var kinds = Map.of("power-loss", "restore-power", "pause", "resume");
+    return run(kinds, ops + END.formatted(""), any -> Verdict.valid());
+  }
+
+  @Test
+  void hints_fit_a_short_run_of_everything_on_unused_disks() {
+    assertThat(everything(POWER_LOSS.formatted("")))
+        .contains("everything need about 180 s", "data folders were empty")
+        .contains("first ok after kill (instead of power-loss)")
+        .doesNotContain("withDisks()");
+  }
+
+  @Test
+  void more_time_is_no_cure_for_a_heal_that_failed() {
+    assertThat(everything(POWER_LOSS.formatted(", failed exited")))
+        .contains("fix the injection or heal that failed")
+        .doesNotContain("run for longer");
+  }
+
+  @Test
+  void a_question_of_a_probe_gets_no_full_stop() {
+    var ops = "1s nemesis invoke kill\n1s nemesis info kill {bit false, probe \"is it up?\"}\n";
+    assertThat(run("kill", "restart", ops + END.formatted(""))).contains("is it up? ");
   }
 
   private static final String KILLS =

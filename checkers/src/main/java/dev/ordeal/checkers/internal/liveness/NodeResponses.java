@@ -144,9 +144,7 @@ public final class NodeResponses {
 
   /** A client may complete a release by a non-holder without sending it to its node. */
   private boolean isUnheld(int at) {
-    return history.f(at).equals("release")
-        && history.value(at) instanceof Map<?, ?> input
-        && input.containsKey(Lease.NON_HOLDER);
+    return history.f(at).equals("release") && Lease.isByNonHolder(history.value(at));
   }
 
   /** Returns whether the node is a member of the cluster when no fault is active. */

@@ -26,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -104,10 +105,25 @@ final class RunningCluster implements Cluster {
   private final class RunningLauncher implements Launcher {
     private final Set<String> launched = ConcurrentHashMap.newKeySet();
 
+    /** Why the start action of a node failed, if its last one did. */
+    private final Map<String, String> failures = new ConcurrentHashMap<>();
+
+    /** A start action that throws is retried, like a process that exits. */
     @Override
     public void launch(Node node) {
-      launched.add(node.name());
-      processes.launch(node);
+      failures.remove(node.name());
+      try {
+        processes.launch(node);
+        launched.add(node.name());
+      } catch (IllegalStateException failure) {
+        failures.put(node.name(), String.valueOf(failure.getMessage()));
+      }
+    }
+
+    /** The node or the action itself may be at fault, so the system is not blamed. */
+    @Override
+    public Optional<String> harnessTrouble(Node node) {
+      return Optional.ofNullable(failures.get(node.name()));
     }
 
     @Override
@@ -117,12 +133,15 @@ final class RunningCluster implements Cluster {
 
     @Override
     public Optional<String> end(Node node) {
-      return Optional.empty();
+      return harnessTrouble(node).map(any -> "had an error in its start action");
     }
 
     /** A node may listen elsewhere after a restart. */
     @Override
     public boolean listens(Node node) {
+      if (failures.containsKey(node.name())) {
+        return false;
+      }
       var there = links;
       if (there != null && launched.contains(node.name())) {
         there.moved(node.name(), address(node.name()));

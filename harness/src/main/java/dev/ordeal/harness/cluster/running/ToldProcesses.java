@@ -99,7 +99,7 @@ final class ToldProcesses implements Processes {
     supervisor.start(nodes);
   }
 
-  /** Runs the user's action that starts a node; it is not repeated for a node that is slow. */
+  /** Runs the user's action that starts a node; it is repeated only if it throws. */
   synchronized void launch(Node node) {
     var way = down.get(node.name());
     if (way != null) {

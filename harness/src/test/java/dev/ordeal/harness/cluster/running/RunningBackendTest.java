@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import java.io.IOException;
@@ -62,6 +63,28 @@ class RunningBackendTest {
             "n1 was not ready within 0.05 s: its port 127.0.0.1:%d does not accept a connection;"
                 + " start it before the trial, or correct its address",
             port);
+  }
+
+  @Test
+  void a_start_action_that_throws_is_retried() throws Exception {
+    var starts = new AtomicInteger();
+    var backend =
+        RunningBackend.inThisJvm(1)
+            .kills(
+                node -> {},
+                node -> {
+                  if (starts.incrementAndGet() < 3) {
+                    throw new IOException("its dependency is down");
+                  }
+                });
+    try (var cluster = backend.open(site())) {
+      var processes = cluster.capability(Processes.class).orElseThrow();
+      var node = cluster.nodes().get(0);
+      processes.kill(node);
+      processes.start(node);
+      assertThat(processes.alive(node)).isTrue();
+      assertThat(starts).hasValue(3);
+    }
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param faults the faults that were applied, in the order in which they began
  * @param failures the injections and heals that failed, in the order in which they began
  * @param skips the turns of the plan that were dropped
+ * @param watches the times that the plan waited for a trigger, in the order in which they began
  * @param finalHeal the position of the completion of the last heal of everything; -1 if there is
  *     none, if it failed, or if an injection follows it
  */
@@ -22,10 +23,14 @@ public record FaultTimeline(
     List<AppliedFault> faults,
     List<FailedStep> failures,
     List<SkippedTurn> skips,
+    List<Watch> watches,
     int finalHeal) {
 
   /** A planned fault that was dropped, because the previous one was still being healed. */
   public record SkippedTurn(String kind, String id, Moment at) {}
+
+  /** One wait for a condition, after which a plan starts; {@code hit} may be never. */
+  public record Watch(String condition, String plan, Moment hit) {}
 
   /** Copies its parts. */
   public FaultTimeline {
@@ -33,6 +38,7 @@ public record FaultTimeline(
     faults = List.copyOf(faults);
     failures = List.copyOf(failures);
     skips = List.copyOf(skips);
+    watches = List.copyOf(watches);
   }
 
   /**

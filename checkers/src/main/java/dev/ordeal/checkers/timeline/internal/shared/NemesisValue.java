@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.timeline.internal.shared;
 
 import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
+import dev.ordeal.history.internal.shared.NemesisIds;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The value of a nemesis op. Its keys are a stored format, and only this class reads them. */
 public final class NemesisValue {
-  private static final String ID = "id";
+  private static final String ID = NemesisIds.KEY;
   private static final String LATE = "late-ms";
   private static final String EFFECT = "bit";
   private static final String PROBE = "probe";
@@ -77,6 +78,16 @@ public final class NemesisValue {
   /** Returns whether this is the input of an injection that one of Ordeal's plans made. */
   boolean isPlannedInjection() {
     return fields.containsKey(DRAW) && !id().isEmpty();
+  }
+
+  /** Returns what a trigger waits for, in the words of the plan. */
+  String condition() {
+    return text("when").orElse("");
+  }
+
+  /** Returns the plan that a trigger starts. */
+  String triggeredPlan() {
+    return text("plan").orElse("");
   }
 
   String skippedKind() {

@@ -7,10 +7,17 @@ import java.util.Set;
 public final class PlanMarks {
   static final String SKIP = "skip";
 
+  static final String WATCH = "watch";
+  static final String HIT = "hit";
   private static final Set<String> ALL =
-      Set.of("phase", "watch", "unwatch", "hit", SKIP, FinalHeal.LATE_REPORT);
+      Set.of("phase", WATCH, "unwatch", HIT, SKIP, FinalHeal.LATE_REPORT);
 
   private PlanMarks() {}
+
+  /** Returns whether this function marks that a trigger waits, or that it fired. */
+  public static boolean isTrigger(String f) {
+    return f.equals(WATCH) || f.equals(HIT);
+  }
 
   /** Returns whether this function of the nemesis is such a mark. */
   public static boolean isMark(String f) {

@@ -2,11 +2,13 @@ package dev.ordeal.checkers.timeline.internal.shared;
 
 import dev.ordeal.checkers.timeline.internal.shared.FailedStep.Type;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline.SkippedTurn;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline.Watch;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +23,8 @@ final class TimelineReader {
   private final List<AppliedFault> faults = new ArrayList<>();
   private final List<FailedStep> failures = new ArrayList<>();
   private final List<SkippedTurn> skips = new ArrayList<>();
+
+  private final Map<String, Watch> watches = new LinkedHashMap<>();
 
   /** The indexes of the faults that are not healed. */
   private final List<Integer> active = new ArrayList<>();
@@ -40,7 +44,13 @@ final class TimelineReader {
       }
     }
     return new FaultTimeline(
-        history, kinds, reader.faults, reader.failures, reader.skips, reader.finalHeal);
+        history,
+        kinds,
+        reader.faults,
+        reader.failures,
+        reader.skips,
+        List.copyOf(reader.watches.values()),
+        reader.finalHeal);
   }
 
   private void add(int invocation) {
@@ -54,8 +64,24 @@ final class TimelineReader {
       }
     } else if (f.equals(PlanMarks.SKIP)) {
       skips.add(new SkippedTurn(input.skippedKind(), input.id(), at(invocation)));
+    } else if (PlanMarks.isTrigger(f)) {
+      trigger(f, history.partner(invocation));
     } else if (!PlanMarks.isMark(f)) {
       heal(invocation, input, done);
+    }
+  }
+
+  private void trigger(String f, int done) {
+    if (done < 0) {
+      return;
+    }
+    var report = NemesisValue.of(history.value(done));
+    var known = watches.get(report.id());
+    if (f.equals(PlanMarks.WATCH)) {
+      var watch = new Watch(report.condition(), report.triggeredPlan(), Moment.NEVER);
+      watches.putIfAbsent(report.id(), watch);
+    } else if (known != null && !known.hit().happened()) {
+      watches.put(report.id(), new Watch(known.condition(), known.plan(), at(done)));
     }
   }
 
