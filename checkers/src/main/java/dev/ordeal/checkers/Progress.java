@@ -1,6 +1,7 @@
 package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.progress.ProgressExemptions;
 import dev.ordeal.checkers.timeline.internal.shared.NemesisValue;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.FailureCause;

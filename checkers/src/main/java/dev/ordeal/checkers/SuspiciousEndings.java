@@ -1,5 +1,7 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.internal.endings.Excerpts;
+import dev.ordeal.checkers.internal.endings.ReturnedValues;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -7,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +25,6 @@ public final class SuspiciousEndings {
 
   /** So many reads meet some of what was written, if anything was. */
   private static final int MANY = 20;
-
-  private static final int BRIEF = 2_000;
 
   private SuspiciousEndings() {}
 
@@ -48,16 +47,6 @@ public final class SuspiciousEndings {
     notes.addAll(endings.unknown());
     return new Evidence(Map.of(), Map.of(), List.of(), notes)
         .and(Evidence.noting(Evidence.NoteKind.OBSERVATION, endings.unsent().stream().toList()));
-  }
-
-  /** A value, or its beginning: notes are short. */
-  static String brief(@Nullable Object value) {
-    var text = String.valueOf(value);
-    return text.length() <= BRIEF ? text : text.substring(0, BRIEF) + "...";
-  }
-
-  static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
   }
 
   /** How operations ended, as far as they did. */
@@ -96,7 +85,11 @@ public final class SuspiciousEndings {
                           + " (%s): let them fail, as Outcomes.standard() does, lest they excuse a"
                           + " flaw.")
                       .formatted(
-                          unsent, all, first.f(), seconds(first.time()), brief(first.error())));
+                          unsent,
+                          all,
+                          first.f(),
+                          Excerpts.seconds(first.time()),
+                          Excerpts.brief(first.error())));
     }
 
     /**

@@ -1,4 +1,4 @@
-package dev.ordeal.checkers;
+package dev.ordeal.checkers.internal.endings;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * where that cannot be chance: nobody else said the value, and what the reader answers are values
  * that clients had said, not sums or numbers of the system's own.
  */
-final class ReturnedValues {
+public final class ReturnedValues {
   /** A longer history is not searched: its checker has enough to do. */
   private static final int LONGEST = 500_000;
 
@@ -54,7 +54,7 @@ final class ReturnedValues {
   }
 
   /** A sentence on them, if there are any. */
-  static Optional<String> of(History history) {
+  public static Optional<String> of(History history) {
     return history.size() > LONGEST ? Optional.empty() : new ReturnedValues(history).find();
   }
 
@@ -162,10 +162,10 @@ final class ReturnedValues {
     return ("The value %s was read at %s although its %s failed at %s%s: the system kept what it"
             + " refused, or the client says fail where nobody knows.")
         .formatted(
-            SuspiciousEndings.brief(first.getKey()),
-            SuspiciousEndings.seconds(history.time(first.getValue())),
+            Excerpts.brief(first.getKey()),
+            Excerpts.seconds(history.time(first.getValue())),
             history.f(invoked),
-            SuspiciousEndings.seconds(history.time(history.partner(invoked))),
+            Excerpts.seconds(history.time(history.partner(invoked))),
             all == 1 ? "" : ", and " + (all - 1) + " more such");
   }
 }

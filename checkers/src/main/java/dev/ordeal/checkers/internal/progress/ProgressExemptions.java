@@ -1,4 +1,4 @@
-package dev.ordeal.checkers;
+package dev.ordeal.checkers.internal.progress;
 
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
@@ -15,7 +15,7 @@ import java.util.Set;
  * Decides whether a correct system may leave a process unserved in a final phase in which it served
  * another process.
  */
-final class ProgressExemptions {
+public final class ProgressExemptions {
   private final History history;
   private final String f;
   private final Op heal;
@@ -35,7 +35,8 @@ final class ProgressExemptions {
   /** When a served process last completed any operation successfully, such as a release. */
   private long lastUse;
 
-  ProgressExemptions(History history, Op heal, String f) {
+  /** Reads the use of function {@code f} before and after the final heal. */
+  public ProgressExemptions(History history, Op heal, String f) {
     this.history = history;
     this.f = f;
     this.heal = heal;
@@ -68,7 +69,7 @@ final class ProgressExemptions {
    * Returns whether the node of a process is a standby or a deposed leader: it responds, served no
    * process in the final phase, and never served side by side with other nodes.
    */
-  boolean isAtStandby(int process) {
+  public boolean isAtStandby(int process) {
     FailureCause failure = lastFailures.get(process);
     if (failure == null || !failure.isResponse()) {
       return false;
@@ -84,7 +85,7 @@ final class ProgressExemptions {
    * Returns whether other processes used the resource until shortly before the last request of a
    * process: within two of the longest turns, but at least a quarter and at most half of the phase.
    */
-  boolean isOutrun(int process) {
+  public boolean isOutrun(int process) {
     FailureCause failure = lastFailures.get(process);
     Op request = lastRequests.get(process);
     if (request == null || (failure != null && !failure.isResponse())) {
