@@ -1,6 +1,6 @@
 package dev.ordeal.history;
 
-import dev.ordeal.history.internal.shared.NemesisIds;
+import dev.ordeal.history.ids.internal.shared.NemesisIds;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ final class OpenNemesisOps {
   private final List<Open> open = new ArrayList<>();
 
   void add(int position, Op invocation) {
-    open.add(new Open(position, invocation.f(), NemesisIds.of(invocation)));
+    open.add(new Open(position, invocation.f(), NemesisIds.in(invocation.value())));
   }
 
   /** Returns the position of a completion's invocation, else of the oldest open one, else -1. */

@@ -5,8 +5,8 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.ids.internal.shared.NemesisIds;
 import dev.ordeal.history.internal.shared.FailedStart;
-import dev.ordeal.history.internal.shared.NemesisIds;
 import dev.ordeal.history.internal.shared.NodeCrash;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,8 +55,8 @@ final class NodeWatch implements AutoCloseable {
   private boolean isHealOf(Op op, Op injection) {
     return op.f().equals(Healing.HEAL)
         || (op.f().equals(heals.get(injection.f()))
-            && (NemesisIds.of(op) == null
-                || Objects.equals(NemesisIds.of(op), NemesisIds.of(injection))));
+            && (NemesisIds.in(op.value()) == null
+                || Objects.equals(NemesisIds.in(op.value()), NemesisIds.in(injection.value()))));
   }
 
   private void report() {

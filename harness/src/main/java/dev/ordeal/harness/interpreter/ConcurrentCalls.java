@@ -1,7 +1,7 @@
 package dev.ordeal.harness.interpreter;
 
 import dev.ordeal.history.Op;
-import dev.ordeal.history.internal.shared.NemesisIds;
+import dev.ordeal.history.ids.internal.shared.NemesisIds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +50,7 @@ final class ConcurrentCalls {
 
   /** Returns the completion with the {@code id} of its invocation, which pairs the two. */
   static Op identified(Op completion, Op invocation) {
-    Object id = NemesisIds.of(invocation);
+    Object id = NemesisIds.in(invocation.value());
     if (id == null) {
       return completion;
     }

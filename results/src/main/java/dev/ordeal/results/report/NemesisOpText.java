@@ -3,7 +3,7 @@ package dev.ordeal.results.report;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.NemesisValue;
 import dev.ordeal.history.Op;
-import dev.ordeal.history.internal.shared.NemesisIds;
+import dev.ordeal.history.ids.internal.shared.NemesisIds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -3,7 +3,7 @@ package dev.ordeal.nemesis.internal.injection;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.history.Op;
-import dev.ordeal.history.internal.shared.NemesisIds;
+import dev.ordeal.history.ids.internal.shared.NemesisIds;
 import dev.ordeal.nemesis.internal.evidence.Bite;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,7 +106,7 @@ public final class FaultNemesis implements Nemesis {
   }
 
   private synchronized List<Injection> chosen(Op op) {
-    Object id = NemesisIds.of(op);
+    Object id = NemesisIds.in(op.value());
     return id == null ? active() : Stream.ofNullable(inForce.get(id)).toList();
   }
 

@@ -2,7 +2,7 @@ package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.Op;
-import dev.ordeal.history.internal.shared.NemesisIds;
+import dev.ordeal.history.ids.internal.shared.NemesisIds;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +56,6 @@ public record FaultOps(String words, String inject, String heal, Map<String, Str
 
   /** Returns the id in the value of a nemesis op, or null if it has none. */
   public static @Nullable Object id(Op op) {
-    return NemesisIds.of(op);
+    return NemesisIds.in(op.value());
   }
 }

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.timeline.internal.shared;
 
 import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
-import dev.ordeal.history.internal.shared.NemesisIds;
+import dev.ordeal.history.ids.internal.shared.NemesisIds;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,5 @@
-package dev.ordeal.history.internal.shared;
+package dev.ordeal.history.ids.internal.shared;
 
-import dev.ordeal.history.Op;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,11 +12,6 @@ public final class NemesisIds {
   public static final String KEY = "id";
 
   private NemesisIds() {}
-
-  /** Returns the id in the value of a nemesis op, or null if it has none. */
-  public static @Nullable Object of(Op op) {
-    return in(op.value());
-  }
 
   /** Returns the id in this value of a nemesis op, or null if it has none. */
   public static @Nullable Object in(@Nullable Object value) {
