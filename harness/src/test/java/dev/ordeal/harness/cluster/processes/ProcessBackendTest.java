@@ -12,7 +12,6 @@ import dev.ordeal.harness.cluster.Leadership;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
-import dev.ordeal.harness.junit.RequiresFaketime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -54,14 +53,6 @@ class ProcessBackendTest {
     assertThat(failure).isNotNull();
     assertThat(site.data()).doesNotExist();
     return failure;
-  }
-
-  @Test
-  @RequiresFaketime
-  void a_silent_node_that_hangs_under_clocks_is_reported_with_a_hint() {
-    var silent = shell(1, "exec sleep 60").startTimeout(Duration.ofMillis(200));
-
-    assertThat(failure(silent.withClocks())).hasMessageContaining("try it without withClocks()");
   }
 
   private String log(String node) throws IOException {

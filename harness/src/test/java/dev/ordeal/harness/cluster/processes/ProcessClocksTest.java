@@ -1,11 +1,20 @@
 package dev.ordeal.harness.cluster.processes;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.ClockConformance;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.StandingCluster;
 import dev.ordeal.harness.junit.RequiresFaketime;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The clocks of child processes go wrong as every clock does. */
 @RequiresFaketime
@@ -21,6 +30,18 @@ class ProcessClocksTest extends ClockConformance {
   @Override
   protected Optional<StandingCluster> standing() {
     return Optional.of(STANDING);
+  }
+
+  @Test
+  void a_silent_node_that_hangs_is_reported_with_a_hint(@TempDir Path logs) {
+    var silent =
+        ProcessBackend.of(1, place -> List.of("/bin/sh", "-c", "exec sleep 60"))
+            .startTimeout(Duration.ofMillis(200))
+            .withClocks();
+
+    assertThatThrownBy(() -> silent.open(new Site(1, logs, logs.resolve("data"))).close())
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContaining("try it without withClocks()");
   }
 
   @AfterAll
