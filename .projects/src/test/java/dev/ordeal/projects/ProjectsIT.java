@@ -67,7 +67,7 @@ class ProjectsIT {
 
   /** The command that a failure names, as somebody pastes it: over several lines, perhaps. */
   private static String again(String failure) {
-    var command = Pattern.compile("again: +((?:.*\\\\\n)*.*)").matcher(failure);
+    var command = Pattern.compile("reproduce: +((?:.*\\\\\n)*.*)").matcher(failure);
     assertThat(command.find()).as(failure).isTrue();
     return command.group(1);
   }

@@ -119,7 +119,7 @@ final class Bounded {
             + text(bound)
             + ", and hangs in "
             + where
-            + ": bound what it waits for, or allow it more by Trial.patience");
+            + ": bound what it waits for, or allow it more by Trial.stepTimeout");
   }
 
   private static Exception thrown(Throwable cause) {

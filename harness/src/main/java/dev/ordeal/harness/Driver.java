@@ -93,7 +93,7 @@ final class Driver {
       try {
         Bounded.interruptibly(
             "the setup hook",
-            trial.patience(),
+            trial.stepTimeout(),
             () -> {
               hook.run(cluster.nodes());
               return true;
@@ -120,7 +120,7 @@ final class Driver {
   }
 
   private void phases(Interpreter interpreter) throws InterruptedException {
-    try (var hangs = HangGuard.over(trial.patience(), interpreter::progress)) {
+    try (var hangs = HangGuard.over(trial.stepTimeout(), interpreter::progress)) {
       if (cluster.capability(VirtualTime.class).isPresent()) {
         guard = hangs;
         hangs.start();
@@ -248,7 +248,8 @@ final class Driver {
       Object result =
           unguarded(
               () ->
-                  Bounded.interruptibly(what, trial.patience(), () -> nemesis.invoke(op, cluster)));
+                  Bounded.interruptibly(
+                      what, trial.stepTimeout(), () -> nemesis.invoke(op, cluster)));
       nodes.ended(op, result);
       return result;
     }
@@ -284,7 +285,7 @@ final class Driver {
           () -> {
             Bounded.undisturbed(
                 "the healing",
-                trial.patience(),
+                trial.stepTimeout(),
                 () -> told.set(isFinal ? healAndSettle() : nemesis.healAndTell(cluster)));
             return told.get();
           });

@@ -120,6 +120,6 @@ final class HangGuard implements AutoCloseable {
             + " in "
             + found
             + ": in virtual time one thread does everything, so a client must not block (be an"
-            + " AsyncClient); or allow it more by Trial.patience");
+            + " AsyncClient); or allow it more by Trial.stepTimeout");
   }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The nemesis heals everything, and this ends only when it is done: a node that takes long to come
  * back must not be given up like a straggler, or the end would begin under its fault.
  *
- * <p>Each thing that a nemesis does is bounded by {@link Trial#patience}.
+ * <p>Each thing that a nemesis does is bounded by {@link Trial#stepTimeout}.
  */
 record Healing() implements Generator {
   /** The nemesis function that heals everything; what clients begin after it is the end. */

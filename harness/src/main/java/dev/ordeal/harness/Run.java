@@ -1,6 +1,5 @@
 package dev.ordeal.harness;
 
-import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.AvailabilityOf;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * A trial that has run: its history and the verdict on it, both stored.
@@ -23,7 +21,7 @@ import java.util.stream.Collectors;
  * trial.
  *
  * <p>Each recovery claim, such as {@link #recoversWithin}, also asserts that the run is valid,
- * unless {@link #assertConvicted} has confirmed an expected anomaly before.
+ * unless {@link #assertAnomaly} has confirmed an expected anomaly before.
  */
 public final class Run {
   private final Trial trial;
@@ -126,49 +124,60 @@ public final class Run {
   }
 
   /**
-   * The system must have been convicted of this: the proof that a trial can fail. Names that the
-   * anomaly had before, or has elsewhere, are understood as well: see {@link AnomalyTable}.
+   * Asserts that the checker found an anomaly with exactly this name. Use it to show that a trial
+   * detects a known bug. {@link AnomalyTable} lists the names.
    *
-   * @throws AssertionError if no anomaly of this name was found
+   * @throws AssertionError if the run has no anomaly with this name
    */
+  public Run assertAnomaly(String anomaly) {
+    return assertAnomaly(Set.of(anomaly));
+  }
+
+  /**
+   * Asserts that the checker found an anomaly with exactly one of these names. Use it for a bug
+   * that can show in several ways.
+   *
+   * @throws IllegalArgumentException if the set is empty
+   * @throws AssertionError if the run has no anomaly with any of these names
+   */
+  public Run assertAnomaly(Set<String> anomalies) {
+    return assertFound(ExpectedAnomalies.exactly(anomalies));
+  }
+
+  /**
+   * Asserts that the checker found an anomaly that has this name or alias.
+   *
+   * @throws AssertionError if the run has no such anomaly
+   * @deprecated Use {@link #assertAnomaly(String)}, which matches exactly. An alias such as {@code
+   *     stale-read} matches several different anomalies.
+   */
+  @Deprecated
   public Run assertConvicted(String anomaly) {
     return assertConvicted(Set.of(anomaly));
   }
 
   /**
-   * The same of a system whose flaw shows in more than one way: it must have been convicted of one
-   * of these at least.
+   * Asserts that the checker found an anomaly that has one of these names or aliases.
    *
-   * @throws IllegalArgumentException if there are no names
-   * @throws AssertionError if no anomaly of any of these names was found
+   * @throws IllegalArgumentException if the set is empty
+   * @throws AssertionError if the run has no such anomaly
+   * @deprecated Use {@link #assertAnomaly(Set)}, which matches exactly.
    */
+  @Deprecated
   public Run assertConvicted(Set<String> anomalies) {
-    String wanted = either(anomalies);
+    return assertFound(ExpectedAnomalies.orAliases(anomalies));
+  }
+
+  private Run assertFound(ExpectedAnomalies expected) {
     assertions.any = true;
-    if (!isConvictedOf(anomalies)) {
-      List<String> names = verdict.anomalies().stream().map(Anomaly::name).distinct().toList();
-      var found = names.isEmpty() ? "nothing" : String.join(", ", names);
+    if (!expected.areMetBy(this)) {
+      List<String> names = ExpectedAnomalies.foundIn(this);
+      var found = names.isEmpty() ? "none" : String.join(", ", names);
       throw new AssertionError(
-          "expected a conviction of " + wanted + ", but found " + found + "\n" + text);
+          "expected the anomaly " + expected.text() + ", but found " + found + "\n" + text);
     }
     assertions.expectedAnomaly = true;
     return this;
-  }
-
-  /** Whether an anomaly was found that has one of these names, or had it, or has it elsewhere. */
-  boolean isConvictedOf(Set<String> anomalies) {
-    return verdict.anomalies().stream()
-        .anyMatch(
-            found ->
-                anomalies.stream().anyMatch(name -> AnomalyTable.isCalled(found.name(), name)));
-  }
-
-  /** These names, one of which is wanted, in words. */
-  static String either(Set<String> anomalies) {
-    if (anomalies.isEmpty()) {
-      throw new IllegalArgumentException("a conviction of nothing: name an anomaly");
-    }
-    return anomalies.stream().sorted().collect(Collectors.joining(" or "));
   }
 
   /** How the system bore the faults and came back from them. */

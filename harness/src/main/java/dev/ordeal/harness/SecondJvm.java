@@ -42,7 +42,7 @@ final class SecondJvm {
   /** Runs each factory's trial with the seed of the given trial, and returns the run folders. */
   static List<Path> run(List<TrialFactory> factories, List<Trial> trials) {
     var request = new Request(factories, trials.stream().map(Trial::seed).toList());
-    var timeout = trials.stream().map(Trial::patience).reduce(Duration.ZERO, Duration::plus);
+    var timeout = trials.stream().map(Trial::stepTimeout).reduce(Duration.ZERO, Duration::plus);
     try {
       Path folder = Files.createTempDirectory("ordeal-second-jvm");
       try {

@@ -1,6 +1,5 @@
 package dev.ordeal.harness;
 
-import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.results.run.Outcome;
@@ -127,12 +126,8 @@ final class SeedSweep {
   }
 
   private static String words(Run run) {
-    var names = anomalies(run);
+    var names = ExpectedAnomalies.foundIn(run);
     return run.outcome().word()
         + (run.outcome() == Outcome.INVALID ? " of " + String.join(", ", names) : "");
-  }
-
-  static List<String> anomalies(Run run) {
-    return run.verdict().anomalies().stream().map(Anomaly::name).distinct().toList();
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
  * @Test
  * @Tag("long")
  * void whatever_the_seed(Trial trial) {
- *   Seeds.asked().convict(LockTrials.lease(trial.on(backend)), "stale-token-write");
+ *   Seeds.configured().assertAnomaly(LockTrials.lease(trial.on(backend)), "stale-token-write");
  * }
  * }</pre>
  *
@@ -49,25 +49,50 @@ public final class Seeds {
   }
 
   /**
-   * The seeds that {@code -Dordeal.seeds} names: {@code 200} are the seeds 1 to 200, {@code
-   * 1-20,77} are those. Without it, the one that {@code -Dordeal.seed} names, or the seeds 1 to
-   * {@value #STANDARD}.
+   * Returns the seeds that {@code -Dordeal.seeds} specifies: {@code 200} means the seeds 1 to 200,
+   * and {@code 1-20,77} lists seeds and ranges. Without that property, returns the seed in {@code
+   * -Dordeal.seed}, or else the seeds 1 to {@value #STANDARD}.
+   *
+   * @throws IllegalArgumentException if a property is malformed
    */
-  public static Seeds asked() {
-    return asked(STANDARD);
+  public static Seeds configured() {
+    return configured(STANDARD);
   }
 
   /**
-   * The same with another number if nobody says: 1 for a trial of every build, which can be asked
-   * for more. With {@code -Dordeal.shard=3/8} these are every eighth of them, from the third on.
+   * Returns the seeds that the system properties specify, as {@link #configured()} does, or else
+   * the seeds 1 to {@code defaultCount}. With {@code -Dordeal.shard=3/8}, returns every eighth of
+   * them, starting with the third.
+   *
+   * @throws IllegalArgumentException if a property is malformed
    */
-  public static Seeds asked(int standard) {
+  public static Seeds configured(int defaultCount) {
     Seeds all =
         of(
             Settings.find(PROPERTY)
                 .or(() -> Settings.find(Trial.SEED_PROPERTY).map(one -> one + "-" + one))
-                .orElse(Integer.toString(standard)));
+                .orElse(Integer.toString(defaultCount)));
     return Settings.find(SHARD).map(all::shard).orElse(all);
+  }
+
+  /**
+   * Returns the seeds that the system properties specify.
+   *
+   * @deprecated Use {@link #configured()}.
+   */
+  @Deprecated
+  public static Seeds asked() {
+    return configured();
+  }
+
+  /**
+   * Returns the seeds that the system properties specify, or else the seeds 1 to {@code standard}.
+   *
+   * @deprecated Use {@link #configured(int)}.
+   */
+  @Deprecated
+  public static Seeds asked(int standard) {
+    return configured(standard);
   }
 
   /** A part of them: {@code 3/8} are the third, the eleventh and so on; perhaps none. */
@@ -139,48 +164,92 @@ public final class Seeds {
   }
 
   /**
-   * With every seed the trial must come out valid.
+   * Runs the trial with each seed, and asserts that every run is valid.
    *
-   * @throws AssertionError if it does not, with the seeds that surprise and the first failure text
+   * @throws AssertionError if a run is not; it lists those seeds and shows the first verdict
    */
-  public void acquit(Trial trial) {
+  public void assertValid(Trial trial) {
     new SeedSweep(trial, "valid", run -> run.outcome() == Outcome.VALID).run(seeds).demand(0);
   }
 
   /**
-   * With every seed the trial must convict of this anomaly.
+   * Runs the trial with each seed, and asserts that every run has an anomaly with exactly this
+   * name.
    *
-   * @throws AssertionError if it does not, with the seeds that surprise and the first failure text
+   * @throws AssertionError if a run has not; it lists those seeds and shows the first verdict
    */
+  public void assertAnomaly(Trial trial, String anomaly) {
+    assertAnomaly(trial, anomaly, 1);
+  }
+
+  /**
+   * Runs the trial with each seed, and asserts that at least a given share of the runs has an
+   * anomaly with exactly this name.
+   *
+   * @param share from 0 to 1; 0.95 means 19 of 20 seeds. A shard rounds in favour of the trial, but
+   *     never tolerates more misses than the whole sweep, nor a miss with each of its seeds.
+   * @throws IllegalArgumentException if the share is not from 0 to 1
+   * @throws AssertionError if fewer runs have; it lists the misses and shows the first verdict
+   */
+  public void assertAnomaly(Trial trial, String anomaly, double share) {
+    assertAnomaly(trial, Set.of(anomaly), share);
+  }
+
+  /**
+   * Runs the trial with each seed, and asserts that at least a given share of the runs has an
+   * anomaly with one of these names. Use it for a bug that can show in several ways.
+   *
+   * @param share from 0 to 1; 0.95 means 19 of 20 seeds
+   * @throws IllegalArgumentException if the set is empty, or the share is not from 0 to 1
+   * @throws AssertionError if fewer runs have; it lists the misses and shows the first verdict
+   */
+  public void assertAnomaly(Trial trial, Set<String> anomalies, double share) {
+    assertFound(trial, ExpectedAnomalies.exactly(anomalies), share);
+  }
+
+  /**
+   * Asserts that the trial is valid with every seed.
+   *
+   * @deprecated Use {@link #assertValid}.
+   */
+  @Deprecated
+  public void acquit(Trial trial) {
+    assertValid(trial);
+  }
+
+  /**
+   * Asserts that every run has an anomaly with this name or alias.
+   *
+   * @deprecated Use {@link #assertAnomaly(Trial, String)}, which matches exactly.
+   */
+  @Deprecated
   public void convict(Trial trial, String anomaly) {
     convict(trial, anomaly, 1);
   }
 
   /**
-   * With at least this share of the seeds the trial must convict of this anomaly.
+   * Asserts that a share of the runs has an anomaly with this name or alias.
    *
-   * @param share from 0 to 1; 0.95 are 19 of 20 seeds. A shard rounds in favour of the trial, but
-   *     never tolerates more misses than the whole sweep, nor a miss with each of its seeds.
-   * @throws AssertionError if it does not, with the seeds that surprise and the first failure text
+   * @deprecated Use {@link #assertAnomaly(Trial, String, double)}, which matches exactly.
    */
+  @Deprecated
   public void convict(Trial trial, String anomaly, double share) {
     convict(trial, Set.of(anomaly), share);
   }
 
   /**
-   * With at least this share of the seeds the trial must convict of one of these anomalies, or of
-   * several: for a system whose flaw shows in more than one way.
+   * Asserts that a share of the runs has an anomaly with one of these names or aliases.
    *
-   * @param anomalies the names of all that prove the flaw
-   * @param share from 0 to 1; 0.95 are 19 of 20 seeds
-   * @throws IllegalArgumentException if there are no names, or the share is not from 0 to 1
-   * @throws AssertionError if it does not, with the seeds that surprise and the first failure text
+   * @deprecated Use {@link #assertAnomaly(Trial, Set, double)}, which matches exactly.
    */
+  @Deprecated
   public void convict(Trial trial, Set<String> anomalies, double share) {
+    assertFound(trial, ExpectedAnomalies.orAliases(anomalies), share);
+  }
+
+  private void assertFound(Trial trial, ExpectedAnomalies expected, double share) {
     int tolerated = toleratedMisses(share);
-    new SeedSweep(trial, Run.either(anomalies), run -> run.isConvictedOf(anomalies))
-        .run(seeds)
-        .demand(tolerated);
+    new SeedSweep(trial, expected.text(), expected::areMetBy).run(seeds).demand(tolerated);
   }
 
   /** Returns how many of these seeds may miss the anomaly. */

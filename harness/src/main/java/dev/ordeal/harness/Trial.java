@@ -68,7 +68,7 @@ public final class Trial {
   private int concurrency = 10;
   private Duration time = Duration.ofSeconds(20);
   private Duration recovery = Duration.ofSeconds(20);
-  private Duration patience = Duration.ofMinutes(10);
+  private Duration stepTimeout = Duration.ofMinutes(10);
   private long seed = seedFromProperty().orElseGet(() -> freshSeed());
   private RunStore store = RunStore.standard();
   private Function<Map<String, String>, String> again = settings -> withProperties("", settings);
@@ -95,7 +95,7 @@ public final class Trial {
     concurrency = other.concurrency;
     time = other.time;
     recovery = other.recovery;
-    patience = other.patience;
+    stepTimeout = other.stepTimeout;
     seed = other.seed;
     store = other.store;
     again = other.again;
@@ -151,7 +151,8 @@ public final class Trial {
   /**
    * Returns a copy that also runs this hook, after earlier ones. It runs once per run, when all
    * nodes are ready and before clients and faults begin. It is not retried. If it throws or exceeds
-   * {@link #patience}, the run ends with a {@link dev.ordeal.harness.cluster.SetupFailure}.
+   * {@link #stepTimeout(Duration)}, the run ends with a {@link
+   * dev.ordeal.harness.cluster.SetupFailure}.
    */
   public Trial setup(SetupHook hook) {
     return with(trial -> trial.hooks = Stream.concat(hooks.stream(), Stream.of(hook)).toList());
@@ -184,11 +185,23 @@ public final class Trial {
   }
 
   /**
-   * How long one step of a nemesis, the closing of the cluster and the checker may take each before
-   * the trial goes on without it, and a trial in virtual time may stand still; 10 min unless said.
+   * Returns a copy of this trial with the given timeout for each of its steps: the setup, one
+   * nemesis operation, closing the cluster, and the checker. The trial abandons a step that takes
+   * longer. The timeout also limits how long a simulation may make no progress. The default is 10
+   * minutes.
    */
+  public Trial stepTimeout(Duration timeout) {
+    return with(trial -> trial.stepTimeout = timeout);
+  }
+
+  /**
+   * Returns a copy of this trial with the given timeout for each of its steps.
+   *
+   * @deprecated Use {@link #stepTimeout(Duration)}.
+   */
+  @Deprecated
   public Trial patience(Duration newPatience) {
-    return with(trial -> trial.patience = newPatience);
+    return stepTimeout(newPatience);
   }
 
   /** The seed that everything drawn is drawn from; -Dordeal.seed, or fresh, unless said. */
@@ -320,8 +333,8 @@ public final class Trial {
     return recovery;
   }
 
-  Duration patience() {
-    return patience;
+  Duration stepTimeout() {
+    return stepTimeout;
   }
 
   String again() {

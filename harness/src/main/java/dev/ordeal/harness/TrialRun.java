@@ -219,7 +219,7 @@ final class TrialRun {
     try {
       Bounded.undisturbed(
           "asking who died",
-          trial.patience(),
+          trial.stepTimeout(),
           () ->
               cluster
                   .capability(Deaths.class)
@@ -234,7 +234,7 @@ final class TrialRun {
       return;
     }
     try {
-      Bounded.undisturbed("closing it", trial.patience(), cluster::close);
+      Bounded.undisturbed("closing it", trial.stepTimeout(), cluster::close);
     } catch (Throwable failure) {
       problems.add("the cluster did not close: " + failure);
     }
@@ -299,9 +299,9 @@ final class TrialRun {
       verdict =
           Bounded.interruptibly(
               "the checker",
-              trial.patience(),
-              trial.patience().dividedBy(4),
-              () -> Deadlines.in(trial.patience()).judge(trial.workload().checker(), history));
+              trial.stepTimeout(),
+              trial.stepTimeout().dividedBy(4),
+              () -> Deadlines.in(trial.stepTimeout()).judge(trial.workload().checker(), history));
     } catch (Bounded.Hang hang) {
       verdict = Verdict.unknown(String.valueOf(hang.getMessage()));
     }

@@ -76,7 +76,7 @@ class NodeLivenessTest {
     assertThat(run.text())
         .contains("INVALID: no-progress", "n2 did not respond within the recovery time of 10.000s");
     assertThat(run.verdict().counts()).containsEntry("no-progress", Verdict.Count.exactly(1));
-    assertThatThrownBy(() -> run.assertConvicted("no-progress").recoversWithin(ofSeconds(1)))
+    assertThatThrownBy(() -> run.assertAnomaly("no-progress").recoversWithin(ofSeconds(1)))
         .isInstanceOf(RecoveryError.class)
         .hasMessageContaining("n2 did not recover within 1.000 s; it was still failing");
   }

@@ -100,7 +100,7 @@ class RecoveryTrialTest {
     assertThat(stored.verdict().flatMap(Recovery::in)).contains(run.recovery());
     assertThat(run.text())
         .containsPattern("recovery:    first ok after down (1\\.99|2\\.00)")
-        .contains("storm:       0.0 % ok, calm ");
+        .contains("with faults: 0.0 % ok, calm ");
   }
 
   @Test
@@ -149,7 +149,7 @@ class RecoveryTrialTest {
     var invalid =
         judgedBy(history -> Verdict.of(List.of(Anomaly.of("mine", "wrong", history.get(0)))));
     assertThatThrownBy(() -> claim.accept(invalid)).isInstanceOf(ViolationError.class);
-    claim.accept(invalid.assertConvicted("mine"));
+    claim.accept(invalid.assertAnomaly("mine"));
     var unknown = judgedBy(history -> Verdict.unknown("out of steps"));
     assertThatThrownBy(() -> claim.accept(unknown)).isInstanceOf(InconclusiveError.class);
   }
@@ -250,7 +250,7 @@ class RecoveryTrialTest {
     assertThat(more.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(more.text())
         .contains("missing:     No read was ok during a fault, of ")
-        .contains("cure:        if the system may be unavailable then by design");
+        .contains("hint:        if the system may be unavailable then by design");
     assertThat(StoredRun.open(more.directory()).info().expected())
         .isEqualTo(available.expects("read", DURING).expected());
     var down = trial.workload(available.expects("read", during("down"))).run();

@@ -47,13 +47,13 @@ class SeedsTest {
 
   @Test
   void the_seeds_are_those_asked_for_or_the_one_that_failed_or_twenty() {
-    assertThat(Seeds.asked().list()).hasSize(20);
-    assertThat(Seeds.asked(1).list()).containsExactly(1L);
+    assertThat(Seeds.configured().list()).hasSize(20);
+    assertThat(Seeds.configured(1).list()).containsExactly(1L);
     System.setProperty(Trial.SEED_PROPERTY, "-42");
-    assertThat(Seeds.asked().list()).containsExactly(-42L);
+    assertThat(Seeds.configured().list()).containsExactly(-42L);
     System.setProperty(Seeds.PROPERTY, "4-6");
-    assertThat(Seeds.asked().list()).containsExactly(4L, 5L, 6L);
-    assertThat(Seeds.asked(1).list()).containsExactly(4L, 5L, 6L);
+    assertThat(Seeds.configured().list()).containsExactly(4L, 5L, 6L);
+    assertThat(Seeds.configured(1).list()).containsExactly(4L, 5L, 6L);
   }
 
   @Test
@@ -75,40 +75,40 @@ class SeedsTest {
 
   @Test
   void a_sound_system_is_acquitted_with_every_seed_and_nothing_is_kept() throws IOException {
-    Seeds.of("5").acquit(trial());
+    Seeds.of("5").assertValid(trial());
     assertThat(runs()).isEmpty();
   }
 
   @Test
   void a_single_seed_is_a_trial_like_any_other_whose_run_is_kept() throws IOException {
-    Seeds.of("1").acquit(trial());
+    Seeds.of("1").assertValid(trial());
     assertThat(runs()).hasSize(1);
   }
 
   @Test
   void a_flawed_system_is_convicted_with_every_seed() {
-    Seeds.of("5").convict(trial().on(Registers.brokenBackend()), "stale-read");
+    Seeds.of("5").assertAnomaly(trial().on(Registers.brokenBackend()), "stale-read");
   }
 
   @Test
   void a_flaw_that_shows_in_several_ways_is_convicted_by_any_of_them() {
     var flawed = trial().on(Registers.brokenBackend());
-    Seeds.of("3").convict(flawed, Set.of("lost-update", "stale-read"), 1);
-    assertThatThrownBy(() -> Seeds.of("1").convict(flawed, Set.of("lost-update", "G1c"), 1))
+    Seeds.of("3").assertAnomaly(flawed, Set.of("lost-update", "stale-read"), 1);
+    assertThatThrownBy(() -> Seeds.of("1").assertAnomaly(flawed, Set.of("lost-update", "G1c"), 1))
         .hasMessageContaining("1 of 1 seeds did not come out G1c or lost-update: ")
         .hasMessageContaining("1 (invalid of stale-read)");
   }
 
   @Test
   void a_conviction_of_nothing_is_refused() {
-    assertThatThrownBy(() -> Seeds.of("1").convict(trial(), Set.of(), 1))
+    assertThatThrownBy(() -> Seeds.of("1").assertAnomaly(trial(), Set.of(), 1))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("a conviction of nothing: name an anomaly");
+        .hasMessage("anomalies must not be empty");
   }
 
   @Test
   void a_sound_system_that_should_be_convicted_fails_with_its_seeds_and_the_first_text() {
-    assertThatThrownBy(() -> Seeds.of("8-9").convict(trial(), "stale-read"))
+    assertThatThrownBy(() -> Seeds.of("8-9").assertAnomaly(trial(), "stale-read"))
         .isExactlyInstanceOf(AssertionError.class)
         .hasMessageStartingWith("register: 2 of 2 seeds did not come out stale-read: ")
         .hasMessageContaining("8 (valid), 9 (valid); the first of them:")
@@ -118,28 +118,29 @@ class SeedsTest {
   @Test
   void a_flawed_system_that_should_be_acquitted_fails_and_its_runs_are_kept() throws IOException {
     var flawed = trial().on(Registers.brokenBackend());
-    assertThatThrownBy(() -> Seeds.of("2").acquit(flawed))
+    assertThatThrownBy(() -> Seeds.of("2").assertValid(flawed))
         .hasMessageContaining("1 (invalid of stale-read), 2 (invalid of stale-read)");
     assertThat(runs()).hasSize(2);
   }
 
   @Test
   void a_share_of_the_seeds_may_be_enough() {
-    assertThatThrownBy(() -> Seeds.of("4").convict(trial(), "stale-read", 0.25))
+    assertThatThrownBy(() -> Seeds.of("4").assertAnomaly(trial(), "stale-read", 0.25))
         .isExactlyInstanceOf(AssertionError.class);
-    Seeds.of("4").convict(trial(), "stale-read", 0);
+    Seeds.of("4").assertAnomaly(trial(), "stale-read", 0);
   }
 
   @Test
   void a_seed_whose_cluster_does_not_come_up_is_a_surprise_and_the_next_one_runs() {
     assertThatThrownBy(
-            () -> Seeds.of("2").acquit(trial().on(new NoBackend(new SetupFailure("none")))))
+            () -> Seeds.of("2").assertValid(trial().on(new NoBackend(new SetupFailure("none")))))
         .hasMessageContaining("1 (SetupFailure), 2 (SetupFailure)");
   }
 
   @Test
   void a_shard_of_one_seed_can_fail() {
-    assertThatThrownBy(() -> Seeds.of("100").shard("3/100").convict(trial(), "stale-read", 0.95))
+    assertThatThrownBy(
+            () -> Seeds.of("100").shard("3/100").assertAnomaly(trial(), "stale-read", 0.95))
         .hasMessageContaining("1 of 1 seeds did not come out stale-read");
   }
 
@@ -152,15 +153,15 @@ class SeedsTest {
   @Test
   void an_empty_shard_skips_its_test() {
     Seeds none = Seeds.of("2").shard("3/8");
-    assertThatThrownBy(() -> none.acquit(trial())).isInstanceOf(TestAbortedException.class);
-    assertThatThrownBy(() -> none.convict(trial(), "stale-read", 0.95))
+    assertThatThrownBy(() -> none.assertValid(trial())).isInstanceOf(TestAbortedException.class);
+    assertThatThrownBy(() -> none.assertAnomaly(trial(), "stale-read", 0.95))
         .isInstanceOf(TestAbortedException.class);
   }
 
   @ParameterizedTest
   @ValueSource(doubles = {Double.NaN, -0.95, 95})
   void a_share_outside_its_range_is_rejected(double share) {
-    assertThatThrownBy(() -> Seeds.of("1").convict(trial(), "stale-read", share))
+    assertThatThrownBy(() -> Seeds.of("1").assertAnomaly(trial(), "stale-read", share))
         .hasMessage("share must be from 0 to 1, but was " + share);
   }
 

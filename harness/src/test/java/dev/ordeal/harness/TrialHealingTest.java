@@ -191,7 +191,7 @@ class TrialHealingTest {
               throw new IllegalStateException("n2 does not start");
             });
     var run = trial().on(Registers.brokenBackend()).faults(plan).run();
-    run.assertConvicted("stale-read");
+    run.assertAnomaly("stale-read");
     assertThat(run.text()).contains("n2 does not start");
   }
 

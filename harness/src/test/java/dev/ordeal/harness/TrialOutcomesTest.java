@@ -61,7 +61,7 @@ class TrialOutcomesTest {
     assertThat(run.outcome()).isEqualTo(Outcome.INVALID);
     assertThatThrownBy(run::assertValid).isInstanceOf(ViolationError.class).hasMessage(run.text());
     assertThat(run.text()).contains("stale-read", "-Dordeal.seed=7");
-    run.assertConvicted("stale-read");
+    run.assertAnomaly("stale-read");
     assertStored(run);
   }
 
@@ -97,25 +97,44 @@ class TrialOutcomesTest {
   @Test
   void only_a_broken_system_is_an_anomaly_of_the_name_that_was_expected() {
     var convicted = trial().on(Registers.brokenBackend()).run();
-    assertThatThrownBy(() -> convicted.assertConvicted("lost-update"))
+    assertThatThrownBy(() -> convicted.assertAnomaly("lost-update"))
         .isExactlyInstanceOf(AssertionError.class)
-        .hasMessageStartingWith("expected a conviction of lost-update, but found stale-read\n")
+        .hasMessageStartingWith("expected the anomaly lost-update, but found stale-read\n")
         .hasMessageContaining(convicted.text());
     var sound = trial().run();
-    assertThatThrownBy(() -> sound.assertConvicted("stale-read"))
-        .hasMessageStartingWith("expected a conviction of stale-read, but found nothing\n");
+    assertThatThrownBy(() -> sound.assertAnomaly("stale-read"))
+        .hasMessageStartingWith("expected the anomaly stale-read, but found none\n");
   }
 
   @Test
   void a_flaw_that_shows_in_several_ways_may_show_in_any_of_them() {
     var convicted = trial().on(Registers.brokenBackend()).run();
-    convicted.assertConvicted(Set.of("lost-update", "stale-read"));
-    assertThatThrownBy(() -> convicted.assertConvicted(Set.of("lost-update", "G1c")))
-        .hasMessageStartingWith(
-            "expected a conviction of G1c or lost-update, but found stale-read\n");
-    assertThatThrownBy(() -> convicted.assertConvicted(Set.of()))
+    convicted.assertAnomaly(Set.of("lost-update", "stale-read"));
+    assertThatThrownBy(() -> convicted.assertAnomaly(Set.of("lost-update", "G1c")))
+        .hasMessageStartingWith("expected the anomaly G1c or lost-update, but found stale-read\n");
+    assertThatThrownBy(() -> convicted.assertAnomaly(Set.of()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("a conviction of nothing: name an anomaly");
+        .hasMessage("anomalies must not be empty");
+  }
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void only_the_deprecated_assertions_accept_an_alias() {
+    var lossy =
+        trial()
+            .workload(
+                Registers.judgedBy(
+                    h ->
+                        Verdict.of(List.of(Anomaly.of("lost-element", "7 is missing", h.get(0))))));
+    Run run = lossy.patience(Duration.ofMinutes(1)).run();
+
+    run.assertAnomaly("lost-element").assertConvicted("lost-write");
+    assertThatThrownBy(() -> run.assertAnomaly("lost-write"))
+        .hasMessageStartingWith("expected the anomaly lost-write, but found lost-element\n");
+    Seeds.asked(1).convict(lossy, "lost-write");
+    assertThatThrownBy(() -> Seeds.configured(1).assertAnomaly(lossy, "lost-write"))
+        .isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> Seeds.asked(1).acquit(lossy)).isInstanceOf(AssertionError.class);
   }
 
   @Test
@@ -125,8 +144,7 @@ class TrialOutcomesTest {
     assertThat(valid.assertValid()).isSameAs(valid);
     assertThat(valid.isAsserted()).isTrue();
     var other = trial().run();
-    assertThatThrownBy(() -> other.assertConvicted("stale-read"))
-        .isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> other.assertAnomaly("stale-read")).isInstanceOf(AssertionError.class);
     assertThat(other.isAsserted()).as("a failed assertion is one").isTrue();
   }
 
@@ -227,15 +245,15 @@ class TrialOutcomesTest {
         .singleElement()
         .asString()
         .contains("the trial broke after the violation", "this generator is broken");
-    assertThat(run.text()).contains("also:", "the trial broke after the violation");
+    assertThat(run.text()).contains("problem:", "the trial broke after the violation");
   }
 
   @Test
   void a_verdict_stands_though_the_cluster_does_not_close() {
     var sound = trial().on(OddBackend.thatCannotClose(Registers.backend())).run().assertValid();
-    assertThat(sound.text()).contains("also:", "node n2 will not die");
+    assertThat(sound.text()).contains("problem:", "node n2 will not die");
     var broken = trial().on(OddBackend.thatCannotClose(Registers.brokenBackend())).run();
-    broken.assertConvicted("stale-read");
+    broken.assertAnomaly("stale-read");
     assertThat(witness.conclusion().suppressed())
         .singleElement()
         .asString()
@@ -276,7 +294,8 @@ class TrialOutcomesTest {
     var trial =
         trial().workload(Registers.judgedBy(history -> Verdict.unknown("" + Deadline.current())));
     assertThat(trial.run().verdict().reason()).isEqualTo("600 s");
-    assertThat(trial.patience(Duration.ofSeconds(40)).run().verdict().reason()).isEqualTo("40 s");
+    assertThat(trial.stepTimeout(Duration.ofSeconds(40)).run().verdict().reason())
+        .isEqualTo("40 s");
   }
 
   private Trial trial() {

@@ -75,8 +75,23 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
         : of(LinkFaults.SLOW, shape.word(), TimeText.of(latency), TimeText.of(jitter));
   }
 
-  /** These links let so many bytes a second through, and no more. */
+  /**
+   * Returns a fault that limits the bandwidth of links.
+   *
+   * @deprecated Use {@link #limitBandwidth}.
+   */
+  @Deprecated
   public static Fault narrow(Shape shape, long bytesPerSecond) {
+    return limitBandwidth(shape, bytesPerSecond);
+  }
+
+  /**
+   * Returns a fault that limits the bandwidth of the links that {@code shape} selects. In plan text
+   * and in verdicts it is called {@code narrow}.
+   *
+   * @throws IllegalArgumentException if {@code bytesPerSecond} is not positive
+   */
+  public static Fault limitBandwidth(Shape shape, long bytesPerSecond) {
     var width = new Narrowed(bytesPerSecond).bytesPerSecond() + " bytes/s";
     return of(LinkFaults.NARROW, shape.word(), width);
   }

@@ -1,7 +1,7 @@
 package dev.ordeal.nemesis;
 
 import static dev.ordeal.nemesis.Fault.kill;
-import static dev.ordeal.nemesis.Fault.narrow;
+import static dev.ordeal.nemesis.Fault.limitBandwidth;
 import static dev.ordeal.nemesis.Fault.partition;
 import static dev.ordeal.nemesis.Fault.powerLoss;
 import static dev.ordeal.nemesis.Fault.slowSync;
@@ -75,7 +75,7 @@ public record Turnover(Duration election, List<Fault> without, List<String> exem
     return List.of(
         in(partition(Shape.RANDOM_HALVES), reigns(0.2), reigns(1)),
         Plan.of(kill(leader())).every(reigns(2 * ROUND)).lasting(MOMENT).after(reigns(0.6)),
-        in(narrow(Shape.EVERYBODY, 30_000), reigns(1.15), reigns(0.8)),
+        in(limitBandwidth(Shape.EVERYBODY, 30_000), reigns(1.15), reigns(0.8)),
         in(kill(leader()), dying, reigns(0.9)),
         in(partition(Shape.EVERYBODY, Cut.REFUSE), dying.plusMillis(1), MOMENT.dividedBy(2)),
         in(

@@ -109,7 +109,7 @@ class CrashTest {
     assertThat(run.verdict().evidence().notes().get(0))
         .matches(
             "n1 crashed by itself at [0-9.]+s: it ended with exit code 3; its log ends: FATAL");
-    assertThat(run.text()).doesNotContain("also:");
+    assertThat(run.text()).doesNotContain("problem:");
     assertThat(Files.readString(run.directory().resolve("n1.log"))).contains("start 2 of n1");
     assertThatThrownBy(run::assertNoCrashes)
         .isInstanceOf(ViolationError.class)

@@ -37,7 +37,7 @@ class LinkFaultsTest extends SimulatedFaults {
         Fault.slow(Shape.HALVES, LATE),
         Fault.slow(Shape.HALVES, LATE, Duration.ofMillis(20)),
         Fault.slow(Shape.HALVES, LATE, LATE),
-        Fault.narrow(Shape.HALVES, 1_000),
+        Fault.limitBandwidth(Shape.HALVES, 1_000),
         Fault.reset(Shape.HALVES));
   }
 
@@ -100,7 +100,8 @@ class LinkFaultsTest extends SimulatedFaults {
     assertThatThrownBy(() -> Shape.of("star"))
         .hasMessageContaining("star")
         .hasMessageContaining("majorities-ring");
-    assertThatThrownBy(() -> Fault.narrow(Shape.HALVES, 0)).hasMessageContaining("at least 1");
+    assertThatThrownBy(() -> Fault.limitBandwidth(Shape.HALVES, 0))
+        .hasMessageContaining("at least 1");
   }
 
   /** Each, and what the backend says of it if its probes have no bytes; nothing if they see it. */
@@ -110,7 +111,7 @@ class LinkFaultsTest extends SimulatedFaults {
         arguments(Fault.partition(Shape.CLIENTS, Cut.BLACKHOLE), "cut links"),
         arguments(Fault.partition(Shape.HALVES, Cut.REFUSE), ""),
         arguments(Fault.slow(Shape.HALVES, LATE), "slow links"),
-        arguments(Fault.narrow(Shape.HALVES, 1_000), "narrow links"),
+        arguments(Fault.limitBandwidth(Shape.HALVES, 1_000), "narrow links"),
         arguments(Fault.reset(Shape.HALVES), ""));
   }
 

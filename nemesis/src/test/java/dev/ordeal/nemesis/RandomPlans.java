@@ -126,7 +126,7 @@ final class RandomPlans {
     return switch (random.nextInt(6)) {
       case 0 -> Fault.partition(shape(), one(List.of(Cut.values())));
       case 1 -> one(List.of(slow(), slow().withoutTraffic(), isolation().withoutTraffic()));
-      case 2 -> Fault.narrow(shape(), 1 + random.nextInt(100_000));
+      case 2 -> Fault.limitBandwidth(shape(), 1 + random.nextInt(100_000));
       case 3 -> ofNodes();
       case 4 -> Fault.pause(Targets.leader());
       default -> unknown();

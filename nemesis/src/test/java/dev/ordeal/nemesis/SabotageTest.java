@@ -107,7 +107,7 @@ class SabotageTest {
           .singleElement()
           .asString()
           .startsWith("The fault " + fault.inject() + " was never seen to bite: ");
-      assertThat(run.text()).contains("cure:        look at what the probe saw");
+      assertThat(run.text()).contains("hint:        look at what the probe saw");
     }
   }
 

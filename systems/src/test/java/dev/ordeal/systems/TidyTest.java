@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class TidyTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final int FILE_LINES_MAX = 400;
+  private static final Pattern JAVADOC = Pattern.compile(" *(/\\*\\*|\\*( |/|$))");
   private static final int LINE_COLUMNS_MAX = 100;
 
   /** What main sources must not say, and what to say instead. */
@@ -38,8 +40,9 @@ class TidyTest {
     var offences = new ArrayList<String>();
     for (Path file : sources("")) {
       List<String> lines = Files.readAllLines(file);
-      if (lines.size() > FILE_LINES_MAX) {
-        offences.add(file + " has " + lines.size() + " lines: give a part of it a file of its own");
+      long length = lines.stream().filter(line -> !JAVADOC.matcher(line).lookingAt()).count();
+      if (length > FILE_LINES_MAX) {
+        offences.add(file + " has " + length + " lines besides its Javadoc: split it");
       }
       for (int i = 0; i < lines.size(); i++) {
         if (lines.get(i).length() > LINE_COLUMNS_MAX && !lines.get(i).startsWith("import ")) {

@@ -24,7 +24,7 @@ class DetectorsTest {
 
   @Test
   void who_suspects_a_node_that_lives_is_convicted() {
-    Trio.run(allSuspect("n2"), store).assertConvicted("suspected-for-ever");
+    Trio.run(allSuspect("n2"), store).assertAnomaly("suspected-for-ever");
   }
 
   @Test

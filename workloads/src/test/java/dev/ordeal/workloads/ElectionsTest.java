@@ -53,8 +53,8 @@ class ElectionsTest {
   })
   void nodes_that_do_not_break_both(String leaders, String atATime, String inATerm) {
     Workload exclusive = Elections.exclusive(nodes(leaders, 1), SOON);
-    var run = run(exclusive).assertConvicted(atATime);
-    run(Elections.terms(nodes(leaders, 1), SOON)).assertConvicted(inATerm);
+    var run = run(exclusive).assertAnomaly(atATime);
+    run(Elections.terms(nodes(leaders, 1), SOON)).assertAnomaly(inATerm);
     var again = Checkers.named(exclusive.checkerName()).orElseThrow().check(run.history());
     assertThat(again.anomalies()).as("judged again, by name").isNotEmpty();
   }

@@ -93,7 +93,7 @@ class LocksTest {
   void an_exclusive_lock_is_convicted_of(Flaw flaw, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
       var lock = MemoryLock.withoutLease(flaw);
-      trial(Locks.exclusive(lock.connector()), seed).run().assertConvicted(anomaly);
+      trial(Locks.exclusive(lock.connector()), seed).run().assertAnomaly(anomaly);
     }
   }
 
@@ -107,7 +107,7 @@ class LocksTest {
   void a_fenced_lock_is_convicted_of(Flaw flaw, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
       var lock = MemoryLock.withLease(flaw, HASTY);
-      trial(Locks.fenced(lock.connector()), seed).run().assertConvicted(anomaly);
+      trial(Locks.fenced(lock.connector()), seed).run().assertAnomaly(anomaly);
     }
   }
 
@@ -116,8 +116,8 @@ class LocksTest {
     var exclusive = MemoryLock.withoutLease(Flaw.RELEASES_FOR_ANY_CLIENT).connector();
     var fenced = MemoryLock.withoutLease(Flaw.RELEASES_FOR_ANY_CLIENT).connector();
     var time = Duration.ofSeconds(3);
-    trial(Locks.exclusive(exclusive), 1).time(time).run().assertConvicted("mutual-exclusion");
-    trial(Locks.fenced(fenced), 1).time(time).run().assertConvicted("release-by-non-owner");
+    trial(Locks.exclusive(exclusive), 1).time(time).run().assertAnomaly("mutual-exclusion");
+    trial(Locks.fenced(fenced), 1).time(time).run().assertAnomaly("release-by-non-owner");
   }
 
   @ParameterizedTest

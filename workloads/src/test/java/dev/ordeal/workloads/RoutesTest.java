@@ -31,14 +31,14 @@ class RoutesTest {
                   }
                   return op.ok();
                 });
-    var run = Trio.run(silent, store).assertConvicted("unreachable");
+    var run = Trio.run(silent, store).assertAnomaly("unreachable");
     assertThat(run.verdict().anomalies().get(0).because()).startsWith("n1 to n3: nothing arrived");
   }
 
   @Test
   void a_way_in_a_circle_is_convicted() {
     var circle = Map.of("way", List.of("n1", "n2", "n1", "n3"));
-    Trio.run(over(node -> op -> op.ok(circle)), store).assertConvicted("routing-loop");
+    Trio.run(over(node -> op -> op.ok(circle)), store).assertAnomaly("routing-loop");
   }
 
   @Test

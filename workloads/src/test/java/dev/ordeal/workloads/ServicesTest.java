@@ -135,7 +135,7 @@ class ServicesTest {
       String anomaly, Function<Boolean, Workload> workload) {
     run(workload.apply(false)).assertValid();
     var flawed = workload.apply(true);
-    var run = run(flawed).assertConvicted(anomaly);
+    var run = run(flawed).assertAnomaly(anomaly);
     var again = Checkers.named(flawed.checkerName()).orElseThrow().check(run.history());
     assertThat(again.anomalies()).as("judged again, by name").isNotEmpty();
     assertThat(again.anomalies().get(0).name()).isEqualTo(anomaly);

@@ -74,7 +74,7 @@ class StoresTest {
   })
   void a_store_is_convicted_of(Flaw flaw, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
-      trial(on(flaw).cas(0.2).onRing().linearizable(), seed).run().assertConvicted(anomaly);
+      trial(on(flaw).cas(0.2).onRing().linearizable(), seed).run().assertAnomaly(anomaly);
     }
   }
 
@@ -82,7 +82,7 @@ class StoresTest {
   @CsvSource({"FORGETS_KEYS, lost-write", "UNDOES_UPDATES, lost-update"})
   void a_store_that_only_claims_to_be_durable_is_convicted_of(Flaw flaw, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
-      trial(on(flaw).durable(), seed).run().assertConvicted(anomaly);
+      trial(on(flaw).durable(), seed).run().assertAnomaly(anomaly);
     }
   }
 

@@ -100,7 +100,7 @@ class TransactionsTest {
   })
   void flawed_transactions_are_convicted(String workload, Flaw flaw, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
-      run(workload, flaw, seed).assertConvicted(anomaly);
+      run(workload, flaw, seed).assertAnomaly(anomaly);
     }
   }
 

@@ -10,7 +10,7 @@ final class AnomalyPage {
 
       What a verdict calls an anomaly, what that means, and what usually causes it; the text of a \
       conviction has the
-      same line. An anomaly has one name, whichever algorithm finds it. `assertConvicted` and \
+      same line. An anomaly has one name, whichever algorithm finds it. `assertAnomaly` and \
       `Seeds` take the names of the
       last column as well: those of the literature, and coarser ones that fit a witness before \
       its cause is known.

@@ -64,7 +64,7 @@ class CheckerFailuresTest extends Matrix {
             },
             "the checker did not end within 1.0 s",
             "hangs in dev.ordeal.harness.failures.Bench",
-            "Trial.patience"),
+            "Trial.stepTimeout"),
         Failure.of(
             "the observer throws at the beginning",
             VALID_AND_TOLD,

@@ -41,7 +41,7 @@ abstract class Matrix {
     var before = Remains.now(folder);
     var store = folder.resolve("store");
     try (var bench = new Bench(store)) {
-      var sound = Registers.trial(store).observed(witness).patience(Duration.ofSeconds(1));
+      var sound = Registers.trial(store).observed(witness).stepTimeout(Duration.ofSeconds(1));
       Run run = null;
       Throwable thrown = null;
       try {
@@ -76,7 +76,7 @@ abstract class Matrix {
         String.join(" ", StoredRun.open(run.directory()).conclusion().orElseThrow().suppressed());
     assertThat(flat(run.text() + beside)).contains(failure.told());
     if (failure.ending().name().endsWith("TOLD")) {
-      assertThat(run.text()).containsAnyOf("also:", "crashed by itself");
+      assertThat(run.text()).containsAnyOf("problem:", "crashed by itself");
     }
   }
 

@@ -180,7 +180,7 @@ class ProcessFailuresTest extends Matrix {
     return sound
         .on(ProcessBackend.of(2, node()))
         .workload(workload)
-        .patience(Duration.ofSeconds(30));
+        .stepTimeout(Duration.ofSeconds(30));
   }
 
   /** One injection in all, and nothing to heal. */

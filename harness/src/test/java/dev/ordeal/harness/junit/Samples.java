@@ -55,7 +55,7 @@ final class Samples {
 
     @Test
     void is_rightly_convicted(Trial trial) {
-      trial.workload(Registers.workload()).time(SHORT).quiet().run().assertConvicted("stale-read");
+      trial.workload(Registers.workload()).time(SHORT).quiet().run().assertAnomaly("stale-read");
     }
   }
 

@@ -116,7 +116,7 @@ public final class FailureText {
             kind ->
                 below
                     .paragraph("meaning:     ", kind.explained(), 1)
-                    .paragraph("usually:     ", kind.causes(), 2));
+                    .paragraph("usual cause: ", kind.causes(), 2));
   }
 
   /** Which node each process of a witness was given, as the interpreter deals them out. */

@@ -37,7 +37,7 @@ public final class IncompleteText {
         "faults:      ",
         new FaultSummary(info, History.builder().build()).text(verdict.evidence()),
         3);
-    screen.paragraph("cure:        ", "restore the file, or run the trial again", 1);
+    screen.paragraph("hint:        ", "restore the file, or run the trial again", 1);
     VerdictText.closing(screen, info, conclusion, dir);
     return screen.text();
   }

@@ -25,7 +25,7 @@ public final class RecoveryText {
       screen.paragraph("recovery:    ", recovered(recovery, names), 2);
       screen.paragraph(
           "worst node:  ", recovery.worstNode().map(RecoveryText::worst).orElse(""), 1);
-      screen.paragraph("storm:       ", borne(recovery), 2);
+      screen.paragraph("with faults: ", borne(recovery), 2);
     }
   }
 
@@ -46,7 +46,7 @@ public final class RecoveryText {
                       .append(", p99 ")
                       .append(words(latency.p99())));
     }
-    screen.paragraph("calm:        ", text.toString(), 1);
+    screen.paragraph("baseline:    ", text.toString(), 1);
   }
 
   private static String worst(Map.Entry<String, Recovery.Wait> node) {

@@ -68,9 +68,9 @@ public final class VerdictText {
       screen.all(OpLines.columns(last));
     }
     screen.command(
-        "judge:       ",
+        "to check:    ",
         "java -jar results/target/ordeal.jar recheck " + Shell.quote(dir.toString()));
-    screen.command("again:       ", info.again());
+    screen.command("reproduce:   ", info.again());
     where(screen, info, dir, "history.jsonl  run.json");
     return screen.text();
   }
@@ -96,8 +96,8 @@ public final class VerdictText {
     // Without a stored run, there is no other place to read the notes.
     notes(screen, verdict.evidence(), dir.equals(NOWHERE) ? Integer.MAX_VALUE : valid ? NOTES : 1);
     screen.paragraph("isolation:   ", IsolationText.of(verdict), 1);
-    screen.paragraph("certificate: ", figures(verdict), 2);
-    screen.paragraph("parts:       ", parts(verdict), 1);
+    screen.paragraph("statistics:  ", figures(verdict), 2);
+    screen.paragraph("checks:      ", parts(verdict), 1);
     screen.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), 2);
     screen.paragraph("faults:      ", summary.text(verdict.evidence()), FAULT_LINES);
     screen.paragraph("triggers:    ", EvidenceText.triggers(history), 2);
@@ -106,7 +106,7 @@ public final class VerdictText {
     int room = FailureText.LINES - closing.height();
     figures(screen, conclusion, summary, room);
     String served = EvidenceText.served(verdict.evidence(), history, info.faults().kinds());
-    part(screen, room, s -> s.paragraph("served:      ", served, 1));
+    part(screen, room, s -> s.paragraph("succeeded:   ", served, 1));
     return screen.text() + closing.text();
   }
 
@@ -138,7 +138,7 @@ public final class VerdictText {
     }
     EvidenceText.cures(verdict.evidence(), summary.moreTime()).stream()
         .limit(CURES)
-        .forEach(cure -> screen.cause("cure:        ", cure));
+        .forEach(cure -> screen.cause("hint:        ", cure));
   }
 
   /** Shows every note that limits the verdict, and observations up to {@code room} notes in all. */
@@ -180,11 +180,11 @@ public final class VerdictText {
   /** The lines that end every text: other problems, how to run it again, where it lies. */
   static void closing(Screen screen, RunInfo info, Conclusion conclusion, Path dir) {
     List<String> problems = conclusion.suppressed();
-    problems.stream().limit(PROBLEMS).forEach(problem -> screen.cause("also:        ", problem));
+    problems.stream().limit(PROBLEMS).forEach(problem -> screen.cause("problem:     ", problem));
     if (problems.size() > PROBLEMS) {
       screen.line(INDENT + "             ... " + (problems.size() - PROBLEMS) + " more problems");
     }
-    screen.command("again:       ", info.again());
+    screen.command("reproduce:   ", info.again());
     if (!dir.equals(NOWHERE)) {
       where(screen, info, dir, "report.html  history.jsonl  verdict.json");
     }

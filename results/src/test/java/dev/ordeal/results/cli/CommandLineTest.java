@@ -232,13 +232,13 @@ class CommandLineTest extends StoreCommands {
     assertThat(ordeal("check", good, "--model", "cas-register", "--initial", "0")).isZero();
     assertThat(out.toString())
         .startsWith("good.edn is VALID: 2 operations")
-        .contains("certificate: ", "operations:  ")
-        .doesNotContain("run:", "again:");
+        .contains("statistics:  ", "operations:  ")
+        .doesNotContain("run:", "reproduce:");
     assertThat(ordeal("check", good, "--model", "cas-register")).isEqualTo(1);
     assertThat(out.toString())
         .startsWith("good.edn is INVALID: thin-air-read in 2 operations")
         .contains("a cas from 0 succeeds while the register holds null", "p0 ok     cas")
-        .doesNotContain("run:", "again:");
+        .doesNotContain("run:", "reproduce:");
     assertThat(ordeal("check", good, "--checker", "linearizable-mutex")).isEqualTo(2);
     assertThat(out.toString()).startsWith("good.edn is INCONCLUSIVE");
     String odd = file("odd", "p9 ok release\n" + VIOLATION);

@@ -31,7 +31,7 @@ class ForeignFaultsTest {
     assertThat(out.toString())
         .contains(
             "missing:     Nothing succeeded after kill (2.000s, never healed), so nothing was")
-        .contains("cure:        heal the fault, and let clients go on until something succeeds")
+        .contains("hint:        heal the fault, and let clients go on until something succeeds")
         .contains("faults:      kill: since 2.000s, never healed, unprobed");
   }
 

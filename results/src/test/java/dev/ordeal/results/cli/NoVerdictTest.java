@@ -125,7 +125,7 @@ class NoVerdictTest extends StoreCommands {
     assertThat(ordeal("show", "sound")).isEqualTo(4);
     assertThat(out.toString())
         .startsWith("sound is INCOMPLETE: history.jsonl was cut: ")
-        .contains("stored:      valid, on 4 operations", "cure:        restore the file");
+        .contains("stored:      valid, on 4 operations", "hint:        restore the file");
     assertThat(ordeal("recheck", "sound", "--write")).isEqualTo(4);
     assertThat(out.toString()).contains("this is the verdict on what is left", "not stored");
 
@@ -152,6 +152,6 @@ class NoVerdictTest extends StoreCommands {
     assertThat(ordeal("show", "lock")).isEqualTo(1);
     assertThat(out.toString())
         .startsWith("lock is INVALID: stale-token-write in 7 operations")
-        .contains("<- stale-token-write", "also:        history.jsonl is missing");
+        .contains("<- stale-token-write", "problem:     history.jsonl is missing");
   }
 }

@@ -98,23 +98,24 @@ class EtcdTrial {
   void a_lock_has_two_holders_when_one_is_cut_off(Trial trial) {
     var lock = Http.within(ofSeconds(10)).connector(EtcdTrial::lock);
     var locks = on(trial, Locks.exclusive(lock, ofSeconds(1))).concurrency(6);
-    Seeds.asked(1).convict(locks, "mutual-exclusion", 0.8);
+    Seeds.configured(1).assertAnomaly(locks, "mutual-exclusion", 0.8);
   }
 
   @Test
   void keys_are_linearizable(Trial trial) {
-    Seeds.asked(1).acquit(on(trial, store(false)));
+    Seeds.configured(1).assertValid(on(trial, store(false)));
   }
 
   @Test
   void keys_are_linearizable_under_everything(Trial trial) {
-    Seeds.asked(1).acquit(on(trial, store(false)).faults(Plan.everything()).time(ofSeconds(60)));
+    Seeds.configured(1)
+        .assertValid(on(trial, store(false)).faults(Plan.everything()).time(ofSeconds(60)));
   }
 
   @Test
   void local_reads_are_stale_under_everything(Trial trial) {
     var local = on(trial, store(true)).faults(Plan.everything()).time(ofSeconds(60));
-    Seeds.asked(1).convict(local, "stale-read", 0.9);
+    Seeds.configured(1).assertAnomaly(local, "stale-read", 0.9);
   }
 
   private static Workload store(boolean readsLocally) {

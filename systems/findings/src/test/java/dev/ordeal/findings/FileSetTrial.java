@@ -28,12 +28,12 @@ class FileSetTrial {
 
   @Test
   void a_service_that_syncs_withstands_everything(Trial trial) {
-    Seeds.asked(1).acquit(on(trial, true));
+    Seeds.configured(1).assertValid(on(trial, true));
   }
 
   @Test
   void a_service_that_does_not_sync_loses_elements(Trial trial) {
-    Seeds.asked(1).convict(on(trial, false), "lost-element", 0.9);
+    Seeds.configured(1).assertAnomaly(on(trial, false), "lost-element", 0.9);
   }
 
   private static Trial on(Trial trial, boolean syncs) {

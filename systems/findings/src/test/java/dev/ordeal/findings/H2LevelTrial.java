@@ -29,12 +29,13 @@ class H2LevelTrial {
   @Test
   void transactions_miss_each_other(Trial trial) {
     var serializable = appends.promising(Isolation.SERIALIZABLE);
-    Seeds.asked(1).convict(trial.workload(serializable).time(ofSeconds(3)), "write-skew", 0.8);
+    Seeds.configured(1)
+        .assertAnomaly(trial.workload(serializable).time(ofSeconds(3)), "write-skew", 0.8);
   }
 
   @Test
   void they_read_snapshots(Trial trial) {
     var snapshots = appends.promising(Isolation.SNAPSHOT);
-    Seeds.asked(1).acquit(trial.workload(snapshots).time(ofSeconds(3)));
+    Seeds.configured(1).assertValid(trial.workload(snapshots).time(ofSeconds(3)));
   }
 }

@@ -23,6 +23,6 @@ class H2Trial {
         .workload(Appends.of(database).strictlySerializable())
         .time(ofSeconds(5))
         .run()
-        .assertConvicted("write-skew");
+        .assertAnomaly("write-skew");
   }
 }

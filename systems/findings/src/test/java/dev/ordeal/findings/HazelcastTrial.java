@@ -109,7 +109,7 @@ class HazelcastTrial {
   private static void parted(Trial trial, Workload workload, String anomaly) {
     var halves = partition(RANDOM_HALVES).every(ofSeconds(30)).lasting(ofSeconds(18));
     var found = trial.on(members()).workload(workload).faults(halves.after(ofSeconds(2)));
-    Seeds.asked(1).convict(found.time(ofSeconds(30)), anomaly, 0.8);
+    Seeds.configured(1).assertAnomaly(found.time(ofSeconds(30)), anomaly, 0.8);
   }
 
   /** Each entry has a backup at another member. */
@@ -117,7 +117,7 @@ class HazelcastTrial {
   void a_sequence_survives_the_crash_of_a_member(Trial trial) {
     var crashes = kill(one()).every(ofSeconds(12)).lasting(ofSeconds(2));
     var sound = trial.on(members()).workload(Ids.unique(sequence())).faults(crashes);
-    Seeds.asked(1).acquit(sound.time(ofSeconds(25)));
+    Seeds.configured(1).assertValid(sound.time(ofSeconds(25)));
   }
 
   private static Client.Connector sequence() {

@@ -27,20 +27,22 @@ class HsqldbTrial {
 
   @Test
   void locks_keep_transactions_apart(Trial trial) {
-    Seeds.asked(1).acquit(trial.workload(locks.strictlySerializable()).time(ofSeconds(3)));
+    Seeds.configured(1)
+        .assertValid(trial.workload(locks.strictlySerializable()).time(ofSeconds(3)));
   }
 
   @Test
   @Tag("real")
   void versions_are_snapshots(Trial trial) {
     var snapshots = versions.promising(Isolation.SNAPSHOT);
-    Seeds.asked(1).acquit(trial.workload(snapshots).time(ofSeconds(3)));
+    Seeds.configured(1).assertValid(trial.workload(snapshots).time(ofSeconds(3)));
   }
 
   @Test
   @Tag("real")
   void versions_are_not_serializable(Trial trial) {
     var serializable = versions.promising(Isolation.SERIALIZABLE);
-    Seeds.asked(1).convict(trial.workload(serializable).time(ofSeconds(3)), "write-skew", 0.8);
+    Seeds.configured(1)
+        .assertAnomaly(trial.workload(serializable).time(ofSeconds(3)), "write-skew", 0.8);
   }
 }

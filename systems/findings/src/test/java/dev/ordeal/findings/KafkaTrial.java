@@ -113,11 +113,12 @@ class KafkaTrial {
 
   @Test
   void loses_what_only_the_leader_has(Trial trial) {
-    Seeds.asked(1).convict(under(trial, "unclean.leader.election.enable=true"), "lost-append", 0.8);
+    Seeds.configured(1)
+        .assertAnomaly(under(trial, "unclean.leader.election.enable=true"), "lost-append", 0.8);
   }
 
   @Test
   void keeps_what_two_have(Trial trial) {
-    Seeds.asked(1).acquit(under(trial, "min.insync.replicas=2"));
+    Seeds.configured(1).assertValid(under(trial, "min.insync.replicas=2"));
   }
 }

@@ -52,27 +52,27 @@ class MariaDbTrial {
 
   @Test
   void repeatable_read_loses_updates(Trial trial) {
-    Seeds.asked(1).convict(trial(trial, "OFF"), "lost-update", 0.8);
+    Seeds.configured(1).assertAnomaly(trial(trial, "OFF"), "lost-update", 0.8);
   }
 
   @Test
   void with_snapshot_isolation_it_loses_none(Trial trial) {
-    Seeds.asked(1).acquit(trial(trial, "ON"));
+    Seeds.configured(1).assertValid(trial(trial, "ON"));
   }
 
   /** Deadlock victims are rolled back after other transactions have read their appends. */
   @Test
   void read_uncommitted_allows_dirty_reads_of_lists(Trial trial) {
     var dirty = Appends.of(DATABASE.isolation(TRANSACTION_READ_UNCOMMITTED));
-    Seeds.asked(1)
-        .acquit(trial(trial, "OFF").workload(dirty.promising(Isolation.READ_UNCOMMITTED)));
+    Seeds.configured(1)
+        .assertValid(trial(trial, "OFF").workload(dirty.promising(Isolation.READ_UNCOMMITTED)));
   }
 
   @Test
   @Tag("real")
   void read_uncommitted_allows_dirty_reads_of_registers(Trial trial) {
     var dirty = Registers.of(DATABASE.isolation(TRANSACTION_READ_UNCOMMITTED));
-    Seeds.asked(1)
-        .acquit(trial(trial, "OFF").workload(dirty.promising(Isolation.READ_UNCOMMITTED)));
+    Seeds.configured(1)
+        .assertValid(trial(trial, "OFF").workload(dirty.promising(Isolation.READ_UNCOMMITTED)));
   }
 }

@@ -80,20 +80,20 @@ class PostgresDurabilityTrial {
 
   @Test
   void asynchronous_commit_loses_appends(Trial trial) {
-    Seeds.asked(1).convict(appends(trial, "off", Isolation.SNAPSHOT), "lost-append");
+    Seeds.configured(1).assertAnomaly(appends(trial, "off", Isolation.SNAPSHOT), "lost-append");
   }
 
   @Test
   void synchronous_commit_loses_none(Trial trial) {
-    Seeds.asked(1).acquit(appends(trial, "on", Isolation.SNAPSHOT));
+    Seeds.configured(1).assertValid(appends(trial, "on", Isolation.SNAPSHOT));
   }
 
   @Tag("real")
   @ParameterizedTest
   @EnumSource(names = {"SERIALIZABLE", "SNAPSHOT", "READ_COMMITTED"})
   void only_synchronous_commit_is_durable_at(Isolation level, Trial trial) {
-    Seeds.asked(5).convict(appends(trial, "off", level), "lost-append");
-    Seeds.asked(5).acquit(appends(trial, "on", level));
+    Seeds.configured(5).assertAnomaly(appends(trial, "off", level), "lost-append");
+    Seeds.configured(5).assertValid(appends(trial, "on", level));
   }
 
   @Tag("real")
@@ -102,23 +102,25 @@ class PostgresDurabilityTrial {
     // These workloads commit less often than appends, so they meet more power losses.
     Database database = database(Isolation.SNAPSHOT);
     var registers = Registers.of(database).promising(Isolation.SNAPSHOT);
-    Seeds.asked(1).convict(on(trial, "off").workload(registers).time(ofSeconds(24)), "lost-write");
-    Seeds.asked(1).acquit(on(trial, "on").workload(registers));
+    Seeds.configured(1)
+        .assertAnomaly(on(trial, "off").workload(registers).time(ofSeconds(24)), "lost-write");
+    Seeds.configured(1).assertValid(on(trial, "on").workload(registers));
     var bank = Bank.of(database).promising(Isolation.SNAPSHOT);
-    Seeds.asked(1).convict(on(trial, "off").workload(bank).time(ofSeconds(24)), "lost-transfer");
-    Seeds.asked(1).acquit(on(trial, "on").workload(bank));
+    Seeds.configured(1)
+        .assertAnomaly(on(trial, "off").workload(bank).time(ofSeconds(24)), "lost-transfer");
+    Seeds.configured(1).assertValid(on(trial, "on").workload(bank));
   }
 
   @Tag("real")
   @Test
   void synchronous_commit_withstands_everything(Trial trial) {
-    Seeds.asked(1).acquit(underEverything(trial, "on"));
+    Seeds.configured(1).assertValid(underEverything(trial, "on"));
   }
 
   @Tag("real")
   @Test
   void asynchronous_commit_loses_appends_under_everything(Trial trial) {
-    Seeds.asked(1).convict(underEverything(trial, "off"), "lost-append", 0.9);
+    Seeds.configured(1).assertAnomaly(underEverything(trial, "off"), "lost-append", 0.9);
   }
 
   private static Trial underEverything(Trial trial, String synchronousCommit) {

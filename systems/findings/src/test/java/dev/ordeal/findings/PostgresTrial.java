@@ -54,36 +54,38 @@ class PostgresTrial {
   @Test
   void transactions_miss_each_others_new_rows(Trial trial) {
     // New rows are missed once in a few seconds.
-    Seeds.asked(1).convict(on(trial, "12.3.0", moving()).time(ofSeconds(15)), "write-skew", 0.8);
+    Seeds.configured(1)
+        .assertAnomaly(on(trial, "12.3.0", moving()).time(ofSeconds(15)), "write-skew", 0.8);
   }
 
   @Test
   void transactions_miss_no_rows_that_are_there(Trial trial) {
     var staying = Appends.of(DATABASE.rowsFirst()).keys(12, 0).strictlySerializable();
-    Seeds.asked(1).acquit(on(trial, "12.3.0", staying));
+    Seeds.configured(1).assertValid(on(trial, "12.3.0", staying));
   }
 
   /** As its manual says. */
   @Test
   void repeatable_read_is_snapshot_isolation(Trial trial) {
     var repeatable = Appends.of(DATABASE.isolation(TRANSACTION_REPEATABLE_READ));
-    Seeds.asked(1).acquit(on(trial, "17.4.0", repeatable.promising(Isolation.SNAPSHOT)));
+    Seeds.configured(1).assertValid(on(trial, "17.4.0", repeatable.promising(Isolation.SNAPSHOT)));
   }
 
   @Test
   void repeatable_read_is_not_serializable(Trial trial) {
     var repeatable = Appends.of(DATABASE.isolation(TRANSACTION_REPEATABLE_READ));
     var serializable = repeatable.promising(Isolation.SERIALIZABLE);
-    Seeds.asked(1).convict(on(trial, "17.4.0", serializable), "write-skew", 0.8);
+    Seeds.configured(1).assertAnomaly(on(trial, "17.4.0", serializable), "write-skew", 0.8);
   }
 
   @Test
   @Tag("real")
   void read_committed_keeps_what_it_says_and_no_snapshots(Trial trial) {
     var committed = Registers.of(DATABASE.isolation(TRANSACTION_READ_COMMITTED));
-    Seeds.asked(1).acquit(on(trial, "17.4.0", committed.promising(Isolation.READ_COMMITTED)));
+    Seeds.configured(1)
+        .assertValid(on(trial, "17.4.0", committed.promising(Isolation.READ_COMMITTED)));
     var snapshots = committed.promising(Isolation.SNAPSHOT);
-    Seeds.asked(1).convict(on(trial, "17.4.0", snapshots), "lost-update", 0.8);
+    Seeds.configured(1).assertAnomaly(on(trial, "17.4.0", snapshots), "lost-update", 0.8);
   }
 
   @Test
@@ -91,8 +93,8 @@ class PostgresTrial {
   void a_later_one_keeps_its_promise_though_it_crashes_and_connections_break(Trial trial) {
     var crashes = kill(Targets.one()).every(ofSeconds(4)).lasting(ofMillis(500));
     var resets = reset(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofMillis(200));
-    Seeds.asked(1)
-        .acquit(
+    Seeds.configured(1)
+        .assertValid(
             on(trial, "17.4.0", moving())
                 .faults(Plan.together(crashes, resets))
                 .time(ofSeconds(15)));

@@ -111,11 +111,11 @@ class RabbitTrial {
 
   @Test
   void a_mirrored_queue_loses_jobs_in_a_partition(Trial trial) {
-    Seeds.asked(1).convict(cut(trial, "classic"), "lost-job", 0.8);
+    Seeds.configured(1).assertAnomaly(cut(trial, "classic"), "lost-job", 0.8);
   }
 
   @Test
   void a_quorum_queue_keeps_them(Trial trial) {
-    Seeds.asked(1).acquit(cut(trial, "quorum"));
+    Seeds.configured(1).assertValid(cut(trial, "quorum"));
   }
 }

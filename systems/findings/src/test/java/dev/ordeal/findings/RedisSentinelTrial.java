@@ -62,7 +62,7 @@ class RedisSentinelTrial {
     var cuts = partition(RANDOM_HALVES).every(ofSeconds(9)).lasting(ofSeconds(6));
     var set = Sets.durable(node -> client(master(address(node))));
     var loses = trial.on(servers).workload(set).faults(cuts.after(ofSeconds(11)));
-    Seeds.asked(1).convict(loses.time(ofSeconds(55)), "lost-element", 0.8);
+    Seeds.configured(1).assertAnomaly(loses.time(ofSeconds(55)), "lost-element", 0.8);
   }
 
   /** Asks this sentinel who is the master, and is told when it is another one. */
@@ -72,13 +72,13 @@ class RedisSentinelTrial {
 
   @Test
   void one_that_syncs_each_write_keeps_all_when_power_fails(Trial trial) {
-    Seeds.asked(1).acquit(withoutPower(trial, "always"));
+    Seeds.configured(1).assertValid(withoutPower(trial, "always"));
   }
 
   /** As its manual says. */
   @Test
   void one_that_syncs_each_second_loses_the_last_one(Trial trial) {
-    Seeds.asked(1).convict(withoutPower(trial, "everysec"), "lost-element", 0.8);
+    Seeds.configured(1).assertAnomaly(withoutPower(trial, "everysec"), "lost-element", 0.8);
   }
 
   private static Trial withoutPower(Trial trial, String sync) {

@@ -88,7 +88,7 @@ class ZooKeeperTrial {
     var pauses = pause(majorityOf("client")).every(ofSeconds(5)).lasting(ofMillis(2_500));
     var session = ofMillis(1_500);
     var beyond = trial.on(cluster(session)).workload(Locks.exclusive(PATIENT, session));
-    Seeds.asked(1).convict(under(pauses, beyond), "mutual-exclusion", 0.8);
+    Seeds.configured(1).assertAnomaly(under(pauses, beyond), "mutual-exclusion", 0.8);
   }
 
   @Test
@@ -96,7 +96,7 @@ class ZooKeeperTrial {
     var pauses = pause(majorityOf("client")).every(ofSeconds(6)).lasting(ofSeconds(2));
     var crashes = kill(oneOf("server")).every(ofSeconds(10)).lasting(ofMillis(500));
     var within = trial.on(cluster(ofSeconds(20))).workload(Locks.exclusive(PATIENT));
-    Seeds.asked(1).acquit(under(Plan.together(pauses, crashes), within));
+    Seeds.configured(1).assertValid(under(Plan.together(pauses, crashes), within));
   }
 
   private static Trial under(Plan faults, Trial trial) {

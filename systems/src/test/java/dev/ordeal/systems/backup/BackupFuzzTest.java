@@ -16,6 +16,6 @@ class BackupFuzzTest {
 
   @Test
   void every_key_is_linearizable() {
-    StoreTorment.acquit("backup-views", HASTY, FIRST, SEEDS);
+    StoreTorment.assertValid("backup-views", HASTY, FIRST, SEEDS);
   }
 }

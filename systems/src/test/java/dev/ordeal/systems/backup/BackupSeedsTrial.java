@@ -18,40 +18,43 @@ class BackupSeedsTrial {
   @Test
   void simulated_copies_that_come_later_are_convicted(Trial trial) {
     var later = BackupTrials.later(trial.on(Clusters.simulated("backup-later")));
-    Seeds.asked().convict(later, "lost-write", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(later, "lost-write", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_views_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(BackupTrials.views(trial.on(Clusters.simulated("backup-views"))));
+    Seeds.configured()
+        .assertValid(BackupTrials.views(trial.on(Clusters.simulated("backup-views"))));
   }
 
   @Test
   void simulated_views_are_acquitted_under_everything(Trial trial) {
-    Seeds.asked()
-        .acquit(StoreTrials.everything(trial.on(Clusters.simulatedUnreliable("backup-views"))));
+    Seeds.configured()
+        .assertValid(
+            StoreTrials.everything(trial.on(Clusters.simulatedUnreliable("backup-views"))));
   }
 
   @Test
   void simulated_views_are_acquitted_whose_leaders_change_all_the_time(Trial trial) {
-    Seeds.asked()
-        .acquit(StoreTrials.turnover(trial.on(Clusters.simulatedUnreliable("backup-views"))));
+    Seeds.configured()
+        .assertValid(StoreTrials.turnover(trial.on(Clusters.simulatedUnreliable("backup-views"))));
   }
 
   @Test
   void simulated_views_are_acquitted_in_partitions_without_a_break(Trial trial) {
     var farApart = Clusters.unreliable(Clusters.farApart(Clusters.simulated("backup-views")));
-    Seeds.asked().acquit(StoreTrials.shifts(trial.on(farApart)));
+    Seeds.configured().assertValid(StoreTrials.shifts(trial.on(farApart)));
   }
 
   @Test
   void copies_that_come_later_are_convicted_on_processes(Trial trial) {
     var later = BackupTrials.later(trial.on(Clusters.processes("backup-later")));
-    Seeds.asked().convict(later, "lost-write", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(later, "lost-write", NEARLY_ALWAYS);
   }
 
   @Test
   void views_are_acquitted_on_processes(Trial trial) {
-    Seeds.asked().acquit(BackupTrials.views(trial.on(Clusters.processes("backup-views"))));
+    Seeds.configured()
+        .assertValid(BackupTrials.views(trial.on(Clusters.processes("backup-views"))));
   }
 }

@@ -11,6 +11,6 @@ class LateBackupTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    BackupTrials.later(trial).run().assertConvicted("lost-write");
+    BackupTrials.later(trial).run().assertAnomaly("lost-write");
   }
 }

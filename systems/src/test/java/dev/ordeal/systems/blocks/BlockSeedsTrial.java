@@ -19,53 +19,53 @@ class BlockSeedsTrial {
   @Test
   void simulated_blocks_apart_are_convicted(Trial trial) {
     var restarts = BlockTrials.restarts(trial.on(Clusters.simulated("blocks-apart")));
-    Seeds.asked().convict(restarts, "wrong-total", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(restarts, "wrong-total", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_blocks_apart_are_convicted_of_damage(Trial trial) {
     var damage = BlockTrials.damage(trial.on(Clusters.simulated("blocks-apart")));
-    Seeds.asked().convict(damage, "thin-air-read", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(damage, "thin-air-read", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_work_that_is_tried_again_is_convicted(Trial trial) {
     var calm = BlockTrials.calm(trial.on(Clusters.simulated("blocks-retried")));
-    Seeds.asked().convict(calm, "wrong-total", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(calm, "wrong-total", NEARLY_ALWAYS);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"blocks-together", "blocks-rolled-back"})
   void simulated_sound_ones_are_acquitted(String system, Trial trial) {
     Trial there = trial.on(Clusters.simulatedUnreliable(system));
-    Seeds.asked().acquit(BlockTrials.onDisks(there));
-    Seeds.asked().acquit(BlockTrials.damage(there));
-    Seeds.asked().acquit(BlockTrials.slowly(there));
-    Seeds.asked().acquit(BlockTrials.shortLists(there));
+    Seeds.configured().assertValid(BlockTrials.onDisks(there));
+    Seeds.configured().assertValid(BlockTrials.damage(there));
+    Seeds.configured().assertValid(BlockTrials.slowly(there));
+    Seeds.configured().assertValid(BlockTrials.shortLists(there));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"blocks-together", "blocks-rolled-back"})
   void simulated_sound_ones_are_acquitted_under_everything(String system, Trial trial) {
     var world = Clusters.simulatedUnreliable(system);
-    Seeds.asked().acquit(BlockTrials.everything(trial.on(world)));
+    Seeds.configured().assertValid(BlockTrials.everything(trial.on(world)));
   }
 
   @Test
   void blocks_apart_on_processes_are_convicted(Trial trial) {
     var restarts = BlockTrials.restarts(trial.on(Clusters.processes("blocks-apart")));
-    Seeds.asked().convict(restarts, "wrong-total", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(restarts, "wrong-total", NEARLY_ALWAYS);
   }
 
   @Test
   void work_that_is_tried_again_on_processes_is_convicted(Trial trial) {
     var calm = BlockTrials.calm(trial.on(Clusters.processes("blocks-retried")));
-    Seeds.asked().convict(calm, "wrong-total", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(calm, "wrong-total", NEARLY_ALWAYS);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"blocks-together", "blocks-rolled-back"})
   void sound_ones_on_processes_are_acquitted(String system, Trial trial) {
-    Seeds.asked().acquit(BlockTrials.crashes(trial.on(Clusters.processes(system))));
+    Seeds.configured().assertValid(BlockTrials.crashes(trial.on(Clusters.processes(system))));
   }
 }

@@ -17,11 +17,11 @@ class BlocksApartTrial extends ConvictedInEveryWorld {
   @Override
   protected void convict(Trial trial) {
     // A read of all that comes before the damage and one after it may tell the same as a skew.
-    BlockTrials.restarts(trial).run().assertConvicted(Set.of("wrong-total", "read-skew"));
+    BlockTrials.restarts(trial).run().assertAnomaly(Set.of("wrong-total", "read-skew"));
   }
 
   @Test
   void simulated_damage(Trial trial) {
-    BlockTrials.damage(trial.on(Clusters.simulated(SYSTEM))).run().assertConvicted("thin-air-read");
+    BlockTrials.damage(trial.on(Clusters.simulated(SYSTEM))).run().assertAnomaly("thin-air-read");
   }
 }

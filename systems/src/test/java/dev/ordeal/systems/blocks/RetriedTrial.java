@@ -12,6 +12,6 @@ class RetriedTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    BlockTrials.calm(trial).run().assertConvicted("wrong-total");
+    BlockTrials.calm(trial).run().assertAnomaly("wrong-total");
   }
 }

@@ -23,13 +23,13 @@ class CheckpointSeedsTrial {
   @Test
   void simulated_checkpoints_with_a_log_are_acquitted(Trial trial) {
     var world = Clusters.simulatedUnreliable("checkpoint-log");
-    Seeds.asked().acquit(CheckpointTrials.onDisks(trial.on(world)));
+    Seeds.configured().assertValid(CheckpointTrials.onDisks(trial.on(world)));
   }
 
   @Test
   void simulated_checkpoints_with_a_log_lose_nothing_of_lists(Trial trial) {
     var world = Clusters.simulatedUnreliable("checkpoint-log");
-    Seeds.asked().acquit(CheckpointTrials.listsOnDisks(trial.on(world)));
+    Seeds.configured().assertValid(CheckpointTrials.listsOnDisks(trial.on(world)));
   }
 
   @Test
@@ -40,13 +40,13 @@ class CheckpointSeedsTrial {
   @Test
   void checkpoints_with_a_log_on_processes_are_acquitted(Trial trial) {
     var world = Clusters.processes("checkpoint-log");
-    Seeds.asked().acquit(CheckpointTrials.crashes(trial.on(world)));
+    Seeds.configured().assertValid(CheckpointTrials.crashes(trial.on(world)));
   }
 
   private static void convict(Trial trial, Backend world) {
     var between = CheckpointTrials.restarts(trial.on(world));
-    Seeds.asked().convict(between, "lost-append", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(between, "lost-append", NEARLY_ALWAYS);
     var meanwhile = CheckpointTrials.restartsWhileSaving(trial.on(world));
-    Seeds.asked().convict(meanwhile, "wrong-total", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(meanwhile, "wrong-total", NEARLY_ALWAYS);
   }
 }

@@ -15,13 +15,13 @@ class OverwrittenCheckpointTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    CheckpointTrials.restarts(trial).run().assertConvicted("lost-append");
+    CheckpointTrials.restarts(trial).run().assertAnomaly("lost-append");
   }
 
   @Test
   void simulated_restarts_while_it_saves(Trial trial) {
     CheckpointTrials.restartsWhileSaving(trial.on(Clusters.simulated(SYSTEM)))
         .run()
-        .assertConvicted("wrong-total");
+        .assertAnomaly("wrong-total");
   }
 }

@@ -34,7 +34,7 @@ class CommitSeedsTrial {
   void simulated_sound_kinds_are_acquitted_under_everything(Trial trial) {
     for (String system : CommitTrials.SOUND) {
       var nodes = Clusters.simulatedUnreliable(system);
-      CommitTrials.everything(trial.on(nodes)).forEach(Seeds.asked()::acquit);
+      CommitTrials.everything(trial.on(nodes)).forEach(Seeds.configured()::assertValid);
     }
   }
 
@@ -88,11 +88,11 @@ class CommitSeedsTrial {
 
   private static void convict(Trial trial, Function<String, Backend> world) {
     var forgetful = CommitTrials.forgetful(trial.on(world.apply("2pc-forgetful")));
-    Seeds.asked().convict(forgetful, "fractured-commit", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(forgetful, "fractured-commit", NEARLY_ALWAYS);
     var impatient = CommitTrials.impatient(trial.on(world.apply("2pc-impatient")));
-    Seeds.asked().convict(impatient, "fractured-commit", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(impatient, "fractured-commit", NEARLY_ALWAYS);
     var unlocked = CommitTrials.unlocked(trial.on(world.apply("2pc-unlocked")));
-    Seeds.asked().convict(unlocked, "lost-update", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(unlocked, "lost-update", NEARLY_ALWAYS);
   }
 
   private static void acquit(Trial trial, Function<String, Backend> world) {
@@ -112,7 +112,7 @@ class CommitSeedsTrial {
       Collection<String> with, BiFunction<String, String, Trial> trialOf) {
     for (String system : CommitTrials.SOUND) {
       for (String one : with) {
-        Seeds.asked().acquit(trialOf.apply(system, one));
+        Seeds.configured().assertValid(trialOf.apply(system, one));
       }
     }
   }

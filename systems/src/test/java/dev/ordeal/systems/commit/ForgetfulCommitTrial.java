@@ -11,6 +11,6 @@ class ForgetfulCommitTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    CommitTrials.forgetful(trial).run().assertConvicted("fractured-commit");
+    CommitTrials.forgetful(trial).run().assertAnomaly("fractured-commit");
   }
 }

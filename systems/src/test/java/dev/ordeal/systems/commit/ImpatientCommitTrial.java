@@ -11,6 +11,6 @@ class ImpatientCommitTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    CommitTrials.impatient(trial).run().assertConvicted("fractured-commit");
+    CommitTrials.impatient(trial).run().assertAnomaly("fractured-commit");
   }
 }

@@ -16,7 +16,7 @@ class UnlockedCommitTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    CommitTrials.unlocked(trial).run().assertConvicted("lost-update");
+    CommitTrials.unlocked(trial).run().assertAnomaly("lost-update");
   }
 
   /**
@@ -28,6 +28,6 @@ class UnlockedCommitTrial extends ConvictedInEveryWorld {
   protected void processes(Trial trial) {
     CommitTrials.unlocked(trial.on(Clusters.processes(SYSTEM)))
         .run()
-        .assertConvicted(Set.of("lost-update", "read-skew", "stale-read", "aborted-read"));
+        .assertAnomaly(Set.of("lost-update", "read-skew", "stale-read", "aborted-read"));
   }
 }

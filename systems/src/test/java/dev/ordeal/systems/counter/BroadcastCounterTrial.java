@@ -16,22 +16,20 @@ class BroadcastCounterTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    CounterTrials.cutOff(trial)
-        .run()
-        .assertConvicted(Set.of("lost-increment", "repeated-increment"));
+    CounterTrials.cutOff(trial).run().assertAnomaly(Set.of("lost-increment", "repeated-increment"));
   }
 
   @Test
   void simulated_apart(Trial trial) {
     CounterTrials.apart(trial.on(Clusters.simulated(SYSTEM)))
         .run()
-        .assertConvicted(Set.of("divergent-replicas", "lost-increment"));
+        .assertAnomaly(Set.of("divergent-replicas", "lost-increment"));
   }
 
   @Test
   void simulated_on_slow_links(Trial trial) {
     CounterTrials.slowLinks(trial.on(Clusters.simulated(SYSTEM)))
         .run()
-        .assertConvicted("repeated-increment");
+        .assertAnomaly("repeated-increment");
   }
 }

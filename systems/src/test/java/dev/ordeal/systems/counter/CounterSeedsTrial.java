@@ -23,41 +23,42 @@ class CounterSeedsTrial {
   @Test
   void simulated_broadcasts_are_convicted_of_losses(Trial trial) {
     var cutOff = CounterTrials.cutOff(trial.on(Clusters.simulated(BROADCAST)));
-    Seeds.asked().convict(cutOff, "lost-increment", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(cutOff, "lost-increment", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_broadcasts_are_convicted_of_disagreeing(Trial trial) {
     var apart = CounterTrials.apart(trial.on(Clusters.simulated(BROADCAST)));
-    Seeds.asked().convict(apart, "divergent-replicas", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(apart, "divergent-replicas", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_broadcasts_are_convicted_of_counting_twice(Trial trial) {
     var slow = CounterTrials.slowLinks(trial.on(Clusters.simulated(BROADCAST)));
-    Seeds.asked().convict(slow, "repeated-increment", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(slow, "repeated-increment", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_logs_are_acquitted(Trial trial) {
     var nodes = Clusters.simulatedUnreliable(REPLICATED);
-    Seeds.asked().acquit(CounterTrials.everything(trial.on(nodes)));
+    Seeds.configured().assertValid(CounterTrials.everything(trial.on(nodes)));
   }
 
   @Test
   void simulated_logs_are_acquitted_while_members_change(Trial trial) {
     var nodes = RingTrials.changing(Clusters.simulated(REPLICATED));
-    Seeds.asked().acquit(CounterTrials.members(trial.on(nodes)));
+    Seeds.configured().assertValid(CounterTrials.members(trial.on(nodes)));
   }
 
   @Test
   void broadcasts_on_processes_are_convicted(Trial trial) {
     var cutOff = CounterTrials.cutOff(trial.on(Clusters.processes(BROADCAST)));
-    Seeds.asked().convict(cutOff, Set.of("lost-increment", "repeated-increment"), NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(cutOff, Set.of("lost-increment", "repeated-increment"), NEARLY_ALWAYS);
   }
 
   @Test
   void logs_on_processes_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(CounterTrials.crashes(trial.on(Clusters.processes(REPLICATED))));
+    Seeds.configured().assertValid(CounterTrials.crashes(trial.on(Clusters.processes(REPLICATED))));
   }
 }

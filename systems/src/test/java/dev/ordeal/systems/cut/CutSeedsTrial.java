@@ -17,29 +17,30 @@ class CutSeedsTrial {
   @Test
   void simulated_checkpoints_in_parts_are_convicted(Trial trial) {
     var parts = CutTrials.slowLinks(trial.on(Clusters.simulated("checkpoint-parts")));
-    Seeds.asked().convict(parts, "read-skew", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(parts, "read-skew", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_cuts_are_acquitted(Trial trial) {
     var world = Clusters.simulatedUnreliable("checkpoint-cut");
-    Seeds.asked().acquit(CutTrials.powerLosses(trial.on(world)));
+    Seeds.configured().assertValid(CutTrials.powerLosses(trial.on(world)));
   }
 
   @Test
   void simulated_cuts_are_acquitted_that_often_lose_power(Trial trial) {
     var world = Clusters.simulatedUnreliable("checkpoint-cut");
-    Seeds.asked().acquit(CutTrials.losses(trial.on(world)));
+    Seeds.configured().assertValid(CutTrials.losses(trial.on(world)));
   }
 
   @Test
   void checkpoints_in_parts_on_processes_are_convicted(Trial trial) {
     var parts = CutTrials.slowLinks(trial.on(Clusters.processes("checkpoint-parts")));
-    Seeds.asked().convict(parts, "read-skew", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(parts, "read-skew", NEARLY_ALWAYS);
   }
 
   @Test
   void cuts_on_processes_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(CutTrials.crashes(trial.on(Clusters.processes("checkpoint-cut"))));
+    Seeds.configured()
+        .assertValid(CutTrials.crashes(trial.on(Clusters.processes("checkpoint-cut"))));
   }
 }

@@ -11,6 +11,6 @@ class PartsCheckpointTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    CutTrials.slowLinks(trial).run().assertConvicted("read-skew");
+    CutTrials.slowLinks(trial).run().assertAnomaly("read-skew");
   }
 }

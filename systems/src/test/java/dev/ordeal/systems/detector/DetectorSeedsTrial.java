@@ -27,7 +27,7 @@ class DetectorSeedsTrial {
     convict(trial, Clusters::simulated);
     Map<String, String> patient = Map.of("timeout-ms", "8000");
     var longer = DetectorTrials.patient(trial.on(Clusters.simulated(FIXED, patient)));
-    Seeds.asked().convict(longer, "never-suspected", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(longer, "never-suspected", NEARLY_ALWAYS);
   }
 
   @Test
@@ -38,14 +38,16 @@ class DetectorSeedsTrial {
   @Test
   void simulated_sound_detectors_are_acquitted_that_were_often_mistaken(Trial trial) {
     for (String system : SOUND) {
-      Seeds.asked().acquit(DetectorTrials.mistaken(trial.on(Clusters.simulatedUnreliable(system))));
+      Seeds.configured()
+          .assertValid(DetectorTrials.mistaken(trial.on(Clusters.simulatedUnreliable(system))));
     }
   }
 
   @Test
   void simulated_sound_detectors_are_acquitted_that_were_restarted(Trial trial) {
     for (String system : SOUND) {
-      Seeds.asked().acquit(DetectorTrials.restarted(trial.on(Clusters.simulated(system))));
+      Seeds.configured()
+          .assertValid(DetectorTrials.restarted(trial.on(Clusters.simulated(system))));
     }
   }
 
@@ -73,12 +75,12 @@ class DetectorSeedsTrial {
 
   private static void convict(Trial trial, Function<String, Backend> world) {
     var impatient = DetectorTrials.impatient(trial.on(world.apply(FIXED)));
-    Seeds.asked().convict(impatient, "suspected-for-ever", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(impatient, "suspected-for-ever", NEARLY_ALWAYS);
   }
 
   private static void acquit(Trial trial, Function<String, Backend> world) {
     for (String system : SOUND) {
-      Seeds.asked().acquit(DetectorTrials.sound(trial.on(world.apply(system))));
+      Seeds.configured().assertValid(DetectorTrials.sound(trial.on(world.apply(system))));
     }
   }
 }

@@ -16,12 +16,12 @@ class FixedDetectorTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    DetectorTrials.impatient(trial).run().assertConvicted("suspected-for-ever");
+    DetectorTrials.impatient(trial).run().assertAnomaly("suspected-for-ever");
   }
 
   @Test
   void simulated_with_a_longer_time_out(Trial trial) {
     var patient = Clusters.simulated(SYSTEM, Map.of("timeout-ms", "8000"));
-    DetectorTrials.patient(trial.on(patient)).run().assertConvicted("never-suspected");
+    DetectorTrials.patient(trial.on(patient)).run().assertAnomaly("never-suspected");
   }
 }

@@ -24,18 +24,18 @@ class ElectionSeedsTrial {
 
   @Test
   void simulated_elections_by_terms_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(ElectionTrials.terms(trial.on(Clusters.simulated(TERMS))));
+    Seeds.configured().assertValid(ElectionTrials.terms(trial.on(Clusters.simulated(TERMS))));
   }
 
   @Test
   void simulated_elections_by_terms_under_everything_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(ElectionTrials.everything(trial.on(Clusters.simulated(TERMS))));
+    Seeds.configured().assertValid(ElectionTrials.everything(trial.on(Clusters.simulated(TERMS))));
   }
 
   @Test
   void simulated_elections_by_terms_are_acquitted_while_partitions_shift(Trial trial) {
     var apart = Clusters.unreliable(Clusters.farApart(Clusters.simulated(TERMS)));
-    Seeds.asked().acquit(ElectionTrials.shifts(trial.on(apart)));
+    Seeds.configured().assertValid(ElectionTrials.shifts(trial.on(apart)));
   }
 
   @Test
@@ -45,7 +45,7 @@ class ElectionSeedsTrial {
 
   @Test
   void elections_by_terms_on_processes_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(ElectionTrials.terms(trial.on(Clusters.processes(TERMS))));
+    Seeds.configured().assertValid(ElectionTrials.terms(trial.on(Clusters.processes(TERMS))));
   }
 
   @Test
@@ -57,10 +57,10 @@ class ElectionSeedsTrial {
   @Test
   @RequiresContainers
   void elections_by_terms_in_containers_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(ElectionTrials.terms(trial.on(Clusters.containers(TERMS))));
+    Seeds.configured().assertValid(ElectionTrials.terms(trial.on(Clusters.containers(TERMS))));
   }
 
   private static void convict(Trial trial) {
-    Seeds.asked().convict(ElectionTrials.greatest(trial), "split-brain", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(ElectionTrials.greatest(trial), "split-brain", NEARLY_ALWAYS);
   }
 }

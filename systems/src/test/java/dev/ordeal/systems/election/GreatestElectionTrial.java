@@ -12,7 +12,7 @@ class GreatestElectionTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    ElectionTrials.greatest(trial).run().assertConvicted("split-brain");
+    ElectionTrials.greatest(trial).run().assertAnomaly("split-brain");
   }
 
   /** One of its family is tried on real nodes in every build. */

@@ -39,10 +39,10 @@ class EndpointSeedsTrial {
 
   private static void convict(Trial trial, Client.Connector clients) {
     var slow = EndpointTrials.slowAnswers(trial, clients);
-    Seeds.asked().convict(slow, "repeated-increment", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(slow, "repeated-increment", NEARLY_ALWAYS);
   }
 
   private static void acquit(Trial trial, Client.Connector clients) {
-    Seeds.asked().acquit(EndpointTrials.everything(trial, clients));
+    Seeds.configured().assertValid(EndpointTrials.everything(trial, clients));
   }
 }

@@ -17,9 +17,7 @@ class NaiveEndpointTrial {
   @Test
   void simulated(Trial trial) {
     var node = Clusters.simulatedAlone("endpoint-naive");
-    EndpointTrials.slowAnswers(trial.on(node), EndpointClient.MESSAGES)
-        .run()
-        .assertConvicted(TWICE);
+    EndpointTrials.slowAnswers(trial.on(node), EndpointClient.MESSAGES).run().assertAnomaly(TWICE);
   }
 
   /** It keeps its count in memory only. */
@@ -28,14 +26,14 @@ class NaiveEndpointTrial {
     var node = Clusters.simulatedAlone("endpoint-naive");
     EndpointTrials.crash(trial.on(node), EndpointClient.MESSAGES)
         .run()
-        .assertConvicted("lost-increment");
+        .assertAnomaly("lost-increment");
   }
 
   @Test
   @Tag("long")
   void processes(Trial trial) {
     var node = EndpointServers.process(CounterServer.class);
-    EndpointTrials.slowAnswers(trial.on(node), EndpointClient.HTTP).run().assertConvicted(TWICE);
+    EndpointTrials.slowAnswers(trial.on(node), EndpointClient.HTTP).run().assertAnomaly(TWICE);
   }
 
   @Test
@@ -43,6 +41,6 @@ class NaiveEndpointTrial {
   @RequiresContainers
   void containers(Trial trial) {
     var node = EndpointServers.container(CounterServer.class);
-    EndpointTrials.slowAnswers(trial.on(node), EndpointClient.HTTP).run().assertConvicted(TWICE);
+    EndpointTrials.slowAnswers(trial.on(node), EndpointClient.HTTP).run().assertAnomaly(TWICE);
   }
 }

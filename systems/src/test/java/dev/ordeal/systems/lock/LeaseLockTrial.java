@@ -32,6 +32,6 @@ class LeaseLockTrial {
   }
 
   private static void convict(Trial trial) {
-    LockTrials.lease(trial).run().assertConvicted("stale-token-write");
+    LockTrials.lease(trial).run().assertAnomaly("stale-token-write");
   }
 }

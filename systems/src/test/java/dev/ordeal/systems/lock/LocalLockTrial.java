@@ -12,7 +12,7 @@ class LocalLockTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    LockTrials.local(trial).run().assertConvicted("mutual-exclusion");
+    LockTrials.local(trial).run().assertAnomaly("mutual-exclusion");
   }
 
   /** One of its family is tried on real nodes in every build. */

@@ -36,7 +36,7 @@ class LockDisksTrial {
   void a_lock_that_does_not_sync_is_convicted(Trial trial) {
     LockTrials.onDisks(trial.on(Clusters.processesUnsynced(SYSTEM).withDisks()))
         .run()
-        .assertConvicted("token-not-growing");
+        .assertAnomaly("token-not-growing");
   }
 
   @Test

@@ -24,23 +24,24 @@ class LockSeedsTrial {
 
   @Test
   void simulated_sound_locks_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(LockTrials.fenced(trial.on(Clusters.simulated("lock-fenced"))));
+    Seeds.configured().assertValid(LockTrials.fenced(trial.on(Clusters.simulated("lock-fenced"))));
   }
 
   @Test
   void simulated_sound_locks_are_acquitted_under_everything(Trial trial) {
     var lock = Clusters.simulatedUnreliable("lock-fenced");
-    Seeds.asked().acquit(LockTrials.everything(trial.on(lock)));
+    Seeds.configured().assertValid(LockTrials.everything(trial.on(lock)));
   }
 
   @Test
   void simulated_sound_locks_on_disks_that_lose_power_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(LockTrials.onDisks(trial.on(Clusters.simulated("lock-fenced"))));
+    Seeds.configured().assertValid(LockTrials.onDisks(trial.on(Clusters.simulated("lock-fenced"))));
   }
 
   @Test
   void simulated_sound_locks_on_disks_that_fail_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(LockTrials.onBadDisks(trial.on(Clusters.simulated("lock-fenced"))));
+    Seeds.configured()
+        .assertValid(LockTrials.onBadDisks(trial.on(Clusters.simulated("lock-fenced"))));
   }
 
   @Test
@@ -50,7 +51,7 @@ class LockSeedsTrial {
 
   @Test
   void sound_locks_on_processes_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(LockTrials.fenced(trial.on(Clusters.processes("lock-fenced"))));
+    Seeds.configured().assertValid(LockTrials.fenced(trial.on(Clusters.processes("lock-fenced"))));
   }
 
   @Test
@@ -62,13 +63,13 @@ class LockSeedsTrial {
   @Test
   @RequiresContainers
   void sound_locks_in_containers_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(LockTrials.fenced(trial.on(Clusters.containers("lock-fenced"))));
+    Seeds.configured().assertValid(LockTrials.fenced(trial.on(Clusters.containers("lock-fenced"))));
   }
 
   private static void convict(Trial trial, Function<String, Backend> world) {
     var local = LockTrials.local(trial.on(world.apply("lock-local")));
-    Seeds.asked().convict(local, "mutual-exclusion", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(local, "mutual-exclusion", NEARLY_ALWAYS);
     var lease = LockTrials.lease(trial.on(world.apply("lock-lease")));
-    Seeds.asked().convict(lease, "stale-token-write", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(lease, "stale-token-write", NEARLY_ALWAYS);
   }
 }

@@ -31,6 +31,6 @@ class WallClockLockTrial {
   }
 
   private static void convict(Trial trial) {
-    LockTrials.clocks(trial).run().assertConvicted("stale-token-write");
+    LockTrials.clocks(trial).run().assertAnomaly("stale-token-write");
   }
 }

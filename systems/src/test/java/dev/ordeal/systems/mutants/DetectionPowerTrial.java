@@ -71,7 +71,7 @@ class DetectionPowerTrial {
   @MethodSource("mutants")
   void a_small_bug_is_convicted(Mutant mutant) throws Exception {
     var programs = mutant.programs(folder.resolve("mutant"), options(mutant.system()));
-    List<Long> seeds = Seeds.asked().list();
+    List<Long> seeds = Seeds.configured().list();
     List<Trial> trials =
         trials(mutant.system(), simulated(mutant.system(), programs)).stream()
             .map(trial -> trial.store(RunStore.at(folder.resolve("runs")).withoutReports()).quiet())

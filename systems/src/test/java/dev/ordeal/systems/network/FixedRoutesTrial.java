@@ -12,6 +12,6 @@ class FixedRoutesTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    NetworkTrials.oneLink(trial).run().assertConvicted("unreachable");
+    NetworkTrials.oneLink(trial).run().assertAnomaly("unreachable");
   }
 }

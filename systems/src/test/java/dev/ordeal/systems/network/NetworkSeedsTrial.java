@@ -30,13 +30,14 @@ class NetworkSeedsTrial {
 
   @Test
   void simulated_link_state_routing_is_acquitted_under_everything(Trial trial) {
-    Seeds.asked().acquit(NetworkTrials.everything(trial.on(Clusters.simulatedUnreliable(SOUND))));
+    Seeds.configured()
+        .assertValid(NetworkTrials.everything(trial.on(Clusters.simulatedUnreliable(SOUND))));
   }
 
   @Test
   void simulated_link_state_routing_is_acquitted_while_links_come_and_go(Trial trial) {
     var farApart = Clusters.unreliable(Clusters.farApart(Clusters.simulated(SOUND)));
-    Seeds.asked().acquit(NetworkTrials.restless(trial.on(farApart)));
+    Seeds.configured().assertValid(NetworkTrials.restless(trial.on(farApart)));
   }
 
   @Test
@@ -62,11 +63,12 @@ class NetworkSeedsTrial {
   }
 
   private static void convict(Trial trial, Backend world) {
-    Seeds.asked().convict(NetworkTrials.oneLink(trial.on(world)), "unreachable", NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(NetworkTrials.oneLink(trial.on(world)), "unreachable", NEARLY_ALWAYS);
   }
 
   private static void acquit(Trial trial, Backend world) {
-    Seeds.asked().acquit(NetworkTrials.crashes(trial.on(world)));
-    Seeds.asked().acquit(NetworkTrials.otherLink(trial.on(world)));
+    Seeds.configured().assertValid(NetworkTrials.crashes(trial.on(world)));
+    Seeds.configured().assertValid(NetworkTrials.otherLink(trial.on(world)));
   }
 }

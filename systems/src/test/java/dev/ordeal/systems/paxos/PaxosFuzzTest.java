@@ -16,6 +16,6 @@ class PaxosFuzzTest {
 
   @Test
   void every_key_is_linearizable() {
-    StoreTorment.acquit("paxos-log", HASTY, FIRST, SEEDS);
+    StoreTorment.assertValid("paxos-log", HASTY, FIRST, SEEDS);
   }
 }

@@ -18,45 +18,48 @@ class PaxosSeedsTrial {
   @Test
   void simulated_votes_alone_are_convicted(Trial trial) {
     var votes = PaxosTrials.votes(trial.on(Clusters.simulated("paxos-votes")));
-    Seeds.asked().convict(votes, "changed-decision", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(votes, "changed-decision", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_single_decisions_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(PaxosTrials.single(trial.on(Clusters.simulated("paxos-single"))));
+    Seeds.configured()
+        .assertValid(PaxosTrials.single(trial.on(Clusters.simulated("paxos-single"))));
   }
 
   @Test
   void simulated_logs_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(PaxosTrials.log(trial.on(Clusters.simulated("paxos-log"))));
+    Seeds.configured().assertValid(PaxosTrials.log(trial.on(Clusters.simulated("paxos-log"))));
   }
 
   @Test
   void simulated_logs_are_acquitted_under_everything(Trial trial) {
-    Seeds.asked()
-        .acquit(StoreTrials.everything(trial.on(Clusters.simulatedUnreliable("paxos-log"))));
+    Seeds.configured()
+        .assertValid(StoreTrials.everything(trial.on(Clusters.simulatedUnreliable("paxos-log"))));
   }
 
   @Test
   void simulated_logs_are_acquitted_whose_leaders_change_all_the_time(Trial trial) {
-    Seeds.asked().acquit(StoreTrials.turnover(trial.on(Clusters.simulatedUnreliable("paxos-log"))));
+    Seeds.configured()
+        .assertValid(StoreTrials.turnover(trial.on(Clusters.simulatedUnreliable("paxos-log"))));
   }
 
   @Test
   void simulated_logs_are_acquitted_in_partitions_without_a_break(Trial trial) {
     var farApart = Clusters.unreliable(Clusters.farApart(Clusters.simulated("paxos-log")));
-    Seeds.asked().acquit(StoreTrials.shifts(trial.on(farApart)));
+    Seeds.configured().assertValid(StoreTrials.shifts(trial.on(farApart)));
   }
 
   @Test
   void votes_alone_on_processes_are_convicted(Trial trial) {
     var votes = PaxosTrials.votes(trial.on(Clusters.processes("paxos-votes")));
-    Seeds.asked().convict(votes, "changed-decision", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(votes, "changed-decision", NEARLY_ALWAYS);
   }
 
   @Test
   void sound_ones_on_processes_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(PaxosTrials.single(trial.on(Clusters.processes("paxos-single"))));
-    Seeds.asked().acquit(PaxosTrials.log(trial.on(Clusters.processes("paxos-log"))));
+    Seeds.configured()
+        .assertValid(PaxosTrials.single(trial.on(Clusters.processes("paxos-single"))));
+    Seeds.configured().assertValid(PaxosTrials.log(trial.on(Clusters.processes("paxos-log"))));
   }
 }

@@ -11,6 +11,6 @@ class VotesPaxosTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    PaxosTrials.votes(trial).run().assertConvicted("changed-decision");
+    PaxosTrials.votes(trial).run().assertAnomaly("changed-decision");
   }
 }

@@ -31,40 +31,41 @@ class RaftSeedsTrial {
 
   @Test
   void simulated_sound_raft_is_acquitted(Trial trial) {
-    Seeds.asked().acquit(RaftTrials.sound(trial.on(Clusters.simulated("raft"))));
+    Seeds.configured().assertValid(RaftTrials.sound(trial.on(Clusters.simulated("raft"))));
   }
 
   @Test
   void simulated_elections_of_sound_raft_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(RaftTrials.elections(trial.on(Clusters.simulated("raft"))));
+    Seeds.configured().assertValid(RaftTrials.elections(trial.on(Clusters.simulated("raft"))));
   }
 
   @Test
   void simulated_sound_raft_is_acquitted_while_members_change(Trial trial) {
     var changing = RingTrials.changing(Clusters.simulated("raft"));
-    Seeds.asked().acquit(RaftTrials.members(trial.on(changing)));
+    Seeds.configured().assertValid(RaftTrials.members(trial.on(changing)));
   }
 
   @Test
   void simulated_sound_raft_is_acquitted_on_disks_that_lose_power(Trial trial) {
-    Seeds.asked().acquit(RaftTrials.onDisks(trial.on(Clusters.simulated("raft"))));
+    Seeds.configured().assertValid(RaftTrials.onDisks(trial.on(Clusters.simulated("raft"))));
   }
 
   @Test
   void simulated_sound_raft_is_acquitted_under_everything(Trial trial) {
     var changing = RingTrials.changingMeanwhile(Clusters.unreliable(simulated()));
-    Seeds.asked().acquit(StoreTrials.everything(trial.on(changing)));
+    Seeds.configured().assertValid(StoreTrials.everything(trial.on(changing)));
   }
 
   @Test
   void simulated_sound_raft_is_acquitted_whose_leaders_change_all_the_time(Trial trial) {
-    Seeds.asked().acquit(StoreTrials.turnover(trial.on(Clusters.unreliable(simulated()))));
+    Seeds.configured()
+        .assertValid(StoreTrials.turnover(trial.on(Clusters.unreliable(simulated()))));
   }
 
   @Test
   void simulated_sound_raft_is_acquitted_while_partitions_shift(Trial trial) {
     var apart = Clusters.unreliable(Clusters.farApart(simulated()));
-    Seeds.asked().acquit(StoreTrials.shifts(trial.on(apart)));
+    Seeds.configured().assertValid(StoreTrials.shifts(trial.on(apart)));
   }
 
   private static SimulatedBackend simulated() {
@@ -79,7 +80,7 @@ class RaftSeedsTrial {
 
   @Test
   void sound_raft_on_processes_is_acquitted(Trial trial) {
-    Seeds.asked().acquit(RaftTrials.sound(trial.on(Clusters.processes("raft"))));
+    Seeds.configured().assertValid(RaftTrials.sound(trial.on(Clusters.processes("raft"))));
   }
 
   @Test
@@ -92,16 +93,19 @@ class RaftSeedsTrial {
   @Test
   @RequiresContainers
   void sound_raft_in_containers_is_acquitted(Trial trial) {
-    Seeds.asked().acquit(RaftTrials.sound(trial.on(Clusters.containers("raft"))));
+    Seeds.configured().assertValid(RaftTrials.sound(trial.on(Clusters.containers("raft"))));
   }
 
   private static void convict(Trial trial, Backend world) {
-    Seeds.asked().convict(RaftTrials.votes(trial.on(world)), "lost-write", NEARLY_ALWAYS);
-    Seeds.asked().convict(RaftTrials.votes(trial.on(world)), "stale-read", NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(RaftTrials.votes(trial.on(world)), "lost-write", NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(RaftTrials.votes(trial.on(world)), "stale-read", NEARLY_ALWAYS);
   }
 
   private static void convictOfLeaders(Trial trial, Backend world) {
-    Seeds.asked()
-        .convict(RaftTrials.restarts(trial.on(world)), "two-leaders-in-one-term", NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(
+            RaftTrials.restarts(trial.on(world)), "two-leaders-in-one-term", NEARLY_ALWAYS);
   }
 }

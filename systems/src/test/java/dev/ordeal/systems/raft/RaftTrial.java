@@ -60,6 +60,6 @@ class RaftTrial {
   void simulated_without_syncs_on_disks_that_lose_power(Trial trial) {
     RaftTrials.onDisks(trial.on(Clusters.simulatedUnsynced(SYSTEM)))
         .run()
-        .assertConvicted("lost-write");
+        .assertAnomaly("lost-write");
   }
 }

@@ -36,13 +36,10 @@ class VotesAloneTrial {
   void simulated_with_restarts_that_forget_votes(Trial trial) {
     RaftTrials.restarts(trial.on(Clusters.simulated(SYSTEM)))
         .run()
-        .assertConvicted("two-leaders-in-one-term");
+        .assertAnomaly("two-leaders-in-one-term");
   }
 
   private static void convict(Trial trial, Backend world) {
-    RaftTrials.votes(trial.on(world))
-        .run()
-        .assertConvicted("lost-write")
-        .assertConvicted("stale-read");
+    RaftTrials.votes(trial.on(world)).run().assertAnomaly("lost-write").assertAnomaly("stale-read");
   }
 }

@@ -54,6 +54,6 @@ class RedisLockTrial {
 
   @Test
   void loses_its_holder_with_the_primary(Trial trial) {
-    trial(trial).run().assertConvicted("mutual-exclusion");
+    trial(trial).run().assertAnomaly("mutual-exclusion");
   }
 }

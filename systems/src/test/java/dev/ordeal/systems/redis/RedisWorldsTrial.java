@@ -37,7 +37,7 @@ class RedisWorldsTrial {
   @Tag("long")
   @RequiresContainers
   void in_containers_it_loses_its_holder_as_well(Trial trial) {
-    two.trial(trial.on(containers(RedisImage.name()))).run().assertConvicted("mutual-exclusion");
+    two.trial(trial.on(containers(RedisImage.name()))).run().assertAnomaly("mutual-exclusion");
   }
 
   private Backend containers(String image) {
@@ -57,7 +57,8 @@ class RedisWorldsTrial {
   @Test
   @Tag("long")
   void it_is_convicted_whatever_the_seed(Trial trial) {
-    Seeds.asked().convict(two.trial(trial.on(two.processes())), "mutual-exclusion", 0.95);
+    Seeds.configured()
+        .assertAnomaly(two.trial(trial.on(two.processes())), "mutual-exclusion", 0.95);
   }
 
   @Test
@@ -65,13 +66,13 @@ class RedisWorldsTrial {
   @RequiresContainers
   void in_containers_it_is_convicted_whatever_the_seed(Trial trial) {
     var contained = two.trial(trial.on(containers(RedisImage.name())));
-    Seeds.asked().convict(contained, "mutual-exclusion", 0.95);
+    Seeds.configured().assertAnomaly(contained, "mutual-exclusion", 0.95);
   }
 
   @Test
   @Tag("long")
   void one_redis_that_syncs_is_acquitted_whatever_the_seed(Trial trial) {
-    Seeds.asked().acquit(sound(trial));
+    Seeds.configured().assertValid(sound(trial));
   }
 
   private Trial sound(Trial trial) {

@@ -69,7 +69,7 @@ class AtomicRingTrial {
   void simulated_without_syncs_on_disks_that_lose_power(Trial trial) {
     RingTrials.onDisks(trial.on(Clusters.simulatedUnsynced(SYSTEM)))
         .run()
-        .assertConvicted("lost-write");
+        .assertAnomaly("lost-write");
   }
 
   private static void judge(Trial trial, Backend backend) {

@@ -35,7 +35,7 @@ class ModuloRingTrial {
   private static void convict(Trial trial, Backend backend) {
     RingTrials.modulo(trial.on(RingTrials.changing(backend)))
         .run()
-        .assertConvicted("lost-write")
-        .assertConvicted("keys-moved");
+        .assertAnomaly("lost-write")
+        .assertAnomaly("keys-moved");
   }
 }

@@ -40,6 +40,6 @@ class NaiveQuorumRingTrial {
   }
 
   private static void judge(Trial trial, Backend backend) {
-    RingTrials.longWays(trial.on(RingTrials.changing(backend))).run().assertConvicted("stale-read");
+    RingTrials.longWays(trial.on(RingTrials.changing(backend))).run().assertAnomaly("stale-read");
   }
 }

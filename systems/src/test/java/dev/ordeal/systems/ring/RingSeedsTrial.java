@@ -22,7 +22,7 @@ class RingSeedsTrial {
   void simulated_flawed_rings_are_convicted(Trial trial) {
     convict(trial, Clusters::simulated);
     var clocks = RingTrials.clocks(trial.on(Clusters.simulated("ring-sloppy")));
-    Seeds.asked().convict(clocks, "lost-update", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(clocks, "lost-update", NEARLY_ALWAYS);
   }
 
   @Test
@@ -31,21 +31,21 @@ class RingSeedsTrial {
     acquit(trial, ring, RingTrials.changingMeanwhile(ring));
     Backend seldom = Clusters.simulated("ring-atomic", RingTrials.SELDOM_GOSSIP);
     var comings = RingTrials.comings(trial.on(RingTrials.changingMeanwhile(seldom)));
-    Seeds.asked().acquit(comings);
-    Seeds.asked().acquit(RingTrials.retries(trial.on(ring)));
+    Seeds.configured().assertValid(comings);
+    Seeds.configured().assertValid(RingTrials.retries(trial.on(ring)));
   }
 
   @Test
   void the_simulated_sound_ring_is_acquitted_under_everything(Trial trial) {
     var ring = RingTrials.changingMeanwhile(Clusters.simulatedUnreliable("ring-atomic"));
-    Seeds.asked().acquit(RingTrials.everything(trial.on(ring)));
+    Seeds.configured().assertValid(RingTrials.everything(trial.on(ring)));
   }
 
   @Test
   void the_simulated_sound_ring_is_acquitted_under_each_fault_alone(Trial trial) {
     for (Plan plan : RingTrials.aloneWhereAllCanBe()) {
       var ring = RingTrials.changing(Clusters.simulated("ring-atomic"));
-      Seeds.asked().acquit(RingTrials.atomic(trial.on(ring), plan));
+      Seeds.configured().assertValid(RingTrials.atomic(trial.on(ring), plan));
     }
   }
 
@@ -64,7 +64,7 @@ class RingSeedsTrial {
   void the_sound_ring_on_processes_is_acquitted_under_each_fault_alone(Trial trial) {
     for (Plan plan : RingTrials.alone()) {
       var ring = RingTrials.changing(Clusters.processes("ring-atomic"));
-      Seeds.asked().acquit(RingTrials.atomic(trial.on(ring), plan));
+      Seeds.configured().assertValid(RingTrials.atomic(trial.on(ring), plan));
     }
   }
 
@@ -77,15 +77,16 @@ class RingSeedsTrial {
 
   private static void convict(Trial trial, Function<String, Backend> world) {
     var modulo = RingTrials.changing(world.apply("ring-modulo"));
-    Seeds.asked().convict(RingTrials.modulo(trial.on(modulo)), "lost-write", NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(RingTrials.modulo(trial.on(modulo)), "lost-write", NEARLY_ALWAYS);
     var sloppy = RingTrials.sloppy(trial.on(world.apply("ring-sloppy")));
-    Seeds.asked().convict(sloppy, "stale-read", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(sloppy, "stale-read", NEARLY_ALWAYS);
     var naive = RingTrials.longWays(trial.on(world.apply("ring-quorum-naive")));
-    Seeds.asked().convict(naive, "stale-read", NEARLY_ALWAYS);
+    Seeds.configured().assertAnomaly(naive, "stale-read", NEARLY_ALWAYS);
   }
 
   private static void acquit(Trial trial, Backend ring, Backend changing) {
-    Seeds.asked().acquit(RingTrials.atomic(trial.on(changing)));
-    Seeds.asked().acquit(RingTrials.longWays(trial.on(ring)));
+    Seeds.configured().assertValid(RingTrials.atomic(trial.on(changing)));
+    Seeds.configured().assertValid(RingTrials.longWays(trial.on(ring)));
   }
 }

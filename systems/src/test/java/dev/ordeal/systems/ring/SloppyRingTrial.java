@@ -46,10 +46,10 @@ class SloppyRingTrial {
   }
 
   private static void convictOfClocks(Trial trial) {
-    RingTrials.clocks(trial).run().assertConvicted("lost-update");
+    RingTrials.clocks(trial).run().assertAnomaly("lost-update");
   }
 
   private static void judge(Trial trial, Backend backend) {
-    RingTrials.sloppy(trial.on(RingTrials.changing(backend))).run().assertConvicted("stale-read");
+    RingTrials.sloppy(trial.on(RingTrials.changing(backend))).run().assertAnomaly("stale-read");
   }
 }

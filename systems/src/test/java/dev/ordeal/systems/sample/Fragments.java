@@ -77,10 +77,10 @@ final class Fragments {
     }
 
     void seeds(Trial trial) {
-      Seeds.asked().acquit(trial);
-      Seeds.asked().convict(trial, "stale-token-write");
-      Seeds.of("1-20").convict(trial, "lost-update", 0.95);
-      Seeds.asked().convict(trial, Set.of("lost-increment", "repeated-increment"), 1);
+      Seeds.configured().assertValid(trial);
+      Seeds.configured().assertAnomaly(trial, "stale-token-write");
+      Seeds.of("1-20").assertAnomaly(trial, "lost-update", 0.95);
+      Seeds.configured().assertAnomaly(trial, Set.of("lost-increment", "repeated-increment"), 1);
     }
   }
 

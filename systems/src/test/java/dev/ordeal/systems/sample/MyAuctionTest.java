@@ -59,7 +59,7 @@ class MyAuctionTest {
     try (var service = new MyService(true)) {
       var backend = RunningBackend.at(service.address());
       var run = trial.workload(AUCTION).on(backend).time(ofSeconds(30)).run();
-      run.assertConvicted("lost-bid");
+      run.assertAnomaly("lost-bid");
     }
   }
 }

@@ -44,11 +44,6 @@ class MyLockTest {
   @Test
   void forgets_its_holder_when_the_server_is_killed(Trial trial) {
     var crashes = kill(one()).every(ofSeconds(2)).lasting(ofMillis(200));
-    trial
-        .workload(LOCK)
-        .faults(crashes)
-        .time(ofSeconds(6))
-        .run()
-        .assertConvicted("mutual-exclusion");
+    trial.workload(LOCK).faults(crashes).time(ofSeconds(6)).run().assertAnomaly("mutual-exclusion");
   }
 }

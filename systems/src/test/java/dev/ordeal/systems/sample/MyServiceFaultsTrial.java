@@ -44,7 +44,7 @@ class MyServiceFaultsTrial {
                 http ->
                     Client.on("increment", op -> http.post("/counter/up").complete(op))
                         .on("read", op -> http.get("/counter").complete(op)));
-    run(trial, Counters.of(eager).growing().exact()).assertConvicted("repeated-increment");
+    run(trial, Counters.of(eager).growing().exact()).assertAnomaly("repeated-increment");
   }
 
   private static Run run(Trial trial, Workload workload) throws IOException {

@@ -126,7 +126,7 @@ class MyServiceTest {
   @MethodSource("promises")
   void a_flawed_service_is_convicted_of(
       String anomaly, Workload workload, int operations, Trial trial) throws IOException {
-    run(trial, limited(workload, operations), true).assertConvicted(anomaly);
+    run(trial, limited(workload, operations), true).assertAnomaly(anomaly);
   }
 
   @ParameterizedTest

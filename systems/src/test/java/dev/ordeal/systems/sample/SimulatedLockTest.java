@@ -46,6 +46,6 @@ class SimulatedLockTest {
   void forgets_its_holder_when_it_is_killed(Trial trial) {
     var lock = Locks.exclusive(RpcClient.connector(ofSeconds(1)));
     var run = trial.workload(lock).faults(kill(one()).every(ofSeconds(2))).run();
-    run.assertConvicted("mutual-exclusion");
+    run.assertAnomaly("mutual-exclusion");
   }
 }

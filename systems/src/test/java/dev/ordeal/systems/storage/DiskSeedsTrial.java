@@ -18,28 +18,30 @@ class DiskSeedsTrial {
   @Test
   void simulated_stripes_are_convicted(Trial trial) {
     Backend world = Clusters.simulated("storage-striped");
-    Seeds.asked().convict(DiskTrials.losses(trial.on(world)), "lost-write", NEARLY_ALWAYS);
-    Seeds.asked().convict(DiskTrials.rot(trial.on(world)), "thin-air-read", NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(DiskTrials.losses(trial.on(world)), "lost-write", NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(DiskTrials.rot(trial.on(world)), "thin-air-read", NEARLY_ALWAYS);
   }
 
   @Test
   void simulated_mirrors_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(DiskTrials.mirrored(trial.on(unreliable("storage-mirrored"))));
+    Seeds.configured().assertValid(DiskTrials.mirrored(trial.on(unreliable("storage-mirrored"))));
   }
 
   @Test
   void simulated_parity_is_acquitted(Trial trial) {
-    Seeds.asked().acquit(DiskTrials.parity(trial.on(unreliable("storage-parity"))));
+    Seeds.configured().assertValid(DiskTrials.parity(trial.on(unreliable("storage-parity"))));
   }
 
   @Test
   void simulated_mirrors_are_acquitted_under_everything(Trial trial) {
-    Seeds.asked().acquit(DiskTrials.everything(trial.on(unreliable("storage-mirrored"))));
+    Seeds.configured().assertValid(DiskTrials.everything(trial.on(unreliable("storage-mirrored"))));
   }
 
   @Test
   void simulated_parity_is_acquitted_under_everything(Trial trial) {
-    Seeds.asked().acquit(DiskTrials.everything(trial.on(unreliable("storage-parity"))));
+    Seeds.configured().assertValid(DiskTrials.everything(trial.on(unreliable("storage-parity"))));
   }
 
   private static Backend unreliable(String system) {
@@ -49,16 +51,19 @@ class DiskSeedsTrial {
   @Test
   void stripes_on_processes_are_convicted(Trial trial) {
     Backend world = Clusters.processes("storage-striped");
-    Seeds.asked().convict(DiskTrials.losses(trial.on(world)), "lost-write", NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(DiskTrials.losses(trial.on(world)), "lost-write", NEARLY_ALWAYS);
   }
 
   @Test
   void mirrors_on_processes_are_acquitted(Trial trial) {
-    Seeds.asked().acquit(DiskTrials.losses(trial.on(Clusters.processes("storage-mirrored"))));
+    Seeds.configured()
+        .assertValid(DiskTrials.losses(trial.on(Clusters.processes("storage-mirrored"))));
   }
 
   @Test
   void parity_on_processes_is_acquitted(Trial trial) {
-    Seeds.asked().acquit(DiskTrials.losses(trial.on(Clusters.processes("storage-parity"))));
+    Seeds.configured()
+        .assertValid(DiskTrials.losses(trial.on(Clusters.processes("storage-parity"))));
   }
 }

@@ -15,11 +15,11 @@ class StripedDisksTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    DiskTrials.losses(trial).run().assertConvicted("lost-write");
+    DiskTrials.losses(trial).run().assertAnomaly("lost-write");
   }
 
   @Test
   void simulated_flipped_bytes_are_read_as_data(Trial trial) {
-    DiskTrials.rot(trial.on(Clusters.simulated(SYSTEM))).run().assertConvicted("thin-air-read");
+    DiskTrials.rot(trial.on(Clusters.simulated(SYSTEM))).run().assertAnomaly("thin-air-read");
   }
 }

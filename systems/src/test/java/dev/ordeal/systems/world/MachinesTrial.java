@@ -95,8 +95,9 @@ class MachinesTrial {
 
   /** The sound system keeps its promise where the flawed one breaks it. */
   private static void judge(Kind kind, Trial trial, Function<String, Backend> backend) {
-    Seeds.asked(1).convict(under(trial.on(backend.apply(kind.flawed)), kind), kind.anomalies, 0.9);
-    Seeds.asked(1).acquit(under(trial.on(backend.apply(kind.sound)), kind));
+    Seeds.configured(1)
+        .assertAnomaly(under(trial.on(backend.apply(kind.flawed)), kind), kind.anomalies, 0.9);
+    Seeds.configured(1).assertValid(under(trial.on(backend.apply(kind.sound)), kind));
   }
 
   @ParameterizedTest
@@ -115,7 +116,7 @@ class MachinesTrial {
   @ExtendWith(WholeMachine.class)
   void containers(Trial trial) {
     var ring = Clusters.containers(Kind.RING.sound).on(Swarm.of(System.getProperty(SWARM)));
-    Seeds.asked(1).acquit(under(trial.on(ring).time(ofSeconds(12)), Kind.RING));
+    Seeds.configured(1).assertValid(under(trial.on(ring).time(ofSeconds(12)), Kind.RING));
   }
 
   @ParameterizedTest

@@ -245,7 +245,8 @@ public final class StoreTorment {
    * Torments a system in many worlds: every key must be linearizable in each of them, and many
    * operations must have been answered.
    */
-  public static void acquit(String system, Map<String, String> options, long first, long seeds) {
+  public static void assertValid(
+      String system, Map<String, String> options, long first, long seeds) {
     long answered = 0;
     for (long seed = first; seed < first + seeds; seed++) {
       var torment = new StoreTorment(new World(seed, NODES, Systems.named(system, options)), true);

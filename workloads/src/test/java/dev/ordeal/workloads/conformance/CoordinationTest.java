@@ -80,13 +80,13 @@ class CoordinationTest {
     assertThat(run.verdict().reason()).contains("may still hold it");
 
     var other = new World(new SplittableRandom(1), 2, Set.of());
-    run(other, Locks.exclusive(orphaningLock(other), ofMillis(200))).assertConvicted("no-progress");
+    run(other, Locks.exclusive(orphaningLock(other), ofMillis(200))).assertAnomaly("no-progress");
   }
 
   @Test
   void timeouts_do_not_excuse_a_lock_that_rejected_everything_before_them() {
     Client closed = op -> calls.incrementAndGet() % 20 == 0 ? op.info("timeout") : op.fail("held");
-    run(Locks.exclusive(world.inVirtualTime(node -> closed))).assertConvicted("no-progress");
+    run(Locks.exclusive(world.inVirtualTime(node -> closed))).assertAnomaly("no-progress");
   }
 
   private static Client.Connector orphaningLock(World world) {
@@ -158,7 +158,7 @@ class CoordinationTest {
                     ? op.fail(FailureCause.NOT_SENT, "refused")
                     : Clients.leader(node, () -> "n1").invoke(op);
     run(Elections.exclusive(world.inVirtualTime(connector), ofSeconds(1)))
-        .assertConvicted("no-leader");
+        .assertAnomaly("no-leader");
   }
 
   @Test

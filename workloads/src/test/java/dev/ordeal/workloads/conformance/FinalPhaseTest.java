@@ -91,7 +91,7 @@ class FinalPhaseTest {
   void a_state_that_is_incomplete_for_longer_is_lost_with_an_exact_count() {
     var late = set(() -> isBefore(ofSeconds(6)) ? List.of() : elements);
 
-    var run = trial(late).recovery(ofSeconds(5)).run().assertConvicted("lost-element");
+    var run = trial(late).recovery(ofSeconds(5)).run().assertAnomaly("lost-element");
 
     assertThat(run.text()).contains(elements.size() + " x lost-element");
   }
@@ -103,7 +103,7 @@ class FinalPhaseTest {
 
     var run = trial(balanced).concurrency(clients).run();
 
-    run.assertConvicted(Set.of("lost-element", "divergent-replicas"));
+    run.assertAnomaly(Set.of("lost-element", "divergent-replicas"));
   }
 
   @Test

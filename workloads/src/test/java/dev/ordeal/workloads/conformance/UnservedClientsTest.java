@@ -58,14 +58,13 @@ class UnservedClientsTest {
   @ValueSource(ints = {2, 10})
   void a_lock_that_is_stuck_after_one_grant_in_the_final_phase_makes_no_progress(int clients) {
     Client stuck = stuckAfterTheHeal();
-    run(Locks.exclusive(world.inVirtualTime(node -> stuck)), clients)
-        .assertConvicted("no-progress");
+    run(Locks.exclusive(world.inVirtualTime(node -> stuck)), clients).assertAnomaly("no-progress");
   }
 
   @Test
   void a_standby_does_not_excuse_a_stuck_lock() {
     run(Locks.exclusive(withStandby(stuckAfterTheHeal(), FailureCause.REJECTED)), 6)
-        .assertConvicted("no-progress");
+        .assertAnomaly("no-progress");
   }
 
   private Client stuckAfterTheHeal() {

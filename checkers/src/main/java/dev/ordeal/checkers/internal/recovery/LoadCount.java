@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Counts a load of operations. */
 final class LoadCount {
-  private final Longs latencies = new Longs();
+  private final LongArrayList latencies = new LongArrayList();
   private long operations;
 
   /** An operation, by the position of its invocation. */

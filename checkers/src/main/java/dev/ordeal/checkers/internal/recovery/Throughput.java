@@ -16,9 +16,9 @@ final class Throughput {
   private static final long WINDOW_MIN = Duration.ofMillis(100).toNanos();
   private static final long WINDOW_MAX = Duration.ofSeconds(1).toNanos();
 
-  private final Longs calm = new Longs();
-  private final Longs times = new Longs();
-  private final Longs indexes = new Longs();
+  private final LongArrayList calm = new LongArrayList();
+  private final LongArrayList times = new LongArrayList();
+  private final LongArrayList indexes = new LongArrayList();
   private long begin;
   private long firstFault;
   private long end;

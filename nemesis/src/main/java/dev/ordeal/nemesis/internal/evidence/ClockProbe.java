@@ -19,7 +19,7 @@ public record ClockProbe(Clocks clocks, Node node) {
    * Whether this sets the clock by such an offset: by at least half of it and no more than half as
    * much again, beyond any doubt.
    */
-  public Bite jump(Duration offset, Runnable hit) {
+  public ProbeResult jump(Duration offset, Runnable hit) {
     var before = clocks.skew(node);
     hit.run();
     var after = clocks.skew(node);
@@ -28,16 +28,16 @@ public record ClockProbe(Clocks clocks, Node node) {
         : saysNothing();
   }
 
-  private Bite jump(Duration offset, Reading was, Reading is) {
+  private ProbeResult jump(Duration offset, Reading was, Reading is) {
     double missing = is.skew().minus(was.skew()).minus(offset).toNanos();
     double doubt = was.within().plus(is.within()).toNanos();
-    return new Bite(
+    return new ProbeResult(
         Math.abs(missing) + doubt < Math.abs(offset.toNanos()) / 2.0,
         node.name() + "'s clock is " + is.words() + " (before: " + Clocks.signed(was.skew()) + ")");
   }
 
   /** Whether this has the clock run at such a rate, and not at the true one. */
-  public Bite drift(double rate, Runnable hit) {
+  public ProbeResult drift(double rate, Runnable hit) {
     var span = span(rate);
     var before = clocks.pace(node, span);
     hit.run();
@@ -47,9 +47,9 @@ public record ClockProbe(Clocks clocks, Node node) {
         : saysNothing();
   }
 
-  private Bite drift(double rate, Pace was, Pace is) {
+  private ProbeResult drift(double rate, Pace was, Pace is) {
     double missing = is.rate() - was.rate() - (rate - 1);
-    return new Bite(
+    return new ProbeResult(
         Math.abs(missing) + was.within() + is.within() < Math.abs(rate - 1) / 2,
         String.format(
             Locale.ROOT, "%s's clock runs %s (before: %.3f)", node.name(), is.words(), was.rate()));
@@ -60,7 +60,7 @@ public record ClockProbe(Clocks clocks, Node node) {
     return span.compareTo(SPAN_MIN) < 0 ? SPAN_MIN : span.compareTo(SPAN_MAX) > 0 ? SPAN_MAX : span;
   }
 
-  private Bite saysNothing() {
-    return new Bite(false, node.name() + " does not say what its clock reads");
+  private ProbeResult saysNothing() {
+    return new ProbeResult(false, node.name() + " does not say what its clock reads");
   }
 }

@@ -26,19 +26,20 @@ public record DiskCounts(Disks disks, Map<Node, DiskEvidence> before) {
   }
 
   /** Every disk lost what was not synced, be it nothing. */
-  public Bite lostPower() {
-    return Bite.all(before.keySet().stream().map(node -> lostPower(node, since(node))).toList());
+  public ProbeResult lostPower() {
+    return ProbeResult.all(
+        before.keySet().stream().map(node -> lostPower(node, since(node))).toList());
   }
 
-  private static Bite lostPower(Node node, DiskEvidence met) {
+  private static ProbeResult lostPower(Node node, DiskEvidence met) {
     var disk = "the disk of " + node.name();
     if (met.powerLosses() == 0) {
-      return new Bite(false, disk + " lost no power");
+      return new ProbeResult(false, disk + " lost no power");
     }
     if (met.writesLost() == 0 && met.bytesLost() == 0 && met.namesLost() == 0) {
-      return new Bite(true, disk + " had nothing unsynced to lose");
+      return new ProbeResult(true, disk + " had nothing unsynced to lose");
     }
-    return new Bite(
+    return new ProbeResult(
         true,
         "%s lost %s (%s) and %s"
             .formatted(
@@ -49,13 +50,13 @@ public record DiskCounts(Disks disks, Map<Node, DiskEvidence> before) {
   }
 
   /** At least one of the disks met it, so often; who never asks its disk cannot. */
-  public Bite met(ToLongFunction<DiskEvidence> count, String counted) {
-    return Bite.any(
+  public ProbeResult met(ToLongFunction<DiskEvidence> count, String counted) {
+    return ProbeResult.any(
         before.keySet().stream()
             .map(
                 node -> {
                   long times = count.applyAsLong(since(node));
-                  return new Bite(
+                  return new ProbeResult(
                       times > 0, "the disk of " + node.name() + " " + counted + ": " + times);
                 })
             .toList());

@@ -22,13 +22,13 @@ public record JvmProbe(Cluster cluster, Node node) {
   }
 
   /** Confirms a stall if the node responded before, and now does not, or only after the stall. */
-  public Bite stalled(Optional<Reply> before, Duration time) {
+  public ProbeResult stalled(Optional<Reply> before, Duration time) {
     if (before.isEmpty()) {
-      return new Bite(false, "there is nothing to probe " + node.name() + " with");
+      return new ProbeResult(false, "there is nothing to probe " + node.name() + " with");
     }
     var was = before.get();
     if (was.answer() != Answer.ANSWERED) {
-      return new Bite(
+      return new ProbeResult(
           false,
           node.name()
               + " did not respond before the stall either (it was "
@@ -40,11 +40,11 @@ public record JvmProbe(Cluster cluster, Node node) {
     boolean isLate = reply.after().minus(was.after()).compareTo(time.dividedBy(2)) >= 0;
     boolean stood =
         reply.answer() == Answer.SILENT || (reply.answer() == Answer.ANSWERED && isLate);
-    return new Bite(stood, node.name() + " was " + reply.words());
+    return new ProbeResult(stood, node.name() + " was " + reply.words());
   }
 
   /** A JVM that its memory's end has ended has met it as well: but that is not what is asked. */
-  public Bite full(Optional<Heap> before, Jvms jvms) throws InterruptedException {
+  public ProbeResult full(Optional<Heap> before, Jvms jvms) throws InterruptedException {
     var now =
         Polling.lookUntil(
             cluster,
@@ -53,7 +53,7 @@ public record JvmProbe(Cluster cluster, Node node) {
             () -> jvms.heap(node),
             heap -> heap.filter(Heap::isFull).isPresent());
     boolean wasNot = before.isPresent() && !before.get().isFull();
-    return new Bite(
+    return new ProbeResult(
         wasNot && now.filter(Heap::isFull).isPresent(),
         node.name()
             + "'s heap "

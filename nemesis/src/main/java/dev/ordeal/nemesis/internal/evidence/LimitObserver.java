@@ -25,7 +25,7 @@ public final class LimitObserver {
   private final Sight before;
   private final int deathsBefore;
   private final BackgroundTask sampling;
-  private Bite seen = new Bite(false, "");
+  private ProbeResult seen = new ProbeResult(false, "");
 
   /**
    * Creates an observer, before the limit is lowered.
@@ -45,7 +45,7 @@ public final class LimitObserver {
   }
 
   /** Probes the node just after its limit was lowered. */
-  public Bite first() {
+  public ProbeResult first() {
     var after = probe.look();
     boolean isUnresponsive =
         after.reading().filter(this::isLowered).isPresent()
@@ -72,7 +72,7 @@ public final class LimitObserver {
   }
 
   /** Sends no request: by now another fault could be the reason for a missing response. */
-  private Bite sample() {
+  private ProbeResult sample() {
     var name = probe.node().name();
     var reading = probe.pressure().read(probe.node(), probe.resource());
     if (reading.isPresent()) {
@@ -108,16 +108,16 @@ public final class LimitObserver {
     return probe.cluster().capability(Deaths.class).map(all -> all.unasked().size()).orElse(0);
   }
 
-  private synchronized Bite record(boolean isAffected, String how) {
+  private synchronized ProbeResult record(boolean isAffected, String how) {
     if (!seen.bit()) {
       var hint = "; it did not run into the limit: leave it less, add load, or let the fault last";
-      seen = new Bite(isAffected, isAffected ? how : how + hint + " longer");
+      seen = new ProbeResult(isAffected, isAffected ? how : how + hint + " longer");
     }
     return seen;
   }
 
   /** Returns what it has seen so far. */
-  public synchronized Bite result() {
+  public synchronized ProbeResult result() {
     return seen;
   }
 }

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class LinkObserver {
   private static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Duration CHECK_LIMIT = Duration.ofSeconds(2);
-  private static final Bite CUT_SHORT =
-      new Bite(false, "the probe had not finished yet; let the fault last longer");
-  private static final Bite MASKED =
-      new Bite(
+  private static final ProbeResult CUT_SHORT =
+      new ProbeResult(false, "the probe had not finished yet; let the fault last longer");
+  private static final ProbeResult MASKED =
+      new ProbeResult(
           false,
           "when probed, another fault disturbed these links, or their nodes were down or paused");
 
@@ -51,7 +51,7 @@ public final class LinkObserver {
     DECIDED
   }
 
-  private record State(Bite seen, Stage stage) {}
+  private record State(ProbeResult seen, Stage stage) {}
 
   /** Creates an observer of links that have just been disturbed. */
   public LinkObserver(
@@ -103,20 +103,20 @@ public final class LinkObserver {
       used.retainAll(links);
       if (!used.isEmpty()) {
         var how = "the system spoke over " + used.size() + " of " + links.size() + " links";
-        record(new State(new Bite(true, how), Stage.DECIDED));
+        record(new State(new ProbeResult(true, how), Stage.DECIDED));
       }
     }
   }
 
   /** Listens only after the probe, because a packet counter would count the probe as traffic. */
-  private State checked(Bite probed) {
+  private State checked(ProbeResult probed) {
     var decided = traffic.check(probed, links);
     if (decided.isPresent()) {
       return new State(decided.get(), Stage.DECIDED);
     }
     ear = traffic.since(Duration.ofNanos(now() - imposedAt));
     var how = probed.how() + "; but the system has said nothing there of late";
-    return new State(new Bite(false, how), Stage.LISTENING);
+    return new State(new ProbeResult(false, how), Stage.LISTENING);
   }
 
   private synchronized void beginCheck() {
@@ -155,12 +155,12 @@ public final class LinkObserver {
   }
 
   /** Returns the result, if later evidence cannot change it. */
-  public Optional<Bite> decided() {
+  public Optional<ProbeResult> decided() {
     return Optional.of(state()).filter(now -> now.stage() == Stage.DECIDED).map(State::seen);
   }
 
   /** Returns what it has seen so far. */
-  public Bite soFar() {
+  public ProbeResult soFar() {
     return state().seen();
   }
 
@@ -176,8 +176,10 @@ public final class LinkObserver {
   }
 
   /** Returns the result once the links are restored; replies that came in time still count. */
-  public Bite result() {
+  public ProbeResult result() {
     var last = stateAfterCheck();
-    return last.stage() == Stage.LISTENING ? new Bite(false, traffic.silence(links)) : last.seen();
+    return last.stage() == Stage.LISTENING
+        ? new ProbeResult(false, traffic.silence(links))
+        : last.seen();
   }
 }

@@ -190,7 +190,7 @@ public final class LinkProbe {
    *
    * @param onReplies called when the links have been probed; the rest does not need the fault
    */
-  Optional<Bite> again(DisturbedLinks.Claim claim, Runnable onReplies) {
+  Optional<ProbeResult> again(DisturbedLinks.Claim claim, Runnable onReplies) {
     var answered = disturbed.stream().filter(this::answeredBefore).toList();
     if (answered.isEmpty()) {
       return Optional.of(told(List.of(), Optional.empty()));
@@ -209,12 +209,12 @@ public final class LinkProbe {
     if (usable.isEmpty()) {
       return Optional.empty();
     }
-    var bites = new ArrayList<Bite>();
+    var bites = new ArrayList<ProbeResult>();
     for (var link : usable) {
       var was = before.get(link);
       var is = after.get(link);
       if (was != null && is != null) {
-        bites.add(new Bite(isDisturbed(was, is), words(link, is)));
+        bites.add(new ProbeResult(isDisturbed(was, is), words(link, is)));
       }
     }
     return Optional.of(told(bites, other.map(after::get)));
@@ -274,9 +274,9 @@ public final class LinkProbe {
   }
 
   /** The first as an example, or the first that was not disturbed. */
-  private Bite told(List<Bite> bites, Optional<Reply> undisturbed) {
+  private ProbeResult told(List<ProbeResult> bites, Optional<Reply> undisturbed) {
     if (bites.isEmpty()) {
-      return new Bite(false, "no link that answered before was there to be probed");
+      return new ProbeResult(false, "no link that answered before was there to be probed");
     }
     var example = bites.stream().filter(bite -> !bite.bit()).findFirst().orElse(bites.get(0));
     var others = bites.size() == 1 ? "" : ", one of " + bites.size();
@@ -284,7 +284,7 @@ public final class LinkProbe {
         undisturbed
             .map(reply -> "; " + words(other.orElseThrow(), reply) + ", not disturbed")
             .orElse("");
-    return new Bite(Bite.all(bites).bit(), example.how() + others + rest);
+    return new ProbeResult(ProbeResult.all(bites).bit(), example.how() + others + rest);
   }
 
   private static String words(Link link, Reply reply) {

@@ -66,13 +66,13 @@ public final class LinkTraffic {
    * Checks a probe's result against the traffic. Returns empty if the probe saw the fault, but the
    * system did not use the links shortly before; it may still use them during the fault.
    */
-  Optional<Bite> check(Bite probed, Set<Link> disturbed) {
+  Optional<ProbeResult> check(ProbeResult probed, Set<Link> disturbed) {
     if (traffic.isEmpty() || !probed.bit()) {
       return Optional.of(probed);
     }
     return new UnusedLinks(traffic.get(), disturbed)
         .past()
-        .map(bypass -> new Bite(false, bypass))
+        .map(bypass -> new ProbeResult(false, bypass))
         .or(() -> isInUse(disturbed) ? Optional.of(probed) : Optional.empty());
   }
 

@@ -13,7 +13,7 @@ public record MembershipProbe(Cluster cluster, Membership membership, Node node)
   public static final Duration PATIENCE = Duration.ofSeconds(5);
 
   /** Whether it becomes a member, or ceases to be one, by the word of the system and its own. */
-  public Bite becomes(boolean member) throws InterruptedException {
+  public ProbeResult becomes(boolean member) throws InterruptedException {
     boolean bit =
         Polling.until(
             cluster,
@@ -27,7 +27,7 @@ public record MembershipProbe(Cluster cluster, Membership membership, Node node)
         systemSays()
             .map(is -> is ? " is a member" : " is no member")
             .orElse(" may be a member: nobody can be asked");
-    return new Bite(bit, node.name() + system + own.orElse(""));
+    return new ProbeResult(bit, node.name() + system + own.orElse(""));
   }
 
   /** Whether the system says so in time. */

@@ -29,36 +29,36 @@ public final class NodeProbe {
   }
 
   /** All of them have no process, and do not answer. */
-  public Bite gone(Collection<Node> nodes) {
-    return Bite.all(nodes.stream().map(this::gone).toList());
+  public ProbeResult gone(Collection<Node> nodes) {
+    return ProbeResult.all(nodes.stream().map(this::gone).toList());
   }
 
   /** It has no process, and does not answer. */
-  public Bite gone(Node node) {
+  public ProbeResult gone(Node node) {
     return look(node, false);
   }
 
   /** It has a process, and says nothing. */
-  public Bite silent(Node node) {
+  public ProbeResult silent(Node node) {
     return look(node, true);
   }
 
-  private Bite look(Node node, boolean leavesProcess) {
+  private ProbeResult look(Node node, boolean leavesProcess) {
     boolean isAlive = processes.alive(node);
     var process = node.name() + (isAlive ? " has a process" : " has no process");
     if (probes.isEmpty() && !processes.isObserved()) {
-      return new Bite(
+      return new ProbeResult(
           false,
           "nothing shows whether "
               + node.name()
               + " is down; set .readyWhen(...) on the backend to a check that fails while it is");
     }
     if (probes.isEmpty()) {
-      return new Bite(!isAlive && !leavesProcess, process);
+      return new ProbeResult(!isAlive && !leavesProcess, process);
     }
     var reply = probes.get().node(node);
     if (reply.answer() != Answer.ANSWERED && reply.answer() == before.get(node)) {
-      return new Bite(
+      return new ProbeResult(
           false,
           node.name()
               + " did not respond to probes before the fault either; set .probe(...) to a request"
@@ -68,7 +68,7 @@ public final class NodeProbe {
         leavesProcess
             ? isAlive && reply.answer() == Answer.SILENT
             : !isAlive && reply.answer() != Answer.ANSWERED;
-    return new Bite(isAsExpected, process + ", and was " + reply.words());
+    return new ProbeResult(isAsExpected, process + ", and was " + reply.words());
   }
 
   /** Whether it lives and answers. */

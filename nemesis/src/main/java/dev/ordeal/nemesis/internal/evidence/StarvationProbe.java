@@ -88,9 +88,10 @@ public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resou
   }
 
   /** Returns whether the node is short of processor time now, and was not before. */
-  public Bite throttledSince(Sight before) {
+  public ProbeResult throttledSince(Sight before) {
     var after = look();
-    return new Bite(isSlower(before, after) || isHeldBack(before, after), words(before, after));
+    return new ProbeResult(
+        isSlower(before, after) || isHeldBack(before, after), words(before, after));
   }
 
   String words(Sight before, Sight after) {

@@ -4,8 +4,8 @@ import dev.ordeal.harness.cluster.Clocks;
 import dev.ordeal.harness.cluster.Clocks.Skewed;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.evidence.ClockProbe;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.EachNode;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
@@ -41,7 +41,7 @@ public final class ClockFaults {
         (node, parameters, cluster, undo) -> {
           var obstacle = clocks(cluster).obstacle(node);
           return obstacle.isPresent()
-              ? new Bite(false, obstacle.get())
+              ? new ProbeResult(false, obstacle.get())
               : hit.on(node, parameters, cluster, undo);
         };
     return FaultKind.of(
@@ -60,14 +60,14 @@ public final class ClockFaults {
     return Capabilities.clocks(cluster, WHAT);
   }
 
-  private static Bite bump(Node node, Parameters parameters, Cluster cluster, Undo undo) {
+  private static ProbeResult bump(Node node, Parameters parameters, Cluster cluster, Undo undo) {
     var clocks = clocks(cluster);
     var offset = SignedTime.parse(parameters.text("offset"));
     return new ClockProbe(clocks, node)
         .jump(offset, () -> undo.add(clocks.bump(node, offset)::lift));
   }
 
-  private static Bite strobe(Node node, Parameters parameters, Cluster cluster, Undo undo) {
+  private static ProbeResult strobe(Node node, Parameters parameters, Cluster cluster, Undo undo) {
     var clocks = clocks(cluster);
     var offset = SignedTime.parse(parameters.text("offset"));
     var interval = TimeText.parse(parameters.text("interval"));
@@ -82,7 +82,7 @@ public final class ClockFaults {
     return bite;
   }
 
-  private static Bite skew(Node node, Parameters parameters, Cluster cluster, Undo undo) {
+  private static ProbeResult skew(Node node, Parameters parameters, Cluster cluster, Undo undo) {
     var clocks = clocks(cluster);
     double rate = Double.parseDouble(parameters.text("rate"));
     return new ClockProbe(clocks, node).drift(rate, () -> undo.add(clocks.rate(node, rate)::lift));

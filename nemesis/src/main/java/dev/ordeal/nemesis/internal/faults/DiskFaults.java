@@ -5,8 +5,8 @@ import dev.ordeal.harness.cluster.DiskEvidence;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
-import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.evidence.DiskCounts;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.ChosenNodes;
 import dev.ordeal.nemesis.internal.injection.Effect;
@@ -157,7 +157,7 @@ public final class DiskFaults {
         begin(disks, node, parameters);
       }
       return new Effect(
-          chosen.done(), new Bite(false, "what it does to them is seen when it is healed"));
+          chosen.done(), new ProbeResult(false, "what it does to them is seen when it is healed"));
     }
 
     private synchronized void begin(Disks disks, Node node, Parameters parameters) {

@@ -5,8 +5,8 @@ import dev.ordeal.harness.cluster.Jvms;
 import dev.ordeal.harness.cluster.Jvms.Deed;
 import dev.ordeal.harness.cluster.Jvms.Held;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.evidence.JvmProbe;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.EachNode;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
@@ -48,7 +48,7 @@ public final class JvmFaults {
     }
   }
 
-  private static Bite stall(Node node, Parameters parameters, Cluster cluster, Undo undo) {
+  private static ProbeResult stall(Node node, Parameters parameters, Cluster cluster, Undo undo) {
     var jvms = Capabilities.require(cluster, Jvms.class, STALLING);
     var time = Duration.ofMillis(Long.parseLong(parameters.text("for").replace(" ms", "")));
     var held = new AtomicReference<@Nullable Held>();
@@ -70,8 +70,8 @@ public final class JvmFaults {
     return probe.stalled(before, time);
   }
 
-  private static Bite exhaustHeap(Node node, Parameters parameters, Cluster cluster, Undo undo)
-      throws InterruptedException {
+  private static ProbeResult exhaustHeap(
+      Node node, Parameters parameters, Cluster cluster, Undo undo) throws InterruptedException {
     var jvms = Capabilities.require(cluster, Jvms.class, EXHAUSTING);
     var before = jvms.heap(node);
     var held = new AtomicReference<@Nullable Held>();

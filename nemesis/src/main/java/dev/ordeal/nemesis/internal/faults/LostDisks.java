@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Storage;
-import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public final class LostDisks {
         cluster, Storage.class, "lose the disks of nodes, as it cannot erase their data");
   }
 
-  private static Bite lose(NodeEnding.Strike strike) {
+  private static ProbeResult lose(NodeEnding.Strike strike) {
     var storage = storage(strike.cluster());
     var bites = new ArrayList<>(List.of(strike.killTogether()));
     for (Node node : strike.nodes()) {
@@ -35,16 +35,16 @@ public final class LostDisks {
       storage.erase(node);
       bites.add(lost(node, before, storage.hasData(node)));
     }
-    return Bite.all(bites);
+    return ProbeResult.all(bites);
   }
 
-  private static Bite lost(Node node, Optional<Boolean> before, Optional<Boolean> after) {
+  private static ProbeResult lost(Node node, Optional<Boolean> before, Optional<Boolean> after) {
     var disk = "the disk of " + node.name();
     if (!before.orElse(true)) {
-      return new Bite(false, disk + " was empty before: does it write to place.data()?");
+      return new ProbeResult(false, disk + " was empty before: does it write to place.data()?");
     }
     return after.orElse(false)
-        ? new Bite(false, disk + " still has data")
-        : new Bite(true, disk + " is empty");
+        ? new ProbeResult(false, disk + " still has data")
+        : new ProbeResult(true, disk + " is empty");
   }
 }

@@ -6,8 +6,8 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Storage;
-import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.evidence.MembershipProbe;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.Effect;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
@@ -69,14 +69,15 @@ public final class MembershipFaults {
         undo.add(() -> changeBack(new MembershipProbe(cluster, membership, node)));
         ask(membership, node, joins);
       }
-      var bites = new ArrayList<Bite>();
+      var bites = new ArrayList<ProbeResult>();
       for (Node node : chosen) {
         bites.add(new MembershipProbe(cluster, membership, node).becomes(joins));
         if (replaces) {
           erase(node, cluster, undo);
         }
       }
-      return new Effect(Map.of("nodes", chosen.stream().map(Node::name).toList()), Bite.all(bites));
+      return new Effect(
+          Map.of("nodes", chosen.stream().map(Node::name).toList()), ProbeResult.all(bites));
     }
 
     /** Only who has left may be ended: else the system would lose a member that it counts on. */

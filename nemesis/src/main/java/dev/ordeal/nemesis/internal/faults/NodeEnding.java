@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Processes.Deed;
-import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.ChosenNodes;
 import dev.ordeal.nemesis.internal.injection.Effect;
@@ -27,10 +27,10 @@ import java.util.function.Function;
  * @param support refuses a cluster that lacks something else
  * @param strike the first blow, and what follows; answers whether it bites
  */
-record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, Bite> strike)
+record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, ProbeResult> strike)
     implements Mechanism {
 
-  NodeEnding(Deed deed, Function<Strike, Bite> strike) {
+  NodeEnding(Deed deed, Function<Strike, ProbeResult> strike) {
     this(deed, cluster -> {}, strike);
   }
 
@@ -86,12 +86,12 @@ record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, Bite> s
     }
 
     /** Kills all of them at once, and looks whether they are gone. */
-    Bite killTogether() {
+    ProbeResult killTogether() {
       processes().killTogether(nodes());
       return areGone();
     }
 
-    Bite areGone() {
+    ProbeResult areGone() {
       return chosen.probe().gone(nodes());
     }
 

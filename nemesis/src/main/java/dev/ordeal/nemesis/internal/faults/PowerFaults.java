@@ -6,8 +6,8 @@ import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.VirtualTime;
-import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.evidence.DiskCounts;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.Effect;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
@@ -82,21 +82,21 @@ public final class PowerFaults {
     }
   }
 
-  private static Bite losePower(NodeEnding.Strike strike) {
+  private static ProbeResult losePower(NodeEnding.Strike strike) {
     var disks = strike.cluster().capability(Disks.class);
     if (disks.isEmpty()) {
       return strike.killTogether();
     }
     var counts = DiskCounts.from(disks.get(), strike.nodes());
     disks.get().losePowerTogether(strike.nodes());
-    return Bite.all(List.of(strike.areGone(), counts.lostPower()));
+    return ProbeResult.all(List.of(strike.areGone(), counts.lostPower()));
   }
 
-  private static Bite tearWrites(NodeEnding.Strike strike) {
+  private static ProbeResult tearWrites(NodeEnding.Strike strike) {
     var disks = Capabilities.disks(strike.cluster(), TEARING);
     var counts = DiskCounts.from(disks, strike.nodes());
     disks.tearTogether(strike.nodes(), strike.chosen().parameters().random().nextLong());
-    return Bite.all(
+    return ProbeResult.all(
         List.of(
             strike.areGone(),
             counts.lostPower(),

@@ -5,8 +5,8 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Processes.Ending;
-import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.evidence.NodeProbe;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.ChosenNodes;
 import dev.ordeal.nemesis.internal.injection.Effect;
@@ -89,7 +89,7 @@ public final class ProcessFaults {
       Deed deed,
       BiFunction<Processes, Node, Optional<String>> hit,
       BiConsumer<ChosenNodes, Undo> back,
-      BiFunction<NodeProbe, Node, Bite> look)
+      BiFunction<NodeProbe, Node, ProbeResult> look)
       implements Mechanism {
 
     private String verb() {
@@ -107,13 +107,14 @@ public final class ProcessFaults {
       if (chosen.isEmpty()) {
         return Effect.nobody(verb(), parameters);
       }
-      var bites = new ArrayList<Bite>();
+      var bites = new ArrayList<ProbeResult>();
       back.accept(chosen, undo);
       for (Node node : chosen.nodes()) {
-        hit.apply(chosen.processes(), node).ifPresent(why -> bites.add(new Bite(false, why)));
+        hit.apply(chosen.processes(), node)
+            .ifPresent(why -> bites.add(new ProbeResult(false, why)));
       }
       chosen.nodes().forEach(node -> bites.add(look.apply(chosen.probe(), node)));
-      return new Effect(chosen.done(), Bite.all(bites));
+      return new Effect(chosen.done(), ProbeResult.all(bites));
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.ordeal.nemesis.internal.faults;
 
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
-import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
 import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public final class RestartFaults {
 
   private RestartFaults() {}
 
-  private static Bite bounce(NodeEnding.Strike strike) {
+  private static ProbeResult bounce(NodeEnding.Strike strike) {
     var bite = strike.killTogether();
     for (Node node : strike.nodes()) {
       strike.goOn(
@@ -51,7 +51,7 @@ public final class RestartFaults {
     return bite;
   }
 
-  private static Bite crashLoop(NodeEnding.Strike strike) {
+  private static ProbeResult crashLoop(NodeEnding.Strike strike) {
     var bite = strike.killTogether();
     for (Node node : strike.nodes()) {
       var loop = new CrashLoop(node, strike);
@@ -61,13 +61,13 @@ public final class RestartFaults {
     return bite;
   }
 
-  private static Bite rollingRestart(NodeEnding.Strike strike) {
+  private static ProbeResult rollingRestart(NodeEnding.Strike strike) {
     var round = new Round(strike);
     var complaint = round.stopNext();
     var bite = strike.chosen().probe().gone(strike.nodes().get(0));
     strike.undo().note("restarted", round::restarted);
     strike.goOn("rolling-restart", strike.nodes().get(0), MOMENT, round);
-    return complaint.map(why -> new Bite(false, why)).orElse(bite);
+    return complaint.map(why -> new ProbeResult(false, why)).orElse(bite);
   }
 
   /** One node that crashes again and again; whose last start may have been cut short. */

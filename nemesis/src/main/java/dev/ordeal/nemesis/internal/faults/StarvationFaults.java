@@ -4,8 +4,8 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Pressure;
 import dev.ordeal.harness.cluster.Pressure.Resource;
-import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.evidence.LimitObserver;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.evidence.StarvationProbe;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.EachNode;
@@ -80,7 +80,7 @@ public final class StarvationFaults {
     }
   }
 
-  private static Bite press(StarvationProbe probe, double left, Undo undo) {
+  private static ProbeResult press(StarvationProbe probe, double left, Undo undo) {
     if (probe.resource() != Resource.CPU) {
       return limit(probe, left, undo);
     }
@@ -89,7 +89,7 @@ public final class StarvationFaults {
     return probe.throttledSince(before);
   }
 
-  private static Bite limit(StarvationProbe probe, double left, Undo undo) {
+  private static ProbeResult limit(StarvationProbe probe, double left, Undo undo) {
     var observer = new LimitObserver(probe, left);
     int presses = probe.resource() == Resource.FILES && left == 0 ? PRESSES_MAX : 1;
     for (int press = 0; press < presses; press++) {

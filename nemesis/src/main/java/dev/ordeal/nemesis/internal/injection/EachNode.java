@@ -2,7 +2,7 @@ package dev.ordeal.nemesis.internal.injection;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import java.util.ArrayList;
 import java.util.function.Consumer;
 
@@ -20,7 +20,7 @@ public record EachNode(String what, Consumer<Cluster> support, Hit hit) implemen
   public interface Hit {
 
     /** Does it, and looks whether it bites. */
-    Bite on(Node node, Parameters parameters, Cluster cluster, Undo undo) throws Exception;
+    ProbeResult on(Node node, Parameters parameters, Cluster cluster, Undo undo) throws Exception;
   }
 
   @Override
@@ -34,10 +34,10 @@ public record EachNode(String what, Consumer<Cluster> support, Hit hit) implemen
     if (chosen.isEmpty()) {
       return Effect.nobody(what, parameters);
     }
-    var bites = new ArrayList<Bite>();
+    var bites = new ArrayList<ProbeResult>();
     for (Node node : chosen.nodes()) {
       bites.add(hit.on(node, parameters, cluster, undo));
     }
-    return new Effect(chosen.done(), Bite.all(bites));
+    return new Effect(chosen.done(), ProbeResult.all(bites));
   }
 }

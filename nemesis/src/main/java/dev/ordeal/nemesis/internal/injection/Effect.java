@@ -1,6 +1,6 @@
 package dev.ordeal.nemesis.internal.injection;
 
-import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.Map;
  * @param done plain data, for the history
  * @param bite whether the fault was seen to bite
  */
-public record Effect(Map<String, Object> done, Bite bite) {
+public record Effect(Map<String, Object> done, ProbeResult bite) {
 
   /** Copies what was done, in its order. */
   public Effect {
@@ -23,7 +23,7 @@ public record Effect(Map<String, Object> done, Bite bite) {
     var done = new LinkedHashMap<String, Object>();
     done.put("failed", "nobody to " + what + ": " + parameters.text(Parameters.TARGETS));
     done.put("nodes", List.of());
-    return new Effect(done, new Bite(false, ""));
+    return new Effect(done, new ProbeResult(false, ""));
   }
 
   /** The value of the nemesis op's completion. */

@@ -4,7 +4,7 @@ import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.ids.internal.shared.NemesisIds;
-import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -159,7 +159,7 @@ public final class FaultNemesis implements Nemesis {
    */
   private static Map<String, Object> bites(List<Injection> healed) {
     var bites = healed.stream().flatMap(one -> one.undo.bites().stream()).toList();
-    return bites.isEmpty() ? Map.of() : new Effect(Map.of(), Bite.all(bites)).value();
+    return bites.isEmpty() ? Map.of() : new Effect(Map.of(), ProbeResult.all(bites)).value();
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.internal.injection;
 
 import dev.ordeal.harness.cluster.Processes;
-import dev.ordeal.nemesis.internal.evidence.Bite;
 import dev.ordeal.nemesis.internal.evidence.DisturbedLinks;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public final class Undo {
   private final Deque<Step> steps = new ArrayDeque<>();
   private final List<Map.Entry<String, Supplier<String>>> notes = new ArrayList<>();
-  private final List<Supplier<Bite>> looks = new ArrayList<>();
+  private final List<Supplier<ProbeResult>> looks = new ArrayList<>();
 
   private final Holds holds;
 
@@ -44,18 +44,18 @@ public final class Undo {
   }
 
   /** Has the healing look whether the fault bit: of one that bites late, nobody knows before. */
-  public void biteAtHeal(Supplier<Bite> look) {
+  public void biteAtHeal(Supplier<ProbeResult> look) {
     looks.add(look);
   }
 
   /** The same, of what must be looked at until the moment when the steps back begin. */
-  public void biteAtHeal(Runnable lastLook, Supplier<Bite> look) {
+  public void biteAtHeal(Runnable lastLook, Supplier<ProbeResult> look) {
     add(lastLook::run);
     biteAtHeal(look);
   }
 
   /** What is seen of the fault now that it is healed, if that was to be looked at. */
-  List<Bite> bites() {
+  List<ProbeResult> bites() {
     return looks.stream().map(Supplier::get).toList();
   }
 

@@ -3,7 +3,7 @@ package dev.ordeal.nemesis.internal.schedule;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
-import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 
 /**
  * The rounds of a swizzle. After one in which nothing bit the next comes soon, and not only when
@@ -41,7 +41,7 @@ public record SwizzleSchedule(
     if (!FaultOps.completes(event)) {
       return this;
     }
-    var told = Bite.told(event);
+    var told = ProbeResult.told(event);
     boolean bitten = hasBitten || told.orElse(false);
     boolean missed = hasMissed || !told.orElse(true);
     if ((completed + 1) % length != 0) {

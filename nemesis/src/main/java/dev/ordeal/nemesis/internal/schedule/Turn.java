@@ -1,7 +1,7 @@
 package dev.ordeal.nemesis.internal.schedule;
 
 import dev.ordeal.history.Op;
-import dev.ordeal.nemesis.internal.evidence.Bite;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.schedule.Turns.Span;
 import java.time.Duration;
 import java.util.List;
@@ -91,7 +91,7 @@ record Turn(long number, Span planned, int tries, Span span, Stage stage, boolea
 
   /** What bites late says so as it is healed; what says nothing leaves it at what was told. */
   private static boolean isMiss(Op info, boolean before) {
-    return Bite.told(info).map(bit -> !bit).orElse(before || isFailed(info));
+    return ProbeResult.told(info).map(bit -> !bit).orElse(before || isFailed(info));
   }
 
   private static boolean isFailed(Op info) {

@@ -27,7 +27,7 @@ final class Assembly {
   private final BitSet replaced = new BitSet();
 
   private final int[] writes;
-  private final Ints writeKeys = new Ints();
+  private final IntArrayList writeKeys = new IntArrayList();
 
   private Assembly(History history, Steps steps) {
     this.history = history;
@@ -85,8 +85,8 @@ final class Assembly {
 
   private Transactions assemble() {
     int[] reads = new int[happened.length + 1];
-    var readKeys = new Ints();
-    var readVersions = new Ints();
+    var readKeys = new IntArrayList();
+    var readVersions = new IntArrayList();
     for (int i = 0; i < happened.length; i++) {
       int txn = happened[i];
       for (int at = steps.reads.get(txn); at < steps.reads.get(txn + 1); at++) {
@@ -150,7 +150,7 @@ final class Assembly {
   }
 
   private int[] order(KnownList list) {
-    var order = new Ints();
+    var order = new IntArrayList();
     var once = new BitSet();
     for (int version : list.versions()) {
       int writer = steps.writers.get(version);

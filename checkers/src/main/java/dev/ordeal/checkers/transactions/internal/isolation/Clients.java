@@ -11,12 +11,12 @@ final class Clients {
   private Clients() {}
 
   static int[][] of(Transactions txns, Order known) {
-    Map<Integer, Ints> clients = new LinkedHashMap<>();
+    Map<Integer, IntArrayList> clients = new LinkedHashMap<>();
     for (int txn = 0; txn < txns.count(); txn++) {
       int client = known == Order.NONE ? txn : txns.sessions()[txn];
-      clients.computeIfAbsent(client, any -> new Ints()).add(txn);
+      clients.computeIfAbsent(client, any -> new IntArrayList()).add(txn);
     }
-    Collection<Ints> all = clients.values();
-    return all.stream().map(Ints::toArray).toArray(int[][]::new);
+    Collection<IntArrayList> all = clients.values();
+    return all.stream().map(IntArrayList::toArray).toArray(int[][]::new);
   }
 }

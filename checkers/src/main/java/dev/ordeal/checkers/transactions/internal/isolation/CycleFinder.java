@@ -81,7 +81,7 @@ final class CycleFinder {
   }
 
   private int[] path(int begin, int end) {
-    var path = new Ints();
+    var path = new IntArrayList();
     for (int vertex = end; vertex != begin; vertex = before[vertex]) {
       path.add(vertex);
     }

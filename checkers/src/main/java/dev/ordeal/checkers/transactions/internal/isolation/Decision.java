@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.transactions.internal.isolation.Choices.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
  *     rules out one
  * @param isReplayed whether an order of all was found, one after the other, that replays
  */
-record Decision(Answer answer, List<int[]> proofs, List<Circuit> circuits, boolean isReplayed) {
+record Decision(
+    Answer answer, List<int[]> proofs, List<DependencyCycle> circuits, boolean isReplayed) {
 
   static Decision kept() {
     return new Decision(Answer.YES, List.of(), List.of(), false);
@@ -29,7 +30,7 @@ record Decision(Answer answer, List<int[]> proofs, List<Circuit> circuits, boole
   }
 
   /** Each of these groups alone breaks it. */
-  static Decision broken(List<IntStream> proofs, List<Circuit> circuits) {
+  static Decision broken(List<IntStream> proofs, List<DependencyCycle> circuits) {
     return new Decision(
         Answer.NO,
         proofs.stream().map(proof -> proof.distinct().sorted().toArray()).toList(),

@@ -191,7 +191,7 @@ final class Dependencies {
             Comparator.comparingLong(
                 vertex -> txn(vertex) < 0 ? Long.MIN_VALUE : figure.applyAsLong(vertex)));
     IntStream.range(0, waits.length).filter(vertex -> waits[vertex] == 0).forEach(free::add);
-    var order = new Ints();
+    var order = new IntArrayList();
     while (!free.isEmpty()) {
       int vertex = free.remove();
       if (txn(vertex) >= 0) {
@@ -207,8 +207,8 @@ final class Dependencies {
   }
 
   /** The steps of a cycle of the graph, from transaction to transaction. */
-  Circuit circuit(int[] vertices) {
-    var steps = new Circuit.Builder(txns, order, writers);
+  DependencyCycle circuit(int[] vertices) {
+    var steps = new DependencyCycle.Builder(txns, order, writers);
     int begin =
         IntStream.range(0, vertices.length)
             .filter(i -> txn(vertices[i]) >= 0)

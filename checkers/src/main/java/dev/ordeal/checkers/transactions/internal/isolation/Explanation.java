@@ -4,7 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.Cycle.Reason;
 import dev.ordeal.checkers.transactions.internal.Witness;
-import dev.ordeal.checkers.transactions.internal.isolation.Circuit.Step;
+import dev.ordeal.checkers.transactions.internal.isolation.DependencyCycle.Step;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
@@ -60,7 +60,7 @@ final class Explanation {
     if (finding.circuits().isEmpty()) {
       return "no order of these transactions explains what they read";
     }
-    Circuit first = finding.circuits().get(0);
+    DependencyCycle first = finding.circuits().get(0);
     String told = sentences(first, TOLD_AT_ONCE).collect(Collectors.joining("; "));
     return finding.circuits().size() == 1
         ? told
@@ -90,11 +90,11 @@ final class Explanation {
       return List.of();
     }
     if (finding.circuits().size() == 1) {
-      Circuit only = finding.circuits().get(0);
+      DependencyCycle only = finding.circuits().get(0);
       return only.steps().size() > TOLD_AT_ONCE ? sentences(only, MOST_TOLD).toList() : List.of();
     }
     var argument = new ArrayList<String>();
-    for (Circuit circuit : finding.circuits()) {
+    for (DependencyCycle circuit : finding.circuits()) {
       argument.add("if " + assumption(circuit) + ":");
       sentences(circuit, MOST_TOLD).forEach(sentence -> argument.add("  " + sentence));
     }
@@ -102,7 +102,7 @@ final class Explanation {
   }
 
   /** Which writes came first, where that is no more than supposed. */
-  private String assumption(Circuit circuit) {
+  private String assumption(DependencyCycle circuit) {
     String assumed =
         circuit.steps().stream()
             .filter(step -> step.earlier() >= 0 && step.later() >= 0)
@@ -115,7 +115,7 @@ final class Explanation {
     return assumed.isEmpty() ? "nothing more is supposed" : assumed;
   }
 
-  private Stream<String> sentences(Circuit circuit, int most) {
+  private Stream<String> sentences(DependencyCycle circuit, int most) {
     return circuit.steps().stream().limit(most).map(this::sentence);
   }
 

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * @param circuits why they have no order; of several each rules out one that the writes may have
  *     had, and together all
  */
-record Finding(String name, Order order, Transactions txns, List<Circuit> circuits) {
+record Finding(String name, Order order, Transactions txns, List<DependencyCycle> circuits) {
   /** What these show, of which a rule is known to be broken. */
   static Finding of(Transactions proof, Rule rule, Order order) {
     Transactions fewest =
@@ -33,7 +33,7 @@ record Finding(String name, Order order, Transactions txns, List<Circuit> circui
             .orElse(rule);
     Rule telling = weakest.isSimple() ? Rule.PARALLEL : weakest;
     var effort = Effort.small(fewest.count());
-    List<Circuit> circuits = Levels.explain(fewest, telling, least, effort).circuits();
+    List<DependencyCycle> circuits = Levels.explain(fewest, telling, least, effort).circuits();
     return new Finding(name(fewest, weakest, least, circuits), least, fewest, circuits);
   }
 
@@ -47,7 +47,8 @@ record Finding(String name, Order order, Transactions txns, List<Circuit> circui
   }
 
   /** What Adya's phenomena are called; time and clients make milder ones of them. */
-  private static String name(Transactions txns, Rule rule, Order order, List<Circuit> circuits) {
+  private static String name(
+      Transactions txns, Rule rule, Order order, List<DependencyCycle> circuits) {
     if (order != Order.NONE) {
       return timed(rule, circuits);
     }
@@ -63,7 +64,7 @@ record Finding(String name, Order order, Transactions txns, List<Circuit> circui
     };
   }
 
-  private static String timed(Rule rule, List<Circuit> circuits) {
+  private static String timed(Rule rule, List<DependencyCycle> circuits) {
     long missed =
         circuits.stream().mapToLong(circuit -> circuit.count(Link.MISSED)).min().orElse(0);
     if (missed == 1 && circuits.size() == 1 && isLate(circuits.get(0))) {
@@ -77,12 +78,12 @@ record Finding(String name, Order order, Transactions txns, List<Circuit> circui
     return isOfWrites ? "realtime-dirty-write" : "realtime-circular-information-flow";
   }
 
-  private static boolean isOfWrites(Circuit circuit) {
+  private static boolean isOfWrites(DependencyCycle circuit) {
     return circuit.count(Link.OVERWROTE) == circuit.steps().size();
   }
 
   /** Who missed something began only when it was there. */
-  private static boolean isLate(Circuit circuit) {
+  private static boolean isLate(DependencyCycle circuit) {
     var steps = circuit.steps();
     return IntStream.range(0, steps.size())
         .filter(i -> steps.get(i).link() == Link.MISSED)
@@ -100,7 +101,7 @@ record Finding(String name, Order order, Transactions txns, List<Circuit> circui
     for (int one = 0; one < read.length; one++) {
       for (int other = one + 1; other < read.length; other++) {
         boolean isOneKey = txns.writeKeys()[one] == txns.writeKeys()[other];
-        if (isOneKey && read[one] != Circuit.NONE && read[one] == read[other]) {
+        if (isOneKey && read[one] != DependencyCycle.NONE && read[one] == read[other]) {
           return new int[] {one, other};
         }
       }

@@ -3,7 +3,7 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.transactions.internal.Witness;
-import dev.ordeal.checkers.transactions.internal.isolation.Choices.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
 import java.util.HashMap;

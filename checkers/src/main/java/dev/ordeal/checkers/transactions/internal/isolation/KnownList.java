@@ -20,7 +20,7 @@ final class KnownList {
 
   private final VersionTable table;
   private final int key;
-  private final Ints versions = new Ints();
+  private final IntArrayList versions = new IntArrayList();
   private final BitSet listed;
   private List<?> longest = List.of();
   private int longestReader = -1;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.transactions.internal.isolation.Choices.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
 import java.util.List;
 
 /** Decides whether transactions keep a rule, and which few of them break it already. */
@@ -35,7 +35,7 @@ final class Levels {
       return Search.decide(txns, rule, known, effort);
     }
     var dependencies = Dependencies.of(txns, new VersionOrder(txns), rule, known);
-    List<Circuit> circuits =
+    List<DependencyCycle> circuits =
         new CycleFinder(dependencies.graph(), ~0)
             .find(PROOFS).stream().map(dependencies::circuit).toList();
     int[] writers = txns.writers();

@@ -149,7 +149,7 @@ final class LikelyOrder {
             .sorted(Comparator.comparingLong(by::applyAsLong))
             .mapToInt(Integer::intValue)
             .toArray();
-    var sorted = new Ints();
+    var sorted = new IntArrayList();
     IntStream.of(known).forEach(sorted::add);
     for (int head : heads) {
       for (int version = head; version != NONE; version = update[version]) {
@@ -160,7 +160,7 @@ final class LikelyOrder {
   }
 
   /** Those that replaced each other in a circle have no head. */
-  private static int[] withRest(Ints sorted, int[] versions) {
+  private static int[] withRest(IntArrayList sorted, int[] versions) {
     int[] some = sorted.toArray();
     Arrays.sort(some);
     IntStream.of(versions)

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.transactions.internal.isolation.Choices.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 /**
  * Which of two versions came first, where nobody saw it. What cannot be all together is told to
- * {@link Choices} as it is found.
+ * {@link SatSolver} as it is found.
  */
 final class OrderChoices {
 
@@ -23,7 +23,7 @@ final class OrderChoices {
    * @param circuit why; empty if the choices contradict each other by themselves
    */
   @SuppressWarnings("ArrayRecordComponent") // Nobody changes them.
-  record Conflict(int[] literals, int[] txns, Optional<Circuit> circuit) {
+  record Conflict(int[] literals, int[] txns, Optional<DependencyCycle> circuit) {
 
     /** The choices that it is about. */
     IntStream choices() {
@@ -49,13 +49,13 @@ final class OrderChoices {
   /** Per version the one that its writer had read there, so it came first. */
   private final int[] updated;
 
-  private final Choices choices = new Choices();
+  private final SatSolver choices = new SatSolver();
 
   /** By earlier and later version the literal that says so. */
   private final Map<Long, Integer> literals = new HashMap<>();
 
   /** Per choice the version that came first if it is kept, and the other one. */
-  private final Ints pairs = new Ints();
+  private final IntArrayList pairs = new IntArrayList();
 
   private final List<Conflict> conflicts = new ArrayList<>();
 
@@ -79,10 +79,10 @@ final class OrderChoices {
   }
 
   /** The choices that a cycle rests on must not all be as they are; false if it rests on none. */
-  boolean forbid(Circuit cycle) {
+  boolean forbid(DependencyCycle cycle) {
     int[] wrong =
         cycle.steps().stream()
-            .filter(step -> step.later() != Circuit.NONE)
+            .filter(step -> step.later() != DependencyCycle.NONE)
             .filter(step -> !isSure(step.earlier(), step.later()))
             .mapToInt(step -> literal(step.earlier(), step.later()))
             .distinct()
@@ -95,7 +95,7 @@ final class OrderChoices {
     return order.isSure(earlier, later) || updated[later] == earlier;
   }
 
-  private void forbid(int[] wrong, int[] txns, Optional<Circuit> circuit) {
+  private void forbid(int[] wrong, int[] txns, Optional<DependencyCycle> circuit) {
     conflicts.add(new Conflict(wrong, txns, circuit));
     choices.require(IntStream.of(wrong).map(literal -> literal ^ 1).toArray());
   }

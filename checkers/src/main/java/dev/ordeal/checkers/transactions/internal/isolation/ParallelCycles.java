@@ -65,7 +65,7 @@ final class ParallelCycles {
 
   /** Looks in one component, whose members are in order. */
   private void search(int[] members, int[] component) {
-    var missed = new Ints();
+    var missed = new IntArrayList();
     for (int vertex : members) {
       for (int edge = graph.first(vertex); edge != Digraph.NONE; edge = graph.next(edge)) {
         if (isMiss(edge) && component[graph.to(edge)] == component[vertex]) {
@@ -83,7 +83,7 @@ final class ParallelCycles {
     return graph.kind(edge) == Link.MISSED.ordinal();
   }
 
-  private void search(int[] members, int[] component, Ints missed, int from, int to) {
+  private void search(int[] members, int[] component, IntArrayList missed, int from, int to) {
     for (int at = from; at < to; at += 2) {
       reached[missed.get(at + 1)] |= 1L << (at - from) / 2;
     }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * if that, what was read, and what clients did goes in no circle (Biswas and Enea 2019; Møldrup and
  * Pavlogiannis, <i>AWDIT</i>, 2025).
  */
-final class Saturation implements Sight.Teller {
+final class Saturation implements Visibility.Teller {
   private static final int NOBODY = -1;
   private static final int SEEN = Link.SAW.bit() | Link.SAME_CLIENT.bit();
 
@@ -21,7 +21,7 @@ final class Saturation implements Sight.Teller {
   private final Digraph graph;
 
   /** Per edge who tells it by what it read; {@link #NOBODY} if that is one of both. */
-  private final Ints tellers = new Ints();
+  private final IntArrayList tellers = new IntArrayList();
 
   /** Some who read the first version of a key, and had seen another one that wrote it. */
   private final List<Blind> blind = new ArrayList<>();
@@ -54,7 +54,7 @@ final class Saturation implements Sight.Teller {
     }
     List<int[]> circular = new CycleFinder(graph, SEEN).find(Levels.PROOFS);
     if (circular.isEmpty()) {
-      new Sight(txns, writers, this).tell(rule, clients, graph);
+      new Visibility(txns, writers, this).tell(rule, clients, graph);
       addKnown();
     }
     List<int[]> cycles =

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.transactions.internal.isolation.Choices.Answer;
 import dev.ordeal.checkers.transactions.internal.isolation.OrderChoices.Conflict;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -55,13 +55,13 @@ final class Search {
   private Decision decide() {
     while (effort.spend(txns.count())) {
       var dependencies = Dependencies.of(txns, order, rule, known);
-      List<Circuit> cycles = cycles(dependencies);
+      List<DependencyCycle> cycles = cycles(dependencies);
       if (cycles.isEmpty()) {
         boolean isReplayed =
             isStrict(rule, known) && SerialReplay.isRight(txns, dependencies.inOrder(txn -> txn));
         return isReplayed ? Decision.replayed() : Decision.kept();
       }
-      List<Circuit> sure = cycles.stream().filter(cycle -> !choices.forbid(cycle)).toList();
+      List<DependencyCycle> sure = cycles.stream().filter(cycle -> !choices.forbid(cycle)).toList();
       if (!sure.isEmpty()) {
         var some = sure.subList(0, Math.min(sure.size(), Levels.PROOFS));
         int[] writers = txns.writers();
@@ -75,13 +75,13 @@ final class Search {
     return Decision.open();
   }
 
-  private List<Circuit> cycles(Dependencies dependencies) {
+  private List<DependencyCycle> cycles(Dependencies dependencies) {
     var graph = dependencies.graph();
     List<int[]> found =
         rule == Rule.PARALLEL
             ? ParallelCycles.find(graph, CYCLES_AT_ONCE)
             : new CycleFinder(graph, ~0).find(CYCLES_AT_ONCE);
-    var cycles = new ArrayList<Circuit>();
+    var cycles = new ArrayList<DependencyCycle>();
     found.forEach(vertices -> cycles.add(dependencies.circuit(vertices)));
     return cycles;
   }
@@ -138,7 +138,7 @@ final class Search {
   }
 
   private static boolean isHopeless(List<Conflict> conflicts) {
-    var alone = new Choices();
+    var alone = new SatSolver();
     var renumbered = new HashMap<Integer, Integer>();
     for (Conflict conflict : conflicts) {
       alone.require(

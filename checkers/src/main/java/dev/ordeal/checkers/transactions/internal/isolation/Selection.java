@@ -16,7 +16,7 @@ final class Selection {
   private final int[] versions;
 
   /** The keys that are left, by their new numbers. */
-  private final Ints keys = new Ints();
+  private final IntArrayList keys = new IntArrayList();
 
   private final Map<Integer, Integer> keyNumbers = new HashMap<>();
 

@@ -17,7 +17,7 @@ final class ShortestPath {
   /** The vertices from one to another, both included; empty if there is no way. */
   int[] between(int from, int to) {
     Map<Integer, Integer> after = new HashMap<>();
-    var queue = new Ints();
+    var queue = new IntArrayList();
     queue.add(from);
     after.put(from, from);
     for (int at = 0; at < queue.size() && !after.containsKey(to); at++) {
@@ -32,7 +32,7 @@ final class ShortestPath {
     if (!after.containsKey(to)) {
       return new int[0];
     }
-    var path = new Ints();
+    var path = new IntArrayList();
     for (int vertex = to; vertex != from; vertex = after.getOrDefault(vertex, from)) {
       path.add(vertex);
     }

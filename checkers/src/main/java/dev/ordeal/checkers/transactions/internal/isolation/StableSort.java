@@ -11,7 +11,7 @@ import java.util.PriorityQueue;
 final class StableSort {
   private final Map<Integer, List<Integer>> after = new HashMap<>();
   private final Map<Integer, Integer> waits = new HashMap<>();
-  private final Ints sorted = new Ints();
+  private final IntArrayList sorted = new IntArrayList();
   private int[] circle = {};
 
   /**
@@ -68,7 +68,7 @@ final class StableSort {
     while (steps.putIfAbsent(at, steps.size()) == null) {
       at = before.getOrDefault(at, at);
     }
-    var back = new Ints();
+    var back = new IntArrayList();
     int begin = at;
     do {
       back.add(at);

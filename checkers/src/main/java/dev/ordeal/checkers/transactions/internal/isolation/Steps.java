@@ -27,21 +27,21 @@ final class Steps {
   private static final int VALUE = 2;
 
   final VersionTable versions = new VersionTable();
-  final Ints places = new Ints();
+  final IntArrayList places = new IntArrayList();
 
   /** Per version who wrote it. */
-  final Ints writers = new Ints();
+  final IntArrayList writers = new IntArrayList();
 
   /** What transaction t wrote are the versions from {@code writes[t]} to {@code writes[t + 1]}. */
-  final Ints writes = new Ints();
+  final IntArrayList writes = new IntArrayList();
 
-  final Ints written = new Ints();
+  final IntArrayList written = new IntArrayList();
 
   /** The same of what it read: of each key a version, or {@link Transactions#INITIAL}. */
-  final Ints reads = new Ints();
+  final IntArrayList reads = new IntArrayList();
 
-  final Ints readKeys = new Ints();
-  final Ints read = new Ints();
+  final IntArrayList readKeys = new IntArrayList();
+  final IntArrayList read = new IntArrayList();
 
   final Map<Integer, KnownList> lists = new HashMap<>();
 

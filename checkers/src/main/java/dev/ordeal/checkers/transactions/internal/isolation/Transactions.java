@@ -113,10 +113,10 @@ record Transactions(
     return INITIAL;
   }
 
-  /** Per version the one that its writer had read of the key, or {@link Circuit#NONE}. */
+  /** Per version the one that its writer had read of the key, or {@link DependencyCycle#NONE}. */
   int[] updated() {
     int[] updated = new int[writeKeys.length];
-    Arrays.fill(updated, Circuit.NONE);
+    Arrays.fill(updated, DependencyCycle.NONE);
     for (int txn = 0; txn < count(); txn++) {
       for (int read = reads[txn]; read < reads[txn + 1]; read++) {
         int version = versionOf(txn, readKeys[read]);

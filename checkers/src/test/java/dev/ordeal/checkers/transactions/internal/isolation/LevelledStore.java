@@ -104,11 +104,11 @@ final class LevelledStore {
 
   private Transactions transactions() {
     int count = reads.size();
-    var readsAt = new Ints();
-    var readKeys = new Ints();
-    var readVersions = new Ints();
-    var writesAt = new Ints();
-    var writeKeys = new Ints();
+    var readsAt = new IntArrayList();
+    var readKeys = new IntArrayList();
+    var readVersions = new IntArrayList();
+    var writesAt = new IntArrayList();
+    var writeKeys = new IntArrayList();
     for (int txn = 0; txn < count; txn++) {
       writesAt.add(writeKeys.size());
       int[] own = new int[KEYS];

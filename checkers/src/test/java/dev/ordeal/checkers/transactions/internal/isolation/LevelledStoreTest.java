@@ -2,7 +2,7 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checkers.transactions.internal.isolation.Choices.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;

@@ -11,11 +11,11 @@ final class SmallHistories {
   private static final int KEYS = 3;
 
   private final Random random;
-  private final Ints reads = new Ints();
-  private final Ints readKeys = new Ints();
-  private final Ints readVersions = new Ints();
-  private final Ints writes = new Ints();
-  private final Ints writeKeys = new Ints();
+  private final IntArrayList reads = new IntArrayList();
+  private final IntArrayList readKeys = new IntArrayList();
+  private final IntArrayList readVersions = new IntArrayList();
+  private final IntArrayList writes = new IntArrayList();
+  private final IntArrayList writeKeys = new IntArrayList();
 
   private SmallHistories(long seed) {
     random = new Random(seed);

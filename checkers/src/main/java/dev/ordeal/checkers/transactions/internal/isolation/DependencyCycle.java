@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  *
  * @param steps from one to the next
  */
-record Circuit(List<Step> steps) {
+record DependencyCycle(List<Step> steps) {
 
   /** No key, or no version. */
   static final int NONE = -2;
@@ -100,8 +100,8 @@ record Circuit(List<Step> steps) {
       throw new IllegalStateException("nothing of " + from + " was read by " + to);
     }
 
-    Circuit build() {
-      return new Circuit(List.copyOf(steps));
+    DependencyCycle build() {
+      return new DependencyCycle(List.copyOf(steps));
     }
   }
 }

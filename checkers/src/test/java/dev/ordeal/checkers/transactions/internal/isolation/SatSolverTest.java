@@ -2,15 +2,15 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checkers.transactions.internal.isolation.Choices.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Choices are made so that all clauses hold, if and only if they can. */
-class ChoicesTest {
+/** SatSolver are made so that all clauses hold, if and only if they can. */
+class SatSolverTest {
   private static final int SEEDS = 2_000;
   private static final int SIZE = 8;
 
@@ -19,7 +19,7 @@ class ChoicesTest {
     int possible = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       var random = new Random(seed);
-      var choices = new Choices();
+      var choices = new SatSolver();
       IntStream.range(0, SIZE).forEach(choice -> choices.add(random.nextInt(5)));
       List<int[]> clauses = new ArrayList<>();
       boolean isPossible = true;
@@ -55,7 +55,7 @@ class ChoicesTest {
 
   @Test
   void gives_up_what_is_least_sure() {
-    var choices = new Choices();
+    var choices = new SatSolver();
     int sure = choices.add(100);
     int doubtful = choices.add(1);
     int alsoSure = choices.add(50);

@@ -2,8 +2,8 @@ package dev.ordeal.checkers.internal.recovery;
 
 import java.util.Arrays;
 
-/** Longs, of which more come. */
-final class Longs {
+/** LongArrayList, of which more come. */
+final class LongArrayList {
   private static final int FIRST = 16;
 
   private long[] items = new long[FIRST];

@@ -12,16 +12,17 @@ import java.util.stream.Collectors;
  * @param bit whether it was
  * @param how what the probe saw, in words
  */
-public record Bite(boolean bit, String how) {
+public record ProbeResult(boolean bit, String how) {
 
   /** All of several; of none, nothing was seen. */
-  public static Bite all(List<Bite> bites) {
-    return new Bite(!bites.isEmpty() && bites.stream().allMatch(Bite::bit), words(bites));
+  public static ProbeResult all(List<ProbeResult> bites) {
+    return new ProbeResult(
+        !bites.isEmpty() && bites.stream().allMatch(ProbeResult::bit), words(bites));
   }
 
   /** One of several suffices. */
-  public static Bite any(List<Bite> bites) {
-    return new Bite(bites.stream().anyMatch(Bite::bit), words(bites));
+  public static ProbeResult any(List<ProbeResult> bites) {
+    return new ProbeResult(bites.stream().anyMatch(ProbeResult::bit), words(bites));
   }
 
   /** What the info of an injection or a heal tells of it, if it does. */
@@ -31,7 +32,7 @@ public record Bite(boolean bit, String how) {
         : Optional.empty();
   }
 
-  private static String words(List<Bite> bites) {
-    return bites.stream().map(Bite::how).distinct().collect(Collectors.joining("; "));
+  private static String words(List<ProbeResult> bites) {
+    return bites.stream().map(ProbeResult::how).distinct().collect(Collectors.joining("; "));
   }
 }

@@ -10,17 +10,17 @@ import java.util.stream.IntStream;
  * Decides which of many choices to keep, if not all can be kept: a small SAT solver that learns
  * from conflicts, after Eén and Sörensson, <i>An Extensible SAT-solver</i> (2003).
  *
- * <p>A literal is twice the number of a choice if it is kept, and one more if it is not. Choices
+ * <p>A literal is twice the number of a choice if it is kept, and one more if it is not. SatSolver
  * are kept unless a clause says otherwise, and decisions survive from one call to the next: clauses
  * come a few at a time.
  */
-final class Choices {
+final class SatSolver {
   private static final int NONE = -1;
 
   private final List<int[]> clauses = new ArrayList<>();
 
   /** Per literal the clauses that wait for it to become false. */
-  private final List<Ints> watching = new ArrayList<>();
+  private final List<IntArrayList> watching = new ArrayList<>();
 
   /** Per choice: 0 unknown, 1 kept, -1 not. */
   private byte[] value = new byte[64];
@@ -39,8 +39,8 @@ final class Choices {
   /** Per choice its place in the sequence. */
   private int[] turn = {};
 
-  private final Ints trail = new Ints();
-  private final Ints levels = new Ints();
+  private final IntArrayList trail = new IntArrayList();
+  private final IntArrayList levels = new IntArrayList();
   private int trailSize;
   private int depth;
   private int propagated;
@@ -55,8 +55,8 @@ final class Choices {
    */
   int add(long sureness) {
     int choice = watching.size() / 2;
-    watching.add(new Ints());
-    watching.add(new Ints());
+    watching.add(new IntArrayList());
+    watching.add(new IntArrayList());
     if (choice == value.length) {
       value = Arrays.copyOf(value, 2 * choice);
       favourite = Arrays.copyOf(favourite, 2 * choice);
@@ -130,7 +130,7 @@ final class Choices {
   }
 
   private int propagate(int literal) {
-    Ints waiting = watching.get(literal);
+    IntArrayList waiting = watching.get(literal);
     int kept = 0;
     int broken = NONE;
     for (int at = 0; at < waiting.size(); at++) {
@@ -240,7 +240,7 @@ final class Choices {
 
   /** Learns the first unique implication point of a conflict, and goes back to where it tells. */
   private void learn(int broken) {
-    var learned = new Ints();
+    var learned = new IntArrayList();
     learned.add(0);
     int open = 0;
     int at = trailSize;

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  * Tells whom a transaction saw who wrote what it read. Of each client the last one is enough: those
  * before it came before it.
  */
-final class Sight {
+final class Visibility {
   private static final int NOBODY = -1;
 
   /** Hears that a reader saw another one that wrote the key of what it read. */
@@ -24,7 +24,7 @@ final class Sight {
   /** Per key who wrote it last, of the client that is looked at. */
   private final int[] lastWriter;
 
-  Sight(Transactions txns, int[] writers, Teller teller) {
+  Visibility(Transactions txns, int[] writers, Teller teller) {
     this.txns = txns;
     this.writers = writers;
     this.teller = teller;

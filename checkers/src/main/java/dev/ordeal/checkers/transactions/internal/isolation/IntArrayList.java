@@ -2,8 +2,8 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 
 import java.util.Arrays;
 
-/** Ints, of which more come. */
-final class Ints {
+/** IntArrayList, of which more come. */
+final class IntArrayList {
   private int[] values = new int[16];
   private int size;
 
