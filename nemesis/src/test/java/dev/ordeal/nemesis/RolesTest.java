@@ -34,8 +34,15 @@ class RolesTest {
   private final Set<String> killed = new ConcurrentSkipListSet<>();
 
   private Backend watched() {
+    Set<String> down = new ConcurrentSkipListSet<>();
     return RunningBackend.inThisJvm(5)
-        .kills(node -> killed.add(node.name()), node -> {})
+        .kills(
+            node -> {
+              killed.add(node.name());
+              down.add(node.name());
+            },
+            node -> down.remove(node.name()))
+        .readyWhen(node -> !down.contains(node.name()))
         .role("sentinel", "n3", "n4", "n5")
         .role("data", "n1", "n2")
         .clientsAt("data");

@@ -23,7 +23,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -104,12 +103,20 @@ class RunningSystemsTest {
   void a_library_in_this_jvm_is_killed_as_told() {
     var isOpen = new AtomicBoolean(true);
     trial(node -> op -> isOpen.get() ? op.ok() : op.fail("closed"), Fault.stop(Targets.all()))
-        .on(
-            RunningBackend.inThisJvm()
-                .stops(node -> isOpen.set(false), node -> isOpen.set(true))
-                .readyWhen(node -> isOpen.get()))
+        .on(RunningBackend.inThisJvm().stops(node -> isOpen.set(false), node -> isOpen.set(true)))
         .run()
         .assertValid();
+  }
+
+  @Test
+  void a_kill_of_a_library_that_no_client_notices_is_confirmed_only_by_a_readiness_check() {
+    var isOpen = new AtomicBoolean(true);
+    var library =
+        RunningBackend.inThisJvm().kills(node -> isOpen.set(false), node -> isOpen.set(true));
+    var trial = trial(node -> op -> op.ok(), Fault.kill(Targets.all()));
+
+    assertThat(trial.on(library).run().text()).contains("is INCONCLUSIVE", ".readyWhen(...)");
+    trial.on(library.readyWhen(node -> isOpen.get())).run().assertValid();
   }
 
   @ParameterizedTest
@@ -118,14 +125,11 @@ class RunningSystemsTest {
     var fault = Plan.parse(text).faults().get(0);
     var immune =
         RunningBackend.inThisJvm().kills(node -> {}, node -> {}).stops(node -> {}, node -> {});
-    var expected =
-        Map.of(immune, "set .readyWhen(...)", immune.readyWhen(node -> true), "was answered");
-    for (var backend : expected.entrySet()) {
-      try (var cluster = backend.getKey().open(new Site(7, store, store.resolve("data")))) {
-        assertThat(World.inject(fault.once(ofSeconds(1)).nemesis(), fault, 0, cluster))
-            .asString()
-            .contains("bit=false", backend.getValue());
-      }
+    try (var cluster =
+        immune.readyWhen(node -> true).open(new Site(7, store, store.resolve("data")))) {
+      assertThat(World.inject(fault.once(ofSeconds(1)).nemesis(), fault, 0, cluster))
+          .asString()
+          .contains("bit=false", "was answered");
     }
   }
 

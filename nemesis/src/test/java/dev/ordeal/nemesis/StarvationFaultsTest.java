@@ -84,8 +84,8 @@ class StarvationFaultsTest extends SimulatedFaults {
     "starve-memory n2 8 MiB, 1048576, false",
     "starve-memory n2 8 MiB, 8000000, true",
     "starve-memory n2 0 MiB, 0, false",
-    "starve-files n2 5, 4, false",
-    "starve-files n2 5, 5, true",
+    "starve-files n2 5, 3, false",
+    "starve-files n2 5, 4, true",
     "starve-files n2 0, 0, false"
   })
   void a_limit_is_confirmed_only_if_the_node_grows_into_it(String text, long peak, boolean reaches)

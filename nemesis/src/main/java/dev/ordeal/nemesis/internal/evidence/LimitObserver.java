@@ -2,7 +2,6 @@ package dev.ordeal.nemesis.internal.evidence;
 
 import dev.ordeal.harness.cluster.Deaths;
 import dev.ordeal.harness.cluster.Pressure.Reading;
-import dev.ordeal.harness.cluster.Pressure.Resource;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.nemesis.internal.evidence.StarvationProbe.Sight;
 import dev.ordeal.nemesis.internal.time.BackgroundTask;
@@ -18,7 +17,7 @@ public final class LimitObserver {
   private static final Duration INTERVAL = Duration.ofMillis(100);
 
   /** A failed allocation leaves some room: the limit is reached if at most this share is left. */
-  private static final double MEMORY_SLACK = 0.25;
+  private static final double SLACK = 0.25;
 
   private final StarvationProbe probe;
   private final double left;
@@ -87,7 +86,7 @@ public final class LimitObserver {
     }
     var was = before.reading().get();
     var is = now.get();
-    double slack = probe.resource() == Resource.MEMORY ? left * MEMORY_SLACK : 0;
+    double slack = left * SLACK;
     // With nothing left, even an idle node is at its limit.
     boolean hasReached = left > 0 && is.limit() - is.used() <= slack;
     return hasReached || is.heldBack() > was.heldBack();

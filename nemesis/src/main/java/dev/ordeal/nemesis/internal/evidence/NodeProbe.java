@@ -43,10 +43,15 @@ public final class NodeProbe {
     return look(node, true);
   }
 
+  /** Returns whether the backend can see neither the processes nor the responses of its nodes. */
+  public boolean isBlind() {
+    return probes.isEmpty() && !processes.isObserved();
+  }
+
   private ProbeResult look(Node node, boolean leavesProcess) {
     boolean isAlive = processes.alive(node);
     var process = node.name() + (isAlive ? " has a process" : " has no process");
-    if (probes.isEmpty() && !processes.isObserved()) {
+    if (isBlind()) {
       return new ProbeResult(
           false,
           "nothing shows whether "

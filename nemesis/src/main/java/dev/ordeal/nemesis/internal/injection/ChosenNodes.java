@@ -36,6 +36,9 @@ public record ChosenNodes(
     var done = new LinkedHashMap<String, Object>();
     done.put("nodes", nodes.stream().map(Node::name).toList());
     done.putAll(parameters.without(Parameters.TARGETS));
+    if (probe.isBlind()) {
+      done.put("unverified", "effect");
+    }
     return done;
   }
 }

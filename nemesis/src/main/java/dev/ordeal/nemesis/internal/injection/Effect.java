@@ -30,7 +30,10 @@ public record Effect(Map<String, Object> done, ProbeResult bite) {
   Map<String, Object> value() {
     var value = new LinkedHashMap<>(done);
     if (!done.containsKey("failed")) {
-      value.put("bit", bite.bit());
+      // Without a probe, the checker decides from the clients' failures.
+      if (!"effect".equals(done.get("unverified"))) {
+        value.put("bit", bite.bit());
+      }
       value.put("probe", bite.how());
     }
     return value;

@@ -107,6 +107,10 @@ public record AppliedFault(
     return with(healing, at, healLateness, probe.then(report, at));
   }
 
+  AppliedFault probed(Probe result) {
+    return with(healing, healed, healLateness, result);
+  }
+
   private AppliedFault with(Moment from, Moment to, Duration lateness, Probe result) {
     return new AppliedFault(
         kind, id, planned, began, applied, from, to, lateness, expiry, targets, result, injection);

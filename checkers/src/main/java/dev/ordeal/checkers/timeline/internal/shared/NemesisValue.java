@@ -67,6 +67,10 @@ public final class NemesisValue {
     return "unused".equals(fields.get("disks"));
   }
 
+  boolean isEffectUnverified() {
+    return "effect".equals(fields.get("unverified"));
+  }
+
   boolean isTrafficUnverified() {
     return "traffic".equals(fields.get("unverified"));
   }

@@ -46,7 +46,7 @@ final class TimelineReader {
     return new FaultTimeline(
         history,
         kinds,
-        reader.faults,
+        ClientFailures.confirm(history, reader.faults),
         reader.failures,
         reader.skips,
         List.copyOf(reader.watches.values()),

@@ -1,0 +1,58 @@
+package dev.ordeal.checkers.timeline.internal.shared;
+
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Confirms faults that the backend cannot probe, such as the kill of a library in the test's JVM.
+ * Such a fault took effect if a client operation failed while it was active, with an error that did
+ * not occur before the first fault.
+ */
+final class ClientFailures {
+  private final History history;
+  private final Set<String> usual = new HashSet<>();
+
+  private ClientFailures(History history, int firstFault) {
+    this.history = history;
+    for (int at = 0; at < firstFault; at++) {
+      failure(at).ifPresent(usual::add);
+    }
+  }
+
+  /** Returns the faults, with a result for each one that the backend could not probe. */
+  static List<AppliedFault> confirm(History history, List<AppliedFault> faults) {
+    if (faults.stream().noneMatch(ClientFailures::isUnverified)) {
+      return faults;
+    }
+    var failures = new ClientFailures(history, faults.get(0).began().position());
+    return faults.stream()
+        .map(fault -> isUnverified(fault) ? fault.probed(failures.probe(fault)) : fault)
+        .toList();
+  }
+
+  private static boolean isUnverified(AppliedFault fault) {
+    return NemesisValue.of(fault.injection().value()).isEffectUnverified();
+  }
+
+  private Probe probe(AppliedFault fault) {
+    for (int at = fault.began().position(); at < history.size(); at++) {
+      Optional<String> failure = failure(at).filter(one -> !usual.contains(one));
+      if (failure.isPresent()
+          && fault.overlaps(history.time(history.partner(at)), history.time(at))) {
+        return new Probe(Probe.Result.CONFIRMED, failure.get(), Moment.at(history, at));
+      }
+    }
+    return new Probe(Probe.Result.UNCONFIRMED, fault.probe().observation(), fault.applied());
+  }
+
+  private Optional<String> failure(int at) {
+    Op.Type type = history.type(at);
+    return history.process(at) != Op.NEMESIS && type.completes() && type != Op.Type.OK
+        ? Optional.of("a client's " + history.f(at) + " failed: " + history.get(at).error())
+        : Optional.empty();
+  }
+}
