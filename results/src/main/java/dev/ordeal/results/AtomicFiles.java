@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 
-/** Files and links that are either the old or the new one, whoever looks and whenever. */
+/** Replaces files and symbolic links atomically, so that a reader never sees a partial write. */
 final class AtomicFiles {
 
   private AtomicFiles() {}

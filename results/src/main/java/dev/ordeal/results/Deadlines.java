@@ -3,14 +3,14 @@ package dev.ordeal.results;
 import dev.ordeal.checkers.Deadline;
 import java.time.Duration;
 
-/** Deadlines for checkers by the clock of this machine; checkers themselves have none. */
+/** Creates checker deadlines that use this machine's clock. Checkers have no clock of their own. */
 public final class Deadlines {
-  /** How long judging may take, unless somebody says otherwise. */
+  /** The default time limit for checking a history: one minute. */
   public static final Duration STANDARD = Duration.ofMinutes(1);
 
   private Deadlines() {}
 
-  /** So long from now on. */
+  /** Returns a deadline that expires the given duration from now. */
   public static Deadline in(Duration length) {
     long begin = System.nanoTime();
     long nanos = length.toNanos();

@@ -6,7 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.regex.Pattern;
 
-/** The names of folders in a store; none can lead out of it. */
+/** Builds and validates the directory names in a run store. No valid name can escape the store. */
 final class FolderNames {
   static final String LATEST = "latest";
   private static final int MAX_LENGTH = 100;
@@ -18,7 +18,10 @@ final class FolderNames {
 
   private FolderNames() {}
 
-  /** A trial's name as a folder's: letters, digits, dot, dash, underscore; the rest are dashes. */
+  /**
+   * Converts a trial name to a directory name. Each run of characters other than letters, digits,
+   * dots, dashes and underscores becomes a dash.
+   */
   static String folder(String trial) {
     String safe = trial.replaceAll("[^A-Za-z0-9._-]+", "-").replaceFirst("^\\.+", "_");
     safe = safe.substring(0, Math.min(MAX_LENGTH, safe.length()));
@@ -32,7 +35,7 @@ final class FolderNames {
     return FORMAT.format(instant);
   }
 
-  /** The time that a folder is named after. */
+  /** Parses the time in the name of a run directory. */
   static Instant instant(String name) {
     return FORMAT.parse(name, Instant::from);
   }
@@ -41,7 +44,10 @@ final class FolderNames {
     return SAFE.matcher(name).matches() && !name.equals(LATEST);
   }
 
-  /** Whether a run may be called so: there is no 13th month. */
+  /**
+   * Returns whether a name is a valid timestamp for a run directory; a 13th month, for example, is
+   * not.
+   */
   static boolean isTime(String name) {
     try {
       return TIME.matcher(name).matches() && instant(name).isAfter(Instant.MIN);

@@ -8,17 +8,18 @@ import dev.ordeal.results.run.Outcome;
 import java.util.Optional;
 
 /**
- * Tells a run that came to its end from one that did not. Of a run that was judged again after it
- * had been killed, the stored verdict says so among its gaps.
+ * Determines whether a run was interrupted before its end, and why. If a killed run is rechecked
+ * later, its stored verdict records the interruption as an evidence gap.
  */
 final class Interruption {
-  private static final String BEGIN = "The end is missing: ";
+  private static final String BEGIN = "The history is incomplete: ";
   private static final String KILLED =
-      BEGIN + "the run was killed before it was judged. Run the trial again.";
+      BEGIN + "the run was killed before it was checked. Run the trial again.";
   private static final String BROKE =
-      BEGIN + "the trial broke midway. Mend what broke it, and run it again.";
+      BEGIN + "the trial aborted with an error. Fix the error and run it again.";
 
-  private static final String LOST = BEGIN + "a machine went away in mid-run. Run the trial again.";
+  private static final String LOST =
+      BEGIN + "a machine was lost during the run. Run the trial again.";
 
   private Interruption() {}
 

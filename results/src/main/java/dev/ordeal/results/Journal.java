@@ -12,14 +12,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file that a history grows in: every op reaches the kernel before {@link #append} or {@link
- * #flush} returns, so that killing this JVM loses at most what nobody has acted on yet. A crash of
- * the whole machine may lose more.
+ * An append-only file that records a history while the trial runs. Every op reaches the kernel
+ * before {@link #append} or {@link #flush} returns, so killing this JVM loses only ops that have
+ * not been acted on yet. The file is not fsynced, so a crash of the whole machine may lose more.
  *
- * <p>It writes through a {@link FileOutputStream}, one write call per flush, and not through a
- * {@link java.nio.channels.FileChannel}, because interrupting a thread closes the channel it writes
- * to, and an interrupted trial must still be able to say that it healed its faults. Safe for use by
- * several threads; lines never mix.
+ * <p>The journal writes through a {@link FileOutputStream}, with one write call per flush. It does
+ * not use a {@link java.nio.channels.FileChannel}, because interrupting a thread closes the channel
+ * that it writes to, and an interrupted trial must still be able to record that it healed its
+ * faults. This class is thread-safe, and lines are never interleaved.
  */
 public final class Journal implements AutoCloseable {
   private final Path file;
@@ -41,7 +41,8 @@ public final class Journal implements AutoCloseable {
       Files.createFile(file);
       return appendTo(file);
     } catch (FileAlreadyExistsException e) {
-      throw new IllegalStateException(file + " exists: a run has one journal, opened once", e);
+      throw new IllegalStateException(
+          file + " already exists: the journal of a run can be opened only once", e);
     } catch (IOException e) {
       throw new UncheckedIOException("the journal cannot be created: " + e.getMessage(), e);
     }
@@ -52,10 +53,11 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Writes one op at the end; an op that has no index yet gets its position in the journal.
+   * Appends an op and flushes it to the kernel. An op without an index gets its position in the
+   * journal as its index.
    *
-   * @throws UncheckedIOException if it cannot be written, such as to a full disk; what was written
-   *     of it is taken back, and every later append fails likewise
+   * @throws UncheckedIOException if the op cannot be written, for example because the disk is full.
+   *     The partial write is removed, and every later append also fails
    * @throws IllegalStateException if the journal is closed
    */
   public synchronized void append(Op op) {
@@ -64,12 +66,16 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * As {@link #append}, but the op reaches the kernel at the next {@link #flush} only: for who
-   * flushes before anybody acts on the op.
+   * Appends an op to the buffer without writing it. The caller must call {@link #flush} before
+   * anything acts on the op.
+   *
+   * @throws UncheckedIOException if an earlier write failed
+   * @throws IllegalStateException if the journal is closed
    */
   public synchronized void add(Op op) {
     if (closed) {
-      throw new IllegalStateException("journal " + file + " is closed: nothing more can happen");
+      throw new IllegalStateException(
+          "journal " + file + " is closed: no more ops can be appended");
     }
     if (broken != null) {
       throw failure(broken);
@@ -79,9 +85,9 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Writes what was added.
+   * Writes all buffered ops to the kernel.
    *
-   * @throws UncheckedIOException as {@link #append} does
+   * @throws UncheckedIOException if they cannot be written; the partial write is removed
    */
   public synchronized void flush() {
     if (added == written || broken != null) {
@@ -100,7 +106,7 @@ public final class Journal implements AutoCloseable {
     written = added;
   }
 
-  /** Cuts off what was written in part; if that fails too, the reader leaves it out. */
+  /** Truncates a partial write. If that also fails, the reader skips the torn line. */
   private void takeBack(IOException cause) {
     try {
       out.getChannel().truncate(goodBytes);
@@ -117,21 +123,21 @@ public final class Journal implements AutoCloseable {
             + (written - 1)
             + ": "
             + cause.getMessage()
-            + "; is the disk full? The ops before it are safe",
+            + "; is the disk full? The earlier ops are intact",
         cause);
   }
 
-  /** How many ops have reached the kernel: all, unless it {@linkplain #append broke}. */
+  /** Returns the number of ops that have been written to the kernel. */
   public synchronized int written() {
     return written;
   }
 
-  /** The file. */
+  /** Returns the path of the journal file. */
   public Path file() {
     return file;
   }
 
-  /** Flushes and ends the journal. Idempotent. */
+  /** Flushes and closes the journal. Closing it again has no effect. */
   @Override
   public synchronized void close() {
     closed = true;

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Asks whether the history that a verdict rests on is still there: the verdict counted its
- * operations, so the file has at least as many lines. Lines are counted, not read, since a list of
- * runs asks it of all.
+ * Checks that the history behind a stored verdict is still complete. The verdict records its
+ * operation counts, which give a minimum number of lines for the file. Lines are counted rather
+ * than parsed, because listing a store checks every run.
  */
 final class JournalRemains {
   private static final byte[] BY_NEMESIS = "\"process\":-1,".getBytes(StandardCharsets.UTF_8);
@@ -24,17 +24,19 @@ final class JournalRemains {
 
   private JournalRemains() {}
 
-  /** How many lines of clients a history has. */
+  /** Counts the lines of client ops in a history. */
   interface Count {
     long lines() throws IOException;
   }
 
-  /** What is wrong with the history of a run that was judged; nothing of one that was not. */
+  /** Returns the problem with the history file, or empty if it is complete or has no verdict. */
   static Optional<String> flaw(Path file, Conclusion end) {
     return flaw(file, end, () -> lines(file));
   }
 
-  /** The same of one that was read already. */
+  /**
+   * Returns the problem with the history file, using the given line count instead of reading it.
+   */
   static Optional<String> flaw(Path file, Conclusion end, Count count) {
     Optional<Verdict> verdict = end.verdict();
     if (verdict.isEmpty()) {
@@ -55,25 +57,28 @@ final class JournalRemains {
           : Optional.of(
               left == 0
                   ? name + " is empty"
-                  : "%s was cut: %d of at least %d ops are left".formatted(name, left, expected));
+                  : "%s is truncated: only %d of at least %d ops remain"
+                      .formatted(name, left, expected));
     } catch (IOException e) {
       return Optional.of(name + " cannot be read: " + e);
     }
   }
 
-  /** An operation that nobody saw end may have one line or two. */
+  /**
+   * Returns the minimum number of lines: an indeterminate operation may have no completion line.
+   */
   private static long lines(Evidence.Tally tally) {
     return (long) tally.invoked() + tally.ok() + tally.fail();
   }
 
-  /** As many as there are ops of clients. */
+  /** Counts the client ops of a history. */
   static long lines(History history) {
     return IntStream.range(0, history.size())
         .filter(at -> history.process(at) != Op.NEMESIS)
         .count();
   }
 
-  /** The lines of clients. */
+  /** Counts the lines of client ops in a file. */
   private static long lines(Path file) throws IOException {
     long lines = 0;
     int matched = 0;

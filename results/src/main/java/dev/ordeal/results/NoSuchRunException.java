@@ -1,10 +1,13 @@
 package dev.ordeal.results;
 
-/** There is no run by that name; the message names runs that exist. */
+/**
+ * Thrown when no stored run matches a name or path. A failed lookup in a store lists its latest
+ * runs.
+ */
 public final class NoSuchRunException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what was looked for, and what there is. */
+  /** Creates an exception whose message names the requested run and the available ones. */
   public NoSuchRunException(String message) {
     super(message);
   }

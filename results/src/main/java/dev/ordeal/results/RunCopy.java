@@ -9,14 +9,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Copies a run to another store: its files alone, for the data of its nodes are no part of it, and
- * a link may lead anywhere.
+ * Copies a run to another store. Only regular files are copied: node data directories are not part
+ * of a run, and a symbolic link may point anywhere.
  */
 final class RunCopy {
 
   private RunCopy() {}
 
-  /** Whether a run is there already, under its own name or one of those that follow on it. */
+  /**
+   * Returns whether the run is already there, under its own timestamp or a consecutive later one.
+   */
   static boolean isIn(Path trialFolder, Path run, Instant began) throws IOException {
     Instant at = began;
     Path target = trialFolder.resolve(FolderNames.time(at));
@@ -30,7 +32,7 @@ final class RunCopy {
     return false;
   }
 
-  /** Two runs of one time differ in their words: these say which seed and which plan they had. */
+  /** Compares run.json, whose seed and plan distinguish two runs with the same timestamp. */
   private static boolean isSame(Path run, Path target) throws IOException {
     Path info = run.resolve(RunFolder.INFO);
     Path other = target.resolve(RunFolder.INFO);
@@ -40,7 +42,7 @@ final class RunCopy {
         && (!isThere || Files.mismatch(info, other) < 0);
   }
 
-  /** What tells that a run is there comes last: a copy that broke off is made again. */
+  /** Copies run.json last, because it marks the run as present: an interrupted copy is repeated. */
   static void copy(Path run, Path target) throws IOException {
     List<Path> files;
     try (var all = Files.list(run)) {

@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The folder of a run that is being written: first its setup, then its ops, then its end. */
+/** The directory of a run in progress. It receives the setup, then the ops, then the conclusion. */
 public final class RunFolder {
   static final String INFO = "run.json";
   static final String HISTORY = "history.jsonl";
@@ -18,7 +18,7 @@ public final class RunFolder {
   static final String DATA = "data";
   static final String ROOM = ".room";
 
-  /** A verdict with witnesses takes some ten kilobytes, and is written twice: as data and text. */
+  /** Disk space reserved for the verdict, which takes about 10 kB each as JSON and as text. */
   private static final int ROOM_BYTES = 64 << 10;
 
   private final Path directory;
@@ -30,45 +30,55 @@ public final class RunFolder {
     this.writesReport = writesReport;
   }
 
-  /** The folder. */
+  /** Returns the run directory. */
   public Path directory() {
     return directory;
   }
 
-  /** Where nodes' logs go, as {@code n1.log}. */
+  /** Returns the directory for node logs, which are named like {@code n1.log}. */
   public Path logs() {
     return directory;
   }
 
-  /** Where the nodes' durable data goes; whoever runs the nodes deletes it at the end. */
+  /**
+   * Returns the directory for the nodes' durable data. The backend deletes it when the run ends.
+   */
   public Path data() {
     return directory.resolve(DATA);
   }
 
-  /** Where the nodes' durable data goes in a run's folder; there, only while nodes run. */
+  /** Returns the node data directory within a run directory. It exists only while the nodes run. */
   public static Path dataOf(Path run) {
     return run.resolve(DATA);
   }
 
-  /** Writes run.json; before the trial starts, so that a killed run tells what it was. */
+  /**
+   * Writes {@code run.json}. Call this before the trial starts, so that a killed run can be
+   * identified.
+   */
   public void describe(RunInfo info) {
     AtomicFiles.write(directory.resolve(INFO), RunJson.print(info));
   }
 
-  /** Opens the journal; once per run. Room is kept for the verdict, if a run fills the disk. */
+  /**
+   * Opens the journal, and reserves disk space for the verdict in case the run fills the disk.
+   *
+   * @throws IllegalStateException if the journal of this run was opened before
+   */
   public Journal journal() {
     try {
       Files.write(directory.resolve(ROOM), new byte[ROOM_BYTES]);
     } catch (IOException none) {
-      // Then the journal will not get far either, and says so.
+      // The journal will soon fail too, and reports the error.
     }
     return Journal.create(directory.resolve(HISTORY));
   }
 
   /**
-   * Writes run.json and the history again if the folder was deleted in mid-run; whether it was.
+   * Rewrites {@code run.json} and the history if the directory was deleted during the run.
    *
-   * @throws UncheckedIOException if it cannot be written
+   * @return whether the directory had been deleted
+   * @throws UncheckedIOException if the files cannot be written
    */
   public boolean restore(RunInfo info, History history) {
     if (StoredRun.isRun(directory)) {
@@ -77,7 +87,7 @@ public final class RunFolder {
     try {
       Files.createDirectories(directory);
     } catch (IOException e) {
-      throw new UncheckedIOException(directory + " cannot be made again: " + e, e);
+      throw new UncheckedIOException(directory + " cannot be recreated: " + e, e);
     }
     describe(info);
     try (Journal journal = journal()) {
@@ -86,15 +96,19 @@ public final class RunFolder {
     return true;
   }
 
-  /** Writes verdict.json and verdict.txt, the latter from what is stored alone. */
+  /**
+   * Writes {@code verdict.json}, {@code verdict.txt} and, unless disabled, the HTML report. The
+   * history is read back from the journal.
+   */
   public void conclude(Conclusion conclusion) {
     StoredRun run = StoredRun.open(directory);
     run.conclude(conclusion, run.history(), writesReport);
   }
 
   /**
-   * As {@link #conclude(Conclusion)}, with the history that is in the journal at hand; answers the
-   * text of verdict.txt.
+   * Writes the verdict files from the given history, which must equal the journal's.
+   *
+   * @return the text of {@code verdict.txt}
    */
   public String conclude(Conclusion conclusion, History history) {
     return StoredRun.open(directory).conclude(conclusion, history, writesReport);

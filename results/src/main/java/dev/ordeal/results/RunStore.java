@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A folder of runs: {@code <root>/<trial>/<UTC time>/}. No two runs share a folder, whichever JVMs
- * they run in. Looks only at folders that it could have made, and follows no link out of its root.
+ * A directory of stored runs, laid out as {@code <root>/<trial>/<UTC time>/}. Two runs never share
+ * a directory, even if they run in different JVMs. The store ignores directories whose names it
+ * could not have created, and follows no symbolic link out of its root.
  */
 public final class RunStore {
   private static final Logger LOG = System.getLogger(RunStore.class.getName());
@@ -36,12 +37,15 @@ public final class RunStore {
     this.writesReports = writesReports;
   }
 
-  /** The store at the property {@code ordeal.results}, else at {@code results/runs} here. */
+  /**
+   * Returns the default store: the directory in the setting {@code ordeal.results}, or else {@code
+   * results/runs} under the working directory.
+   */
   public static RunStore standard() {
     return at(Path.of(Settings.find("ordeal.results").orElse("results/runs")));
   }
 
-  /** The store in this folder, which is made when the first run is. */
+  /** Returns the store in the given directory, which is created with the first run. */
   public static RunStore at(Path root) {
     return new RunStore(root, true);
   }
@@ -54,15 +58,16 @@ public final class RunStore {
     return new RunStore(root, false);
   }
 
-  /** Where the runs lie. */
+  /** Returns the root directory of this store. */
   public Path root() {
     return root;
   }
 
   /**
-   * A new folder for a run of a trial; where one is taken, the name is a millisecond later.
+   * Creates the directory for a new run of a trial, named after its start time. If that name is
+   * taken, the next free millisecond is used.
    *
-   * @throws UncheckedIOException if it cannot be made
+   * @throws UncheckedIOException if the directory cannot be created
    */
   public RunFolder create(String trial, Instant started) {
     Path trialFolder = root.resolve(FolderNames.folder(trial));
@@ -75,11 +80,11 @@ public final class RunStore {
       return new RunFolder(folder, writesReports);
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "no run folder can be made in "
+          "cannot create a run directory in "
               + trialFolder
               + " ("
               + e
-              + "): is it writable? Another store: -Dordeal.results=DIR",
+              + "): make it writable, or choose another store with -Dordeal.results=DIR",
           e);
     }
   }
@@ -101,7 +106,7 @@ public final class RunStore {
       try {
         return Files.createDirectory(trialFolder.resolve(FolderNames.time(at)));
       } catch (FileAlreadyExistsException e) {
-        // Another run has this millisecond; the next is free, or the one after it.
+        // Another run has this timestamp; try the next millisecond.
       }
     }
   }
@@ -111,7 +116,7 @@ public final class RunStore {
     pointAt(root.resolve(FolderNames.LATEST), root.relativize(run));
   }
 
-  /** A text file serves where links cannot be made; a trial never fails for want of either. */
+  /** Falls back to a text file if symbolic links are unsupported. A failure is only logged. */
   private static void pointAt(Path link, Path target) {
     try {
       try {
@@ -120,16 +125,16 @@ public final class RunStore {
         AtomicFiles.write(link, target + "\n");
       }
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "{0} does not point at the latest run: {1}", link, e.getMessage());
+      LOG.log(Level.WARNING, "cannot point {0} at the latest run: {1}", link, e.getMessage());
     }
   }
 
   /**
-   * Copies all runs of another store here, as of the shards of a sweep; what is there already is
-   * left alone.
+   * Copies all runs of another store into this one, for example to combine the shards of a seed
+   * sweep. Runs that are already present are skipped.
    *
-   * @return how many were new
-   * @throws UncheckedIOException if one cannot be copied; what came before it is there
+   * @return the number of runs copied
+   * @throws UncheckedIOException if a run cannot be copied; the runs copied before it remain
    */
   public int merge(RunStore other) {
     int fresh = 0;
@@ -151,7 +156,7 @@ public final class RunStore {
     return fresh;
   }
 
-  /** Copies a run unless it is there. */
+  /** Copies a run unless it is already present, and returns whether it was copied. */
   private boolean isCopied(Path run) throws IOException {
     Path trialFolder = root.resolve(run.getName(run.getNameCount() - 2));
     Files.createDirectories(root);
@@ -164,7 +169,7 @@ public final class RunStore {
     return true;
   }
 
-  /** The folders of all runs, the oldest first. */
+  /** Returns the directories of all runs, oldest first. */
   public List<Path> runs() {
     var runs = new ArrayList<Path>();
     for (Path trial : folders(root, FolderNames::isTrial)) {
@@ -176,7 +181,7 @@ public final class RunStore {
     return runs;
   }
 
-  /** All runs in a few words, the oldest first, also those that cannot be read. */
+  /** Returns a summary of each run, oldest first, including runs that cannot be read. */
   public List<RunSummary> summaries() {
     return runs().stream().map(Summaries::of).toList();
   }
@@ -200,15 +205,17 @@ public final class RunStore {
   }
 
   /**
-   * The folder of a run: {@code latest}, {@code <trial>/latest}, {@code <trial>}, {@code
-   * <trial>/<time>}, or the path of a run's folder anywhere.
+   * Returns the directory of a run.
    *
-   * @throws NoSuchRunException naming runs that exist
+   * @param run {@code latest}, {@code <trial>/latest}, {@code <trial>}, {@code <trial>/<time>}, or
+   *     the path of any run directory
+   * @throws NoSuchRunException if there is no such run; the message lists the latest runs
    */
   public Path find(String run) {
     return within(run)
         .or(() -> anywhere(run))
-        .orElseThrow(() -> new NoSuchRunException("no run " + quote(run) + ": " + whatThereIs()));
+        .orElseThrow(
+            () -> new NoSuchRunException("cannot find run " + quote(run) + ": " + whatThereIs()));
   }
 
   private Optional<Path> within(String run) {
@@ -228,7 +235,7 @@ public final class RunStore {
         : Optional.empty();
   }
 
-  /** What a link (or the text file in its place) points at, if that is a run below it. */
+  /** Resolves the {@code latest} link or text file, if it points at a run below this directory. */
   private static Optional<Path> latest(Path above, int levels) {
     Path link = above.resolve(FolderNames.LATEST);
     try {
@@ -260,7 +267,7 @@ public final class RunStore {
   private String whatThereIs() {
     List<Path> runs = runs();
     if (runs.isEmpty()) {
-      return "there are none in " + root + "; another store: --store DIR";
+      return "there are no runs in " + root + "; choose another store with --store DIR";
     }
     List<String> last =
         runs.subList(Math.max(0, runs.size() - NAMED), runs.size()).stream()

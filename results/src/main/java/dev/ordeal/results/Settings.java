@@ -6,20 +6,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Ordeal is told from outside: by a system property, {@code -Dordeal.seed=7}, or by an
- * environment variable, {@code ORDEAL_SEED=7}, where a build does not hand properties on to the JVM
- * of its tests, as Gradle does not.
+ * Reads Ordeal's settings from system properties ({@code -Dordeal.seed=7}) or environment variables
+ * ({@code ORDEAL_SEED=7}). The variables are for build tools, such as Gradle, that do not pass
+ * system properties on to the test JVM.
  */
 public final class Settings {
 
   private Settings() {}
 
-  /** What is said, if anything: the property goes before the variable. */
+  /**
+   * Returns the value of a setting, or empty if it is unset or blank. The system property takes
+   * precedence over the environment variable.
+   */
   public static Optional<String> find(String property) {
     return first(System.getProperty(property), System.getenv(variable(property)));
   }
 
-  /** The environment variable that stands for a property: ORDEAL_SEED for ordeal.seed. */
+  /**
+   * Returns the environment variable for a property, such as {@code ORDEAL_SEED} for {@code
+   * ordeal.seed}.
+   */
   public static String variable(String property) {
     return property.replace('.', '_').toUpperCase(Locale.ROOT);
   }

@@ -26,7 +26,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A run as it lies in its folder, finished or not; each question reads the file that answers it.
+ * Reads a stored run, finished or not. Nothing is cached: each method reads the files that it
+ * needs.
  */
 public final class StoredRun {
   private final Path directory;
@@ -36,31 +37,35 @@ public final class StoredRun {
   }
 
   /**
-   * The run in this folder.
+   * Opens the run in the given directory.
    *
-   * @throws NoSuchRunException if it holds neither run.json nor history.jsonl
+   * @throws NoSuchRunException if the directory contains neither run.json nor history.jsonl
    */
   public static StoredRun open(Path directory) {
     if (!isRun(directory)) {
       throw new NoSuchRunException(
-          directory + " is no run: it has no " + RunFolder.INFO + " and no " + RunFolder.HISTORY);
+          directory
+              + " is not a run directory: it has no "
+              + RunFolder.INFO
+              + " and no "
+              + RunFolder.HISTORY);
     }
     return new StoredRun(directory);
   }
 
-  /** Whether a run began in this folder. */
+  /** Returns whether a directory contains {@code run.json} or {@code history.jsonl}. */
   public static boolean isRun(Path directory) {
     return Files.isRegularFile(directory.resolve(RunFolder.INFO))
         || Files.isRegularFile(directory.resolve(RunFolder.HISTORY));
   }
 
-  /** The folder. */
+  /** Returns the run directory. */
   public Path directory() {
     return directory;
   }
 
   /**
-   * How it was set up.
+   * Returns the setup of the run.
    *
    * @throws CorruptRunException if run.json cannot be read
    */
@@ -69,8 +74,8 @@ public final class StoredRun {
   }
 
   /**
-   * Its history, as far as it was written; a last line that a kill cut is left out, and operations
-   * that were in flight then stay open.
+   * Returns the history as far as it was written. If the run was killed, a torn last line is
+   * skipped, and operations that were in flight have no completion.
    *
    * @throws CorruptRunException if history.jsonl cannot be read
    */
@@ -79,7 +84,7 @@ public final class StoredRun {
   }
 
   /**
-   * Its history, and what was left out at its end.
+   * Returns the history together with a description of a torn last line, if one was skipped.
    *
    * @throws CorruptRunException if history.jsonl cannot be read
    */
@@ -99,7 +104,7 @@ public final class StoredRun {
   }
 
   /**
-   * How it ended, if it did: a run that was killed, or still runs, has no conclusion.
+   * Returns the conclusion of the run, or empty if the run was killed or is still running.
    *
    * @throws CorruptRunException if verdict.json cannot be read
    */
@@ -109,8 +114,8 @@ public final class StoredRun {
   }
 
   /**
-   * What is wrong with the history that the stored verdict rests on, if it is missing, empty or
-   * cut; nothing of a run that was never judged.
+   * Returns a description of the problem if the history behind the stored verdict is missing, empty
+   * or truncated. Returns empty if the history is complete or the run has no verdict.
    *
    * @throws CorruptRunException if verdict.json cannot be read
    */
@@ -119,8 +124,8 @@ public final class StoredRun {
   }
 
   /**
-   * Why its history has no end, if the trial did not come to one: it was killed, or broke midway.
-   * What a checker says of it is then no verdict on the trial, unless it convicts.
+   * Returns the reason why the history is incomplete, if the trial was killed, aborted or lost a
+   * machine. An incomplete history can prove a violation, but cannot make the trial valid.
    *
    * @throws CorruptRunException if verdict.json cannot be read
    */
@@ -133,7 +138,7 @@ public final class StoredRun {
   }
 
   /**
-   * How long the phases of the nodes' work took, as the logs in the folder tell.
+   * Returns the phase timings that the nodes reported in their logs.
    *
    * @throws CorruptRunException if run.json cannot be read
    */
@@ -142,7 +147,7 @@ public final class StoredRun {
   }
 
   /**
-   * What the nodes tell of their work in the logs in the folder, phases among it.
+   * Returns the phase timings and metrics that the nodes reported in their logs.
    *
    * @throws CorruptRunException if run.json cannot be read
    */
@@ -151,8 +156,10 @@ public final class StoredRun {
   }
 
   /**
-   * Stores another conclusion in place of the one there was, as a recheck comes to one; its phases
-   * and figures are measured anew.
+   * Replaces the stored conclusion, for example after a recheck. Phase timings and metrics are read
+   * again from the node logs.
+   *
+   * @return the text of {@code verdict.txt}
    */
   public String conclude(Conclusion reached, History history) {
     return conclude(reached, history, true);
@@ -171,14 +178,16 @@ public final class StoredRun {
     return text;
   }
 
-  /** The page comes last: whatever goes wrong with it, the verdict is there. */
+  /** Writes the HTML report. It comes last, so that a failure here cannot lose the verdict. */
   private void draw(RunInfo info, History history, Conclusion conclusion, String text) {
     try {
       String page = ReportPage.render(info, history, Optional.of(conclusion), text, directory);
       AtomicFiles.write(directory.resolve(ReportPage.FILE), page);
     } catch (RuntimeException | VirtualMachineError | LinkageError undrawn) {
       System.getLogger(StoredRun.class.getName())
-          .log(System.Logger.Level.WARNING, "no page was made of " + directory + ": " + undrawn);
+          .log(
+              System.Logger.Level.WARNING,
+              "cannot write the HTML report for " + directory + ": " + undrawn);
     }
   }
 
@@ -186,12 +195,13 @@ public final class StoredRun {
     try {
       Files.deleteIfExists(directory.resolve(RunFolder.ROOM));
     } catch (IOException e) {
-      throw new UncheckedIOException("what kept room for the verdict cannot be deleted", e);
+      throw new UncheckedIOException(
+          "cannot delete the file that reserves disk space for the verdict", e);
     }
   }
 
   /**
-   * The run as a page of HTML that needs no other file.
+   * Renders the run as a self-contained HTML report.
    *
    * @throws CorruptRunException if a file cannot be read
    */
@@ -202,7 +212,8 @@ public final class StoredRun {
   }
 
   /**
-   * The run as pages of parts of it, for who serves them: its files are read once, here.
+   * Returns a function that renders the HTML report for any time range of the run. The history and
+   * verdict are read once, by this call.
    *
    * @throws CorruptRunException if a file cannot be read
    */
@@ -215,10 +226,10 @@ public final class StoredRun {
   }
 
   /**
-   * The run on one screen: its verdict, or what is known of a run that has none.
+   * Returns the verdict text, or a summary of the run if it has no verdict.
    *
    * @throws CorruptRunException if a file cannot be read
-   * @throws UncheckedIOException if a file vanishes meanwhile
+   * @throws UncheckedIOException if a file is deleted while it is being read
    */
   public String text() {
     return text(reading(), conclusion());

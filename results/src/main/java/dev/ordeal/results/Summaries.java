@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Runs in a few words: of one that was judged its history is not read again. */
+/**
+ * Summarises runs for listings. The history is parsed only if the verdict has no operation counts.
+ */
 final class Summaries {
   private Summaries() {}
 
@@ -61,7 +63,7 @@ final class Summaries {
         info.again());
   }
 
-  /** A verdict whose history is gone cannot be shown to hold; a witness can. */
+  /** Without its history a verdict is unverifiable, unless it is invalid and carries a witness. */
   private static String outcome(StoredRun run, Optional<Conclusion> conclusion) {
     boolean isProven = conclusion.filter(end -> end.outcome() == Outcome.INVALID).isPresent();
     return !isProven && run.missing().isPresent()

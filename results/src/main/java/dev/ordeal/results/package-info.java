@@ -1,4 +1,7 @@
-/** Stored runs: the journal that survives a kill, and the store it lies in. */
+/**
+ * Stores and reads runs. {@link dev.ordeal.results.RunStore} manages the run directories, and
+ * {@link dev.ordeal.results.Journal} records a history so that it survives a kill of the JVM.
+ */
 @NullMarked
 package dev.ordeal.results;
 

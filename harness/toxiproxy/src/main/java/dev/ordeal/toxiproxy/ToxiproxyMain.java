@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * The command line, with the options of the original: {@code -host H -port P -config FILE -seed N
- * -proxy-metrics -runtime-metrics -version}, and {@code -keep-ends -exit-on-stdin-eof} besides.
- * Prints one line when the API answers and runs until it is killed or, if so told, until its
- * standard input ends. Exit code 2 for a wrong option, an address that cannot be had, or a
- * configuration that cannot be carried out.
+ * Runs the Toxiproxy-compatible server from the command line. It accepts Toxiproxy's options
+ * ({@code -host H -port P -config FILE -seed N -proxy-metrics -runtime-metrics -version}) and also
+ * {@code -keep-ends} and {@code -exit-on-stdin-eof}.
+ *
+ * <p>The server prints one line when its API is ready. It runs until it is killed or, with {@code
+ * -exit-on-stdin-eof}, until its standard input ends. It exits with code 2 if an option is invalid,
+ * the address cannot be bound, or the configuration cannot be applied.
  */
 public final class ToxiproxyMain {
   private static final String USAGE =
@@ -35,9 +37,9 @@ public final class ToxiproxyMain {
 
   private ToxiproxyMain() {}
 
-  /** Starts a server as the arguments say. */
+  /** Starts a server with the given command-line options. */
   public static void main(String[] args) throws InterruptedException, IOException {
-    // In a network of containers a name moves to another address while this process lives.
+    // Disable DNS caching: in a container network, a name can move to another address at any time.
     Security.setProperty("networkaddress.cache.ttl", "0");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
     Map<String, String> options;
@@ -89,7 +91,7 @@ public final class ToxiproxyMain {
     try {
       server.populate(Files.readString(Path.of(file)));
     } catch (NoSuchFileException e) {
-      throw new IOException("-config: there is no file " + file, e);
+      throw new IOException("-config: no such file: " + file, e);
     } catch (Refusal refusal) {
       throw new IOException("-config " + file + ": " + refusal.error(), refusal);
     }
@@ -127,7 +129,7 @@ public final class ToxiproxyMain {
         return value;
       }
     } catch (NumberFormatException e) {
-      // Falls through: same words for both.
+      // Reported below, like a value that is out of range.
     }
     throw new IllegalArgumentException(
         option + " must be a whole number from " + min + " to " + max + ", was " + text);

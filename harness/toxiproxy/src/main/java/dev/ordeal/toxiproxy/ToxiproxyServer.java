@@ -23,9 +23,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A running server: the HTTP API of Toxiproxy and the proxies it creates, inside this JVM. Any
- * client of Toxiproxy can drive it. Unlike the original it repeats itself: the same seed and the
- * same calls give every connection the same draws.
+ * An embedded TCP fault-injection proxy that implements the HTTP API of Toxiproxy, so that any
+ * Toxiproxy client can control it. Unlike Toxiproxy it is deterministic: the same seed and the same
+ * API calls give each connection the same random choices.
  */
 public final class ToxiproxyServer implements AutoCloseable {
   private final EventLoop loop;
@@ -45,17 +45,17 @@ public final class ToxiproxyServer implements AutoCloseable {
     this.http = http;
   }
 
-  /** A server still to be started: on 127.0.0.1, a free port, seed 0. */
+  /** Returns a builder for a server. The defaults are 127.0.0.1, a free port and seed 0. */
   public static Builder builder() {
     return new Builder();
   }
 
-  /** Where the API listens. */
+  /** Returns the address on which the API listens. */
   public InetSocketAddress address() {
     return http.address();
   }
 
-  /** The port of the API. */
+  /** Returns the port on which the API listens. */
   public int port() {
     return address().getPort();
   }
@@ -63,55 +63,57 @@ public final class ToxiproxyServer implements AutoCloseable {
   /**
    * Creates proxies as {@code POST /populate} does.
    *
-   * @param json an array of proxies
-   * @throws dev.ordeal.toxiproxy.model.Refusal for the first that cannot be had
+   * @param json a JSON array of proxies
+   * @throws dev.ordeal.toxiproxy.model.Refusal for the first proxy that cannot be created
    */
   public void populate(String json) {
     api.populate(json.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** All proxies with all that is known of them, sorted by name. */
+  /** Returns the full state of all proxies, sorted by name. */
   public List<FullProxyView> proxies() {
     return calls.call(proxies::listFully);
   }
 
   /**
-   * Brings several proxies to what is wanted, all of them or none.
+   * Changes several proxies atomically, and returns their new state.
    *
-   * @throws dev.ordeal.toxiproxy.model.Refusal with what is wrong; then nothing has changed
+   * @throws dev.ordeal.toxiproxy.model.Refusal if a change is rejected; in that case nothing has
+   *     changed
    */
   public List<FullProxyView> change(List<ProxyChange> changes) {
     return calls.call(() -> proxies.change(changes));
   }
 
-  /** Who is connected now, by proxy and age. */
+  /** Returns the open connections, sorted by proxy name and then oldest first. */
   public List<ConnectionView> connections() {
     return calls.call(() -> proxies.connections());
   }
 
   /**
-   * Resets every connection of a proxy now (RST on both sides).
+   * Resets every connection of a proxy immediately (RST on both sides).
    *
-   * @return how many
-   * @throws dev.ordeal.toxiproxy.model.Refusal 404 without such a proxy
+   * @return the number of connections that were reset
+   * @throws dev.ordeal.toxiproxy.model.Refusal with status 404 if there is no such proxy
    */
   public int resetConnections(String proxy) {
     return calls.call(() -> proxies.resetConnections(proxy));
   }
 
   /**
-   * What has happened after that event, 0 for all; the last {@value EventLog#CAPACITY} are kept.
+   * Returns the events whose sequence number is greater than {@code seq}; pass 0 for all. Only the
+   * last {@value EventLog#CAPACITY} events are kept.
    */
   public List<Event> eventsSince(long seq) {
     return calls.call(() -> proxies.eventsSince(seq));
   }
 
-  /** Removes a proxy and its connections; harmless when it is gone. */
+  /** Deletes a proxy and closes its connections. Does nothing if there is no such proxy. */
   public void delete(String proxy) {
     calls.run(() -> proxies.deleteIfThere(proxy));
   }
 
-  /** Closes the API, every proxy and every connection; no thread and no socket is left. */
+  /** Closes the API, every proxy and every connection, and stops the server's threads. */
   @Override
   public void close() {
     http.close();
@@ -119,7 +121,7 @@ public final class ToxiproxyServer implements AutoCloseable {
     resolver.close();
   }
 
-  /** How a server is to be started. */
+  /** Configures and starts a {@link ToxiproxyServer}. */
   public static final class Builder {
     private String host = "127.0.0.1";
     private int port;
@@ -131,40 +133,49 @@ public final class ToxiproxyServer implements AutoCloseable {
 
     private Builder() {}
 
-    /** The address the API listens on. */
+    /** Sets the address on which the API listens. The default is 127.0.0.1. */
     public Builder host(String newHost) {
       host = newHost;
       return this;
     }
 
-    /** The port the API listens on; 0 for a free one. */
+    /** Sets the port on which the API listens. The default is 0, which selects a free port. */
     public Builder port(int newPort) {
       port = newPort;
       return this;
     }
 
-    /** What the coin of every toxicity and every jitter derive from. */
+    /** Sets the seed for all random choices, such as toxicity and jitter. The default is 0. */
     public Builder seed(long newSeed) {
       seed = newSeed;
       return this;
     }
 
-    /** How long a proxy tries to reach its upstream before it hangs up on the client. */
+    /**
+     * Sets how long a proxy tries to connect to its upstream before it closes the client's
+     * connection. The default is 10 seconds.
+     */
     public Builder dialTimeout(Duration newDialTimeout) {
       dialTimeout = newDialTimeout;
       return this;
     }
 
     /**
-     * Whether new proxies pass on a half-close as a half-close and a reset (RST) as a reset. The
-     * original closes the other side whole in both cases, and so does this server if not told.
+     * Sets whether new proxies forward a half-close as a half-close and a reset (RST) as a reset.
+     * The default is false: like Toxiproxy, the proxy fully closes the other side in both cases.
      */
     public Builder keepEnds(boolean newKeepEnds) {
       keepEnds = newKeepEnds;
       return this;
     }
 
-    /** What {@code /metrics} shows: bytes by proxy, the use of this JVM; without both, 404. */
+    /**
+     * Selects what {@code /metrics} reports. By default both parts are off, and the path returns
+     * 404.
+     *
+     * @param ofProxies whether to report the byte counters of each proxy
+     * @param ofRuntime whether to report the heap and thread usage of this JVM
+     */
     public Builder metrics(boolean ofProxies, boolean ofRuntime) {
       proxyMetrics = ofProxies;
       runtimeMetrics = ofRuntime;
@@ -174,7 +185,7 @@ public final class ToxiproxyServer implements AutoCloseable {
     /**
      * Starts the server.
      *
-     * @throws IOException with a cure in its message when the address cannot be had
+     * @throws IOException if the API's address cannot be bound
      */
     public ToxiproxyServer start() throws IOException {
       EventLoop loop = EventLoop.start("toxiproxy-loop");
@@ -185,8 +196,7 @@ public final class ToxiproxyServer implements AutoCloseable {
         loop.close();
         resolver.close();
         throw new IOException(
-            ("cannot listen on %s:%d (%s): give an address of this machine,"
-                    + " and a port that is free or 0")
+            ("cannot listen on %s:%d (%s): use an address of this machine, and a free port or 0")
                 .formatted(host, port, e.getMessage()),
             e);
       }

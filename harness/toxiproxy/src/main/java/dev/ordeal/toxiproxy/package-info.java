@@ -1,16 +1,23 @@
 /**
- * An embedded server that speaks the HTTP API of Toxiproxy; needs nothing but the JDK and Gson.
+ * An embedded server that implements the HTTP API of Toxiproxy. It needs only the JDK and Gson.
  *
- * <p>Everything of the original is there: all toxics in both directions and in chains, live changes
- * without a byte lost or overtaken, the same paths, status codes and words. What it adds is under
- * paths that begin with {@code /ordeal/}; the manual lists them ({@code docs/toxiproxy.md}).
+ * <p>It supports all of Toxiproxy's toxics, in both directions and in chains, with the same paths,
+ * status codes and error texts. Toxics can be changed on live connections without losing or
+ * reordering bytes. Ordeal's extensions are under {@code /ordeal/} and are listed in {@code
+ * docs/toxiproxy.md}.
  *
- * <p>Where it differs from the original on purpose: {@code reset_peer} also resets connections that
- * were open before it, a toxic whose toxicity keeps it off touches nothing, the coin of a toxicity
- * falls once per connection, nothing a call does waits for data or a dial, a refused update changes
- * nothing, all spellings of the wildcard address are one, and settings that kill the original are
- * refused with 400: a negative {@code rate}, a {@code slicer} with {@code average_size} below 1 or
- * {@code size_variation} above it, {@code jitter} from 2^62 up.
+ * <p>The intentional differences from Toxiproxy are:
+ *
+ * <ul>
+ *   <li>{@code reset_peer} also resets connections that were opened before it was added.
+ *   <li>Toxicity is sampled once per connection, and a toxic that it disables has no effect at all.
+ *   <li>An API call never waits for data or for a connection attempt.
+ *   <li>A rejected update changes nothing.
+ *   <li>All spellings of the wildcard address are equivalent.
+ *   <li>Settings that crash Toxiproxy are rejected with status 400: a negative {@code rate}, a
+ *       {@code slicer} whose {@code average_size} is below 1 or below its {@code size_variation},
+ *       and a {@code jitter} of 2^62 or more.
+ * </ul>
  */
 @NullMarked
 package dev.ordeal.toxiproxy;

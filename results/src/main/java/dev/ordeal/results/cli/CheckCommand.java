@@ -27,69 +27,75 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Judges a history that lies in a file, by whomever it was recorded. */
+/** The {@code check} command: checks a history file recorded by Ordeal or by another tool. */
 @Command(
     name = "check",
-    description = "Judges the history in a file: is it linearizable with regard to a model?",
+    description =
+        "Checks a history file for linearizability against a model, for an isolation level, or with"
+            + " a named checker.",
     mixinStandardHelpOptions = true)
 final class CheckCommand extends FileArgument implements Callable<Integer> {
 
-  @Option(names = "--model", paramLabel = "NAME", description = "What the system promises to be.")
+  @Option(
+      names = "--model",
+      paramLabel = "NAME",
+      description = "Check linearizability against this model, such as cas-register.")
   private @Nullable String modelName;
 
   @Option(
       names = "--initial",
       paramLabel = "VALUE",
-      description = "What a register holds at first, in EDN; default: nil.")
+      description = "The initial value of a register, in EDN (default: nil).")
   private @Nullable String initial;
 
   @Option(
       names = "--checker",
       paramLabel = "NAME",
-      description = "Judge by this checker instead of a model.")
+      description = "Use this checker instead of a model.")
   private @Nullable String checkerName;
 
   @Option(
       names = "--isolation",
       paramLabel = "LEVEL",
       description =
-          "Judge whether transactions keep this level: snapshot-isolation, \"PostgreSQL repeatable"
-              + " read\", ...")
+          "Check that transactions satisfy this isolation level, such as snapshot-isolation or"
+              + " \"PostgreSQL repeatable read\".")
   private @Nullable String isolation;
 
   @Option(
       names = "--rename",
       paramLabel = "FROM=TO",
-      description = "The history says FROM for what the model calls TO; may be repeated.")
+      description =
+          "Treat the function FROM in the history as the model's function TO. May be repeated.")
   private Map<String, String> renamed = Map.of();
 
   @Option(
       names = "--ignore",
       paramLabel = "FUNCTION",
       split = ",",
-      description = "Operations of this function do not matter; may be repeated.")
+      description = "Ignore the operations of this function. May be repeated.")
   private List<String> ignored = List.of();
 
   @Option(
       names = "--report",
       paramLabel = "OUT",
-      description = "Also write a page of it: one file of HTML that needs no other.")
+      description = "Also write a self-contained HTML report to this file.")
   private @Nullable Path page;
 
-  @Mixin private Judging judging = new Judging();
+  @Mixin private CheckerRunner runner = new CheckerRunner();
 
   @Override
   public Integer call() {
     Checker checker = Wording.of(renamed, ignored).on(checker());
     History history = history();
-    Verdict verdict = judging.by(checker, history).withEvidence(EvidenceOf.recorded(history));
+    Verdict verdict = runner.by(checker, history).withEvidence(EvidenceOf.recorded(history));
     Conclusion conclusion = Conclusion.of(verdict, Instant.now());
     String text = VerdictText.ofFile(name(), history, conclusion);
     out().print(text);
     printNotes(out());
     if (page != null) {
       PageFile.write(page, ReportPage.ofFile(name(), history, conclusion, text));
-      out().println("  page:        " + page);
+      out().println("  report:      " + page);
     }
     return ExitCode.of(Optional.of(conclusion));
   }
@@ -104,7 +110,7 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
           .orElseThrow(
               () ->
                   wrong(
-                      "no isolation level is named \""
+                      "unknown isolation level \""
                           + level
                           + "\": choose one of "
                           + Isolation.words()));
@@ -115,12 +121,13 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
     }
     if (model == null || checker != null || level != null) {
       throw wrong(
-          "name what to judge by: either --model, of "
+          "specify exactly one of --model ("
               + join(Models.names())
-              + "; or --checker, of "
+              + "), --checker ("
               + join(Checkers.names())
-              + "; or --isolation, of "
-              + Isolation.words());
+              + ") or --isolation ("
+              + Isolation.words()
+              + ")");
     }
     if (initial == null) {
       return Models.named(model)
@@ -129,19 +136,20 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
     }
     return Models.holding(model, value(initial))
         .<Checker>map(Linearizable::of)
-        .orElseThrow(() -> wrong("no model \"" + model + "\" here takes --initial: leave it out"));
+        .orElseThrow(
+            () -> wrong("model \"" + model + "\" is unknown or does not accept --initial"));
   }
 
   private @Nullable Object value(String text) {
     try {
       return JepsenEdn.value(text);
     } catch (MalformedHistoryException e) {
-      throw wrong("--initial is no value: " + e.getMessage());
+      throw wrong("--initial is not a valid EDN value: " + e.getMessage());
     }
   }
 
   private RuntimeException unknown(String what, String name, Set<String> known) {
-    return wrong("no " + what + " is named \"" + name + "\" here: choose one of " + join(known));
+    return wrong("unknown " + what + " \"" + name + "\": choose one of " + join(known));
   }
 
   private static String join(Set<String> names) {

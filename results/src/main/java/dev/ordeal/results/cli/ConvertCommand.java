@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Writes a history that lies in a file in another format. */
+/** The {@code convert} command: converts a history file to another format. */
 @Command(
     name = "convert",
-    description = "Writes the history in a file in another format.",
+    description = "Converts a history file to another format.",
     mixinStandardHelpOptions = true)
 final class ConvertCommand extends FileArgument implements Callable<Integer> {
 
@@ -23,13 +23,13 @@ final class ConvertCommand extends FileArgument implements Callable<Integer> {
       names = "--to",
       paramLabel = "FORMAT",
       required = true,
-      description = "edn, jsonl, notation or porcupine-kv.")
+      description = "The output format: edn, jsonl, notation or porcupine-kv.")
   private String to = "";
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "OUT",
-      description = "The file to write; default: what you see.")
+      description = "The file to write (default: standard output).")
   private @Nullable Path output;
 
   @Override
@@ -44,7 +44,7 @@ final class ConvertCommand extends FileArgument implements Callable<Integer> {
         write(format, history, output);
       }
     } catch (IllegalArgumentException e) {
-      throw wrong(to + " cannot say it: " + e.getMessage());
+      throw wrong(to + " cannot represent this history: " + e.getMessage());
     } catch (IOException e) {
       throw new UncheckedIOException(output + " cannot be written: " + e.getMessage(), e);
     }
@@ -52,7 +52,7 @@ final class ConvertCommand extends FileArgument implements Callable<Integer> {
     return ExitCode.VALID;
   }
 
-  /** Opens the file when there is something to write: what is refused leaves it as it was. */
+  /** Opens the file at the first write, so that a rejected history leaves it unchanged. */
   private static void write(HistoryFormat format, History history, Path file) throws IOException {
     try (var text = new LateFile(file)) {
       format.print(history, text);

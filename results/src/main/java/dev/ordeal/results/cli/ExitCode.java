@@ -4,7 +4,7 @@ import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.Outcome;
 import java.util.Optional;
 
-/** What the command line answers to whoever started it. */
+/** The exit codes of the command line. */
 final class ExitCode {
   static final int VALID = 0;
   static final int INVALID = 1;
@@ -12,7 +12,7 @@ final class ExitCode {
   static final int USAGE = 3;
   static final int CORRUPT = 4;
 
-  /** What was asked did not come to its end: memory or stack ran out, or a checker broke. */
+  /** The command did not finish: it ran out of memory or stack, or a checker failed. */
   static final int BROKEN = 5;
 
   private ExitCode() {}
@@ -23,7 +23,7 @@ final class ExitCode {
         : conclusion.map(Conclusion::outcome).map(ExitCode::of).orElse(UNKNOWN);
   }
 
-  /** The same of a run of whose history something is missing: only a witness stands without it. */
+  /** Returns the exit code of a run whose history may be damaged. Only INVALID survives that. */
   static int of(Optional<Conclusion> conclusion, Optional<String> missing) {
     int code = of(conclusion);
     return missing.isPresent() && code != INVALID ? CORRUPT : code;

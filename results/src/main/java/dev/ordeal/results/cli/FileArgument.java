@@ -25,45 +25,49 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What the commands over one history in a file share: which file, and its format. */
+/** The arguments shared by commands that read a history file: the file and how to parse it. */
 abstract class FileArgument {
   private static final int NOTE_WIDTH = 400;
 
   @Spec private @Nullable CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "A history of Ordeal or of another tool.")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "A history file recorded by Ordeal or by another tool.")
   private Path file = Path.of("");
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      description = "The format of FILE; default: told by what it holds.")
+      description =
+          "The format of FILE: jsonl, notation, edn, jepsen-log or porcupine-kv (default: detected"
+              + " from the content).")
   private @Nullable String formatName;
 
   @Option(
       names = "--order",
       paramLabel = "BY",
       description =
-          "What tells the order of the ops of another tool: lines or times; default: the lines,"
-              + " unless their times or indexes go back.")
+          "How to order the ops of another tool's history: lines or times (default: line order,"
+              + " unless the times or indexes decrease).")
   private @Nullable String order;
 
   @Option(
       names = "--failed-cas-answers",
       description =
-          "A failed cas without a reason says that the register did not hold what was compared;"
-              + " default: it did not happen, and says nothing.")
+          "Treat a failed cas without an error as proof that the register did not hold the expected"
+              + " value. By default, such a cas only counts as not executed.")
   private boolean isFailedCasAnswer;
 
   private List<String> notes = List.of();
 
-  /** The history of the file. */
+  /** Reads the history from the file. */
   History history() {
     if (!Files.exists(file)) {
-      throw wrong("there is no file " + file);
+      throw wrong("no such file: " + file);
     }
     if (Files.isDirectory(file)) {
-      throw wrong(file + " is a folder, no regular file: name the history in it");
+      throw wrong(file + " is a directory, not a regular file: specify the history file in it");
     }
     ImportOptions options = options();
     try (var in = new BufferedInputStream(Files.newInputStream(file))) {
@@ -91,33 +95,33 @@ abstract class FileArgument {
     return switch (order) {
       case "lines" -> options.orderedBy(Order.LINES);
       case "times" -> options.orderedBy(Order.TIMES);
-      default -> throw wrong("--order " + order + " is none: write lines or times");
+      default -> throw wrong("--order must be lines or times, but was \"" + order + "\"");
     };
   }
 
-  /** Says what was understood otherwise than it stands in the file. */
+  /** Prints the importer's notes on where it reinterpreted the file. */
   void printNotes(PrintWriter to) {
     notes.forEach(note -> to.println("  read as:     " + ValueText.escape(note, NOTE_WIDTH)));
     to.flush();
   }
 
-  /** The format of this name, of those that pass. */
+  /** Returns the format with this name among those that match the predicate. */
   HistoryFormat format(String name, Predicate<HistoryFormat> passes) {
     return HistoryFormat.named(name)
         .filter(passes)
         .orElseThrow(
             () ->
                 wrong(
-                    "there is no format \""
+                    "unsupported format \""
                         + name
-                        + "\" here: choose one of "
+                        + "\": choose one of "
                         + Arrays.stream(HistoryFormat.values())
                             .filter(passes)
                             .map(HistoryFormat::word)
                             .collect(Collectors.joining(", "))));
   }
 
-  /** The name of the file, without its folder. */
+  /** Returns the file name without its directory. */
   String name() {
     return String.valueOf(file.getFileName());
   }

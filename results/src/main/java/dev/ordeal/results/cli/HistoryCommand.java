@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Prints a history in the notation, which a test can parse again. */
+/** The {@code history} command: prints a run's history in the notation that tests can parse. */
 @Command(
     name = "history",
-    description = "Prints a history in the notation that History.parse reads.",
+    description = "Prints the history of a run in the notation that History.parse reads.",
     mixinStandardHelpOptions = true)
 final class HistoryCommand extends RunArgument implements Callable<Integer> {
   private static final int AT_ONCE = 10_000;
@@ -21,10 +21,13 @@ final class HistoryCommand extends RunArgument implements Callable<Integer> {
   @Option(
       names = "--process",
       paramLabel = "N",
-      description = "Only the ops of this process; -1 is the nemesis.")
+      description = "Print only the ops of this process; -1 is the nemesis.")
   private @Nullable Integer process;
 
-  @Option(names = "--f", paramLabel = "NAME", description = "Only the ops of this function.")
+  @Option(
+      names = "--f",
+      paramLabel = "NAME",
+      description = "Print only the ops of this function, such as read.")
   private @Nullable String f;
 
   @Override

@@ -17,10 +17,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Writes a page of all runs, which leads to theirs: static files that a CI job can publish. */
+/** The {@code index} command: writes a static HTML index of all runs that a CI job can publish. */
 @Command(
     name = "index",
-    description = "Writes a page of all runs, index.html in the store, and the pages it leads to.",
+    description =
+        "Writes index.html, which lists all runs of the store, and any missing HTML reports.",
     mixinStandardHelpOptions = true)
 final class IndexCommand implements Callable<Integer> {
   @ParentCommand private @Nullable Main main;
@@ -28,7 +29,7 @@ final class IndexCommand implements Callable<Integer> {
 
   @Option(
       names = "--markdown",
-      description = "Only print a summary in Markdown, for the page of a CI job.")
+      description = "Write no files; print a Markdown summary for a CI job instead.")
   private boolean markdown;
 
   @Override
@@ -51,7 +52,7 @@ final class IndexCommand implements Callable<Integer> {
     return ExitCode.VALID;
   }
 
-  /** Runs of earlier releases have no page, nor has one that was killed. */
+  /** Writes the report of a run that lacks one, such as a killed run or one from an old release. */
   private static void complete(Path folder) {
     Path page = folder.resolve(ReportPage.FILE);
     try {
@@ -59,7 +60,7 @@ final class IndexCommand implements Callable<Integer> {
         PageFile.write(page, StoredRun.open(folder).page());
       }
     } catch (CorruptRunException unreadable) {
-      // The index says that it is corrupt.
+      // The index lists the run as corrupt.
     }
   }
 }

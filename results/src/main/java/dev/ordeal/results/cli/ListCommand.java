@@ -13,10 +13,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Lists the runs of a store, the oldest first. */
+/** The {@code list} command: lists the runs of a store, oldest first. */
 @Command(
     name = "list",
-    description = "Lists the runs of a store, the oldest first.",
+    description = "Lists the runs of the store, oldest first.",
     mixinStandardHelpOptions = true)
 final class ListCommand implements Callable<Integer> {
   private static final List<String> HEADINGS =
@@ -42,9 +42,9 @@ final class ListCommand implements Callable<Integer> {
     return ExitCode.VALID;
   }
 
-  /** What there is to say of a store without runs. */
+  /** Returns the message for an empty store. */
   static String none(RunStore store) {
-    return "no runs in " + store.root() + "; another store: --store DIR";
+    return "no runs in " + store.root() + "; choose another store with --store DIR";
   }
 
   private static List<String> row(RunSummary run) {

@@ -19,10 +19,11 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The command line over stored runs and over histories in files. */
+/** The {@code ordeal} command line, which works on stored runs and on history files. */
 @Command(
     name = "ordeal",
-    description = "Reads and judges stored runs, and histories of other tools.",
+    description =
+        "Inspects and rechecks stored runs, and checks histories recorded by other tools.",
     mixinStandardHelpOptions = true,
     versionProvider = Main.Version.class,
     subcommands = {
@@ -40,11 +41,15 @@ import picocli.CommandLine.ScopeType;
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "RUN is latest, TRIAL, TRIAL/latest, TRIAL/TIME, or the path of a run's folder.",
-      "FILE is a history: jsonl, notation, edn (Jepsen), jepsen-log or porcupine-kv.",
-      "Exit codes: 0 valid, 1 invalid, 2 inconclusive, failed or unfinished,",
-      "            3 wrong usage or no such run or file, 4 a file that cannot be read or lacks",
-      "            a part, 5 judging broke off: out of memory or stack, or the checker failed."
+      "RUN is latest, TRIAL, TRIAL/latest, TRIAL/TIME, or the path of a run directory.",
+      "FILE is a history in jsonl, notation, edn (Jepsen), jepsen-log or porcupine-kv.",
+      "Exit codes:",
+      "  0  valid",
+      "  1  invalid",
+      "  2  inconclusive, failed or unfinished",
+      "  3  invalid usage, or no such run or file",
+      "  4  a file is unreadable or incomplete",
+      "  5  checking aborted: out of memory or stack, or the checker failed"
     })
 public final class Main implements Runnable {
   private static final int MESSAGE_WIDTH = 2000;
@@ -53,12 +58,12 @@ public final class Main implements Runnable {
       names = "--store",
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
-      description = "Where the runs lie; default: results/runs.")
+      description = "The directory of stored runs (default: results/runs).")
   private @Nullable Path store;
 
   @CommandLine.Spec private CommandLine.Model.@Nullable CommandSpec spec;
 
-  /** Runs one command and ends with its exit code. */
+  /** Runs one command and exits the JVM with its exit code. */
   public static void main(String[] args) {
     var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
@@ -67,7 +72,7 @@ public final class Main implements Runnable {
     System.exit(code);
   }
 
-  /** Runs one command; answers its exit code. */
+  /** Runs one command and returns its exit code. */
   static int run(PrintWriter out, PrintWriter err, String... args) {
     var line =
         new CommandLine(new Main())
@@ -84,7 +89,7 @@ public final class Main implements Runnable {
     try {
       return line.execute(args);
     } catch (Error broken) {
-      // Whatever filled memory or stack is gone by now.
+      // The memory or stack that was exhausted has been released by now.
       err.println("ordeal: " + BrokenChecker.text(broken));
       return ExitCode.BROKEN;
     }
@@ -117,16 +122,16 @@ public final class Main implements Runnable {
     return StoredRun.open(store().find(run));
   }
 
-  /** Without a command there is nothing to do but to say which there are. */
+  /** Reports a usage error, because no command was given. */
   @Override
   public void run() {
     throw new CommandLine.ParameterException(
         java.util.Objects.requireNonNull(spec).commandLine(),
-        "which command? list, show, report, index, serve, merge, recheck, history, check or"
+        "missing command: list, show, report, index, serve, merge, recheck, history, check or"
             + " convert");
   }
 
-  /** The version of Ordeal in this jar. */
+  /** Provides the version of Ordeal in this jar. */
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {

@@ -15,16 +15,18 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Joins the stores that the shards of a sweep have left. */
+/** The {@code merge} command: combines stores, such as those of the shards of a seed sweep. */
 @Command(
     name = "merge",
-    description = "Copies the runs of other stores into this one, as of the shards of a sweep.",
+    description =
+        "Copies the runs of other stores into this one, for example to combine the shards of a seed"
+            + " sweep.",
     mixinStandardHelpOptions = true)
 final class MergeCommand implements Callable<Integer> {
   @ParentCommand private @Nullable Main main;
   @Spec private @Nullable CommandSpec spec;
 
-  @Parameters(paramLabel = "STORE", arity = "1..*", description = "Folders with runs.")
+  @Parameters(paramLabel = "STORE", arity = "1..*", description = "The stores to copy runs from.")
   private List<Path> others = List.of();
 
   @Override
@@ -33,7 +35,7 @@ final class MergeCommand implements Callable<Integer> {
     RunStore store = Objects.requireNonNull(main).store();
     for (Path other : others) {
       if (!Files.isDirectory(other)) {
-        throw new ParameterException(spec.commandLine(), "there is no folder " + other);
+        throw new ParameterException(spec.commandLine(), "no such directory: " + other);
       }
       RunStore from = RunStore.at(other);
       int all = from.runs().size();

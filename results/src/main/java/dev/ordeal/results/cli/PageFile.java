@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes a page where the user wants it. */
+/** Writes an HTML page to a file. */
 final class PageFile {
   private PageFile() {}
 
@@ -13,7 +13,7 @@ final class PageFile {
     try {
       Files.writeString(file, page);
     } catch (IOException e) {
-      throw new UncheckedIOException("the page cannot be written: " + e, e);
+      throw new UncheckedIOException("the HTML report cannot be written: " + e, e);
     }
   }
 }

@@ -32,23 +32,23 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Judges a stored history again. */
+/** The {@code recheck} command: checks a stored history again. */
 @Command(
     name = "recheck",
-    description = "Judges a stored history again, by the checker of the run or another.",
+    description = "Checks the history of a stored run again, with its own checker or another one.",
     mixinStandardHelpOptions = true)
 final class RecheckCommand extends RunArgument implements Callable<Integer> {
 
   @Option(
       names = "--checker",
       paramLabel = "NAME",
-      description = "Judge by this checker; default: the one of the run.")
+      description = "Use this checker (default: the checker of the run).")
   private @Nullable String checkerName;
 
-  @Option(names = "--write", description = "Store the new verdict in place of the old one.")
+  @Option(names = "--write", description = "Replace the stored verdict with the new one.")
   private boolean write;
 
-  @Mixin private Judging judging = new Judging();
+  @Mixin private CheckerRunner runner = new CheckerRunner();
 
   @Override
   public Integer call() {
@@ -60,7 +60,7 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     if (missing.isPresent() && reading.history().size() == 0) {
       throw new CorruptRunException(
           run.directory(),
-          missing.get() + ", so there is nothing to judge: restore it, or run the trial again");
+          missing.get() + ", so there is nothing to check: restore it, or run the trial again");
     }
     Optional<Conclusion> stored = run.conclusion();
     Optional<JudgedPart> part = stored.flatMap(Conclusion::verdict).flatMap(JudgedPart::of);
@@ -71,11 +71,11 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     now = now.withSuppressed(stored.map(Conclusion::suppressed).orElse(List.of())).with(run.work());
     out().print(VerdictText.render(info, reading.history(), now, run.directory()));
     reading.torn().ifPresent(torn -> out().println("history.jsonl: " + torn));
-    missing.ifPresent(flaw -> out().println(flaw + ": this is the verdict on what is left"));
+    missing.ifPresent(flaw -> out().println(flaw + ": this verdict covers only the remaining ops"));
     out().println(comparison(stored, now.outcome()));
     leftOut(info, stored, verdict).ifPresent(out()::println);
     if (write && missing.isPresent()) {
-      out().println("not stored: the stored verdict was on more");
+      out().println("not stored: the stored verdict covers more of the history");
     } else if (write) {
       run.conclude(now, reading.history());
       out().println("stored in verdict.json and verdict.txt");
@@ -84,12 +84,12 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     return ExitCode.of(Optional.of(now), missing);
   }
 
-  /** Without the end that the trial did not come to, a history can convict and not acquit. */
+  /** Checks the history. If the run was interrupted, the result can be invalid but not valid. */
   private Verdict judge(StoredRun run, RunInfo info, Checker checker, History history) {
     boolean isWhole = run.interruption().isEmpty();
     Verdict verdict =
         EvidenceOf.complete(
-            judging.by(checker, isWhole ? history : EndPhase.brokenOff(history)),
+            runner.by(checker, isWhole ? history : EndPhase.brokenOff(history)),
             history,
             info.faults().kinds(),
             info.expected(),
@@ -113,7 +113,10 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     return Evidence.missing(List.of(new Gap(Gap.Cause.INTERRUPTED, missing)));
   }
 
-  /** A trial may compose its checker of more than the one that it names. */
+  /**
+   * Names the checks of the stored verdict that were not repeated: a trial may add checkers to the
+   * one that it stores by name.
+   */
   private static Optional<String> leftOut(
       RunInfo info, Optional<Conclusion> stored, Verdict verdict) {
     var parts = stored.flatMap(Conclusion::verdict).map(RecheckCommand::parts).orElse(Set.of());
@@ -122,14 +125,14 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "not judged again: "
+            "not rechecked: "
                 + String.join(", ", missing)
-                + ", for which the trial had a checker beside \""
+                + ", which the trial checked in addition to \""
                 + info.checker()
                 + "\"");
   }
 
-  /** The names of the parts that are not made of parts themselves. */
+  /** Returns the names of the leaf parts of a verdict. */
   private static Set<String> parts(Verdict verdict) {
     var names = new LinkedHashSet<String>();
     verdict
@@ -153,9 +156,9 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
             () ->
                 new ParameterException(
                     spec().commandLine(),
-                    "no checker is named \""
+                    "unknown checker \""
                         + name
-                        + "\" here: choose one by --checker, of "
+                        + "\": set --checker to one of "
                         + String.join(", ", Checkers.names())
                         + "; or add the jar that provides it to the class path"));
   }
@@ -167,6 +170,6 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     Outcome before = stored.get().outcome();
     return before == now
         ? "the stored outcome is the same: " + now.word()
-        : "the stored outcome DIFFERS: it is " + before.word() + ", now it is " + now.word();
+        : "the stored outcome DIFFERS: it was " + before.word() + ", now it is " + now.word();
   }
 }

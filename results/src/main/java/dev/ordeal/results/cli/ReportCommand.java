@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Writes the page of a run, also of one that an earlier release stored, or that never ended. */
+/** The {@code report} command: writes the HTML report of any run, even an old or unfinished one. */
 @Command(
     name = "report",
-    description = "Writes the page of a run: one file of HTML that needs no other.",
+    description = "Writes a self-contained HTML report of a run.",
     mixinStandardHelpOptions = true)
 final class ReportCommand extends RunArgument implements Callable<Integer> {
 
   @Option(
       names = {"-o", "--out"},
       paramLabel = "FILE",
-      description = "The file to write; default: report.html in the run's folder.")
+      description = "The file to write (default: report.html in the run directory).")
   private @Nullable Path file;
 
   @Override

@@ -9,14 +9,14 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** What the commands over one run share: which run, and where to print. */
+/** The argument shared by commands that work on one stored run. */
 abstract class RunArgument {
   @ParentCommand private @Nullable Main main;
   @Spec private @Nullable CommandSpec spec;
 
   @Parameters(
       paramLabel = "RUN",
-      description = "latest, TRIAL, TRIAL/latest, TRIAL/TIME, or a run's folder.")
+      description = "latest, TRIAL, TRIAL/latest, TRIAL/TIME, or the path of a run directory.")
   private String run = "";
 
   StoredRun run() {

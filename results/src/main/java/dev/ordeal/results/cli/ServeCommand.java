@@ -13,16 +13,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Shows the store in a browser on this machine, and a trial that runs as it goes on. */
+/** The {@code serve} command: serves the HTML reports on loopback, including running trials. */
 @Command(
     name = "serve",
-    description = "Shows the store in a browser on this machine, also trials while they run.",
+    description =
+        "Serves the HTML reports of the store on 127.0.0.1, including those of running trials.",
     mixinStandardHelpOptions = true)
 final class ServeCommand implements Callable<Integer> {
   @ParentCommand private @Nullable Main main;
   @Spec private @Nullable CommandSpec spec;
 
-  @Option(names = "--port", paramLabel = "N", description = "Default: one that is free.")
+  @Option(
+      names = "--port",
+      paramLabel = "N",
+      description = "The port to listen on (default: any free port).")
   private int port;
 
   @Override
@@ -31,7 +35,11 @@ final class ServeCommand implements Callable<Integer> {
     RunStore store = Objects.requireNonNull(main).store();
     try (var server = new StoreServer(store, port)) {
       out.println(
-          "http://127.0.0.1:" + server.port() + "/ shows " + store.root() + "; Ctrl-C ends");
+          "http://127.0.0.1:"
+              + server.port()
+              + "/ serves "
+              + store.root()
+              + "; press Ctrl-C to stop");
       out.flush();
       Thread.currentThread().join();
     } catch (IOException taken) {

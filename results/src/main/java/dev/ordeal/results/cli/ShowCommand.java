@@ -14,20 +14,23 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows how a run ended, or what is known of one that did not. */
+/** The {@code show} command: prints the verdict of a run, or a summary of an unfinished run. */
 @Command(
     name = "show",
-    description = "Shows how a run ended, or what is known of one that did not.",
+    description = "Prints the verdict of a run, or a summary if the run is unfinished.",
     mixinStandardHelpOptions = true)
 final class ShowCommand extends RunArgument implements Callable<Integer> {
 
-  @Option(names = "--ops", paramLabel = "N", description = "Also show the last N ops.")
+  @Option(
+      names = "--ops",
+      paramLabel = "N",
+      description = "Also print the last N ops of the history.")
   private int ops;
 
-  @Option(names = "--json", description = "Print run.json and verdict.json as one object.")
+  @Option(names = "--json", description = "Print run.json and verdict.json as one JSON object.")
   private boolean json;
 
-  @Option(names = "--phases", description = "Also show how long each node's phases took.")
+  @Option(names = "--phases", description = "Also print the phase timings that each node logged.")
   private boolean phases;
 
   @Override

@@ -26,9 +26,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the pages of a store to browsers on this machine, each made when it is asked for. It
- * writes nothing and has nothing else to show. Pages of other hosts cannot read it: a request that
- * names another host, as after a DNS rebinding, or comes from another origin, is refused.
+ * A read-only HTTP server on loopback that renders the index and the HTML reports of a store on
+ * demand, and serves nothing else. To keep other websites from reading the reports, it rejects
+ * requests with a foreign {@code Host} header (DNS rebinding) or a foreign {@code Origin}.
  */
 final class StoreServer implements AutoCloseable {
   private static final int FORBIDDEN = 403;
@@ -42,7 +42,7 @@ final class StoreServer implements AutoCloseable {
 
   private static final Pattern PART = Pattern.compile("from=(\\d{1,15})&to=(\\d{1,15})");
 
-  /** The run that was shown last. */
+  /** The most recently served run. */
   private final AtomicReference<@Nullable Last> shown = new AtomicReference<>();
 
   private record Last(Path folder, Conclusion end, Function<PagePart, String> pages) {}
@@ -50,9 +50,9 @@ final class StoreServer implements AutoCloseable {
   private record Answer(int status, String type, String text) {}
 
   /**
-   * Begins to serve.
+   * Starts the server.
    *
-   * @param port 0 for any that is free
+   * @param port the port, or 0 for any free port
    */
   StoreServer(RunStore store, int port) throws IOException {
     this.store = store;
@@ -83,10 +83,12 @@ final class StoreServer implements AutoCloseable {
 
   private Answer answer(HttpExchange exchange) {
     if (!isFromHere(exchange)) {
-      return refused(FORBIDDEN, "this store is shown to pages of this machine alone");
+      return refused(
+          FORBIDDEN,
+          "forbidden: the Host and Origin headers must name this server on 127.0.0.1 or localhost");
     }
     if (!exchange.getRequestMethod().equals("GET")) {
-      return refused(NOT_ALLOWED, "there is nothing to do here but to read");
+      return refused(NOT_ALLOWED, "only GET is supported");
     }
     String path = exchange.getRequestURI().getPath();
     try {
@@ -95,13 +97,13 @@ final class StoreServer implements AutoCloseable {
       }
       return page(exchange, path);
     } catch (NoSuchRunException gone) {
-      return refused(NOT_FOUND, "there is no run any more: " + path);
+      return refused(NOT_FOUND, "the run no longer exists: " + path);
     } catch (RuntimeException broken) {
-      return refused(MESSAGE, "the page cannot be made: " + broken.getMessage());
+      return refused(MESSAGE, "the HTML report cannot be rendered: " + broken.getMessage());
     }
   }
 
-  /** Of a trial that still runs the page comes anew every other second. */
+  /** Renders a report. That of a running trial reloads itself every two seconds. */
   private Answer page(HttpExchange exchange, String path) {
     Optional<Path> folder =
         store.runs().stream().filter(run -> path.equals(pageOf(run))).findFirst();
@@ -118,7 +120,7 @@ final class StoreServer implements AutoCloseable {
     return new Answer(200, "text/html", pagesOf(run, end.get()).apply(part));
   }
 
-  /** Of a long run many parts are asked for, one after the other: it is read once. */
+  /** Caches the last run, because a browser requests many time ranges of a long run in turn. */
   private Function<PagePart, String> pagesOf(StoredRun run, Conclusion end) {
     Last last = shown.get();
     if (last == null || !last.folder.equals(run.directory()) || !last.end.equals(end)) {
@@ -136,7 +138,7 @@ final class StoreServer implements AutoCloseable {
         : PagePart.BEST;
   }
 
-  /** The folders of a store have names that need no escaping. */
+  /** Returns the URL path of a run's report. Directory names in a store need no escaping. */
   private String pageOf(Path run) {
     Path page = store.root().relativize(run).resolve(ReportPage.FILE);
     return "/" + page.toString().replace(File.separatorChar, '/');

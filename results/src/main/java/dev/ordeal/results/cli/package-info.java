@@ -1,5 +1,6 @@
 /**
- * The command line over stored runs: list, show, recheck, history; and over files: check, convert.
+ * The {@code ordeal} command line. Its commands list, show, report, index, serve, merge, recheck
+ * and history work on stored runs; check and convert work on history files.
  */
 @NullMarked
 package dev.ordeal.results.cli;

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a verdict rests on, in numbers, and what would mend what is missing. */
+/** Formats the evidence of a verdict, and the hints for closing its gaps. */
 final class EvidenceText {
-  static final String MORE_TIME = "run for longer, or let the first fault come sooner";
+  static final String MORE_TIME = "run for longer, or start the first fault earlier";
 
   private static final int NAME_WIDTH = 30;
   private static final int TRIGGER_WIDTH = 60;
@@ -45,8 +45,8 @@ final class EvidenceText {
   }
 
   /**
-   * Which share of the requests succeeded while each kind of fault was in force; empty if there was
-   * one kind, for the storm tells of all together.
+   * Formats the share of operations that succeeded while each kind of fault was active. Returns an
+   * empty string for a single kind, which the line {@code with faults:} already covers.
    */
   static String served(Evidence evidence, History history, Map<String, String> faultKinds) {
     if (evidence.faults().size() < 2) {
@@ -61,23 +61,26 @@ final class EvidenceText {
     }
     return byKind.entrySet().stream()
         .filter(kind -> kind.getValue().tried() > 0)
-        .map(kind -> ValueText.escape(kind.getKey(), NAME_WIDTH) + " " + share(kind.getValue()))
-        .collect(Collectors.joining("; "));
+        .map(
+            kind ->
+                share(kind.getValue()) + " during " + ValueText.escape(kind.getKey(), NAME_WIDTH))
+        .collect(Collectors.joining(", "))
+        .replaceFirst(" during ", " of operations during ");
   }
 
   private static String share(Tries tries) {
     return String.format(Locale.ROOT, "%.1f %%", 100.0 * tries.ok() / tries.tried());
   }
 
-  /** What the plan waited for, and whether and when it came; empty if it waited for nothing. */
+  /** Formats the triggers of the plan and when they fired; empty if the plan has none. */
   static String triggers(History history) {
     var texts = new ArrayList<String>();
     for (var trigger : TriggersOf.history(history)) {
       int hits = trigger.hits().size();
       var came =
           hits == 0
-              ? "never hit"
-              : "hit " + hits + " of " + trigger.watched() + ", " + times(trigger.hits());
+              ? "never fired"
+              : "fired " + hits + " of " + trigger.watched() + " times, " + times(trigger.hits());
       texts.add(ValueText.escape(trigger.when(), TRIGGER_WIDTH) + ": " + came);
     }
     return String.join("; ", texts);
@@ -90,94 +93,102 @@ final class EvidenceText {
         : "first " + first + ", last " + OpLines.seconds(hits.get(hits.size() - 1)).strip();
   }
 
-  /** What to do about each thing that the numbers show to be missing. */
-  static List<String> cures(Evidence evidence, String moreTime) {
-    Set<String> cures = new LinkedHashSet<>();
+  /** Returns a hint for each gap in the evidence. */
+  static List<String> hints(Evidence evidence, String moreTime) {
+    Set<String> hints = new LinkedHashSet<>();
     evidence
         .operations()
         .forEach(
             (f, tally) -> {
               if (tally.ok() == 0 && isMissed(evidence, f)) {
                 String name = ValueText.escape(f, NAME_WIDTH);
-                cures.add("look at the client's " + name + ", and at its answers in history.jsonl");
+                hints.add(
+                    "check how the client implements "
+                        + name
+                        + ", and see its results in history.jsonl");
               }
             });
     boolean isUnappliedExplained =
         evidence.causes().stream()
             .map(Gap::cause)
             .anyMatch(cause -> cause == Gap.Cause.NO_TARGET || cause == Gap.Cause.FAILED_STEP);
-    evidence.causes().forEach(gap -> hint(gap).ifPresent(cures::add));
+    evidence.causes().forEach(gap -> hint(gap).ifPresent(hints::add));
     for (FaultTally tally : evidence.faults().values()) {
       if (!tally.unprobed().isEmpty()) {
         continue;
       }
       if (tally.applied() == 0) {
         if (!isUnappliedExplained) {
-          cures.add(moreTime);
+          hints.add(moreTime);
         }
       } else if (tally.bit() == 0) {
-        cures.add("look at what the probe saw, and whether the backend does what it was asked");
+        hints.add(
+            "check what the probe observed, and whether the backend really injects the fault");
       } else if (tally.inFlight() == 0) {
-        cures.add("raise the concurrency or the rate, or let faults last longer");
+        hints.add("raise the concurrency or the rate, or make the faults last longer");
       }
     }
-    return List.copyOf(cures);
+    return List.copyOf(hints);
   }
 
-  /** What is exempt may fail without being missed. */
+  /** Returns whether a gap names this function. An exempt function may fail without a gap. */
   private static boolean isMissed(Evidence evidence, String f) {
     return evidence.causes().stream().anyMatch(gap -> gap.function().equals(f));
   }
 
   private static Optional<String> hint(Gap gap) {
     return switch (gap.cause()) {
-      case NOT_INVOKED -> Optional.of(cure(gap.part(), true));
+      case NOT_INVOKED -> Optional.of(hint(gap.part(), true));
       case NO_SUCCESS ->
           Optional.of(gap.part())
               .filter(part -> part != Part.ANYTIME)
-              .map(part -> cure(part, false));
+              .map(part -> hint(part, false));
       case NOTHING_AFTER_FAULT ->
-          Optional.of("heal the fault, and let clients go on until something succeeds again");
+          Optional.of(
+              "heal the fault, and keep the clients running until an operation succeeds again");
       case HARDLY_EXERCISED ->
           Optional.of(
-              "leave more time between faults, or find out why clients do not recover; if it may"
-                  + " keep failing: .expectsNothingOf(\""
+              "leave more time between faults, or find out why clients do not recover; if this"
+                  + " function is allowed to keep failing, use .expectsNothingOf(\""
                   + gap.function()
                   + "\")");
       case NODE_NOT_REACHED ->
           Optional.of("check the address that the connector uses for that node");
       case NODE_NOT_RECOVERED ->
           Optional.of(
-              "read that node's log; if it is only slow, raise .recovery(...) and retry until ok");
+              "read that node's log; if it is merely slow, raise .recovery(...) and retry until"
+                  + " ok");
       case OVERLAPPING_FAULT ->
           Optional.of(
-              "give that fault time without the other: Mix.of(...).or(...), a.then(b), or longer"
+              "keep the two faults from overlapping: use Mix.of(...).or(...), a.then(b) or longer"
                   + " periods; a crash lasts until its node is ready again");
       case NO_TARGET ->
           Optional.of(
-              "see that there are such nodes; the backend is told who leads by .leader(...)");
+              "make sure that such nodes exist; to target the leader, configure .leader(...) on the"
+                  + " backend");
       case FAILED_STEP ->
-          Optional.of("fix the injection or heal that failed; the plan cannot go on without it");
+          Optional.of("fix the injection or heal that failed; the plan cannot continue without it");
       case INTERRUPTED, OTHER -> Optional.empty();
     };
   }
 
-  private static String cure(Part part, boolean isUntried) {
+  private static String hint(Part part, boolean isUntried) {
     return switch (part) {
-      case ANYTIME -> "let the generator invoke it, or do not expect it";
-      case BEFORE -> "let the first fault come later";
+      case ANYTIME -> "make the generator invoke that function, or do not require it to succeed";
+      case BEFORE -> "start the first fault later";
       case DURING ->
           isUntried
-              ? "let the fault come, last longer, or raise the rate"
-              : "if the system may be unavailable then by design, do not expect it there";
+              ? "make sure that the fault is injected, make it last longer, or raise the rate"
+              : "if the system may be unavailable during that fault by design, do not require"
+                    + " success then";
       case AFTER ->
           isUntried
-              ? "let faults end sooner, or run for longer"
-              : "leave the system more time between faults, or look why it does not come back";
+              ? "heal the faults earlier, or run for longer"
+              : "leave more time between faults, or find out why the system does not recover";
       case END ->
           isUntried
-              ? "give the workload a final generator"
-              : "look why the system does not come back, or leave it more time: .recovery(...)";
+              ? "add a final generator to the workload"
+              : "find out why the system does not recover, or allow more time with .recovery(...)";
     };
   }
 }

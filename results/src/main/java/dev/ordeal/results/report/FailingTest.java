@@ -20,16 +20,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A violation as a JUnit test: the smallest part of the history, of a few that are tried, that the
- * run's checker convicts. It fails until a checker, or the history, is another one.
+ * Generates a JUnit test that reproduces a violation. It embeds the first of two excerpts that the
+ * run's checker rejects: the witness alone, or the history up to the violation. The test fails
+ * until the checker or the history is changed.
  */
 final class FailingTest {
-  /** A longer history is no text for a source file. */
+  /** A longer history is too long to embed in a source file. */
   private static final int MOST_OPS = 600;
 
-  private static final Duration PATIENCE = Duration.ofMillis(200);
+  private static final Duration TIMEOUT = Duration.ofMillis(200);
 
-  /** Of the test's name, its method, the lines of the history, and the checker's name. */
+  /** The template. Its arguments are the class name, method name, history and checker name. */
   private static final String TEXT =
       """
       import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -54,7 +55,9 @@ final class FailingTest {
 
   private FailingTest() {}
 
-  /** Its file's name and text; empty if no checker of this name is here, or all parts are long. */
+  /**
+   * Returns the file name and source, or empty if the checker is unknown or no short excerpt fails.
+   */
   static Optional<Map<String, @Nullable Object>> of(
       String checkerName, History history, Anomaly anomaly) {
     return Checkers.named(checkerName)
@@ -74,7 +77,7 @@ final class FailingTest {
         .findFirst();
   }
 
-  /** The operations of the witness alone. */
+  /** Returns only the operations of the witness. */
   private static History witness(History history, Anomaly anomaly) {
     List<Op> ops =
         anomaly.witness().stream()
@@ -87,7 +90,7 @@ final class FailingTest {
     return History.of(ops);
   }
 
-  /** All that happened until the promise was broken. */
+  /** Returns the history up to the violation. */
   private static History before(History history, Anomaly anomaly) {
     int end = Math.min(anomaly.breaks().index() + 1, MOST_OPS + 1);
     List<Op> ops = IntStream.range(0, end).mapToObj(history::get).toList();
@@ -95,9 +98,9 @@ final class FailingTest {
   }
 
   private static boolean isInvalid(Checker checker, History part) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     try {
-      return Deadline.of(PATIENCE, () -> System.nanoTime() - end >= 0)
+      return Deadline.of(TIMEOUT, () -> System.nanoTime() - end >= 0)
               .judge(checker, part)
               .validity()
           == Validity.INVALID;

@@ -15,15 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A broken promise on one screen: 25 lines of 110 columns, more only if the cause needs them. */
+/**
+ * Formats an invalid verdict to fit 25 lines of 110 columns, or more if its explanations need them.
+ */
 public final class FailureText {
-  /** The most lines that a text has, unless the explanations of the failure need more. */
+  /** The maximum number of lines of a verdict, unless the explanations of a failure need more. */
   public static final int LINES = 25;
 
-  /** So many lines the ops of a witness get at least, however little room is left. */
+  /** The minimum number of lines for the witness, however little room is left. */
   private static final int LEAST_WITNESS = 3;
 
-  /** So many they keep before an argument in words is cut short. */
+  /** The number of lines that the witness keeps before the step-by-step argument is shortened. */
   private static final int LEAST_BESIDE_ARGUMENT = 10;
 
   private static final int MOST_ARGUMENT = 12;
@@ -33,7 +35,9 @@ public final class FailureText {
 
   private FailureText() {}
 
-  /** The text of a run that is invalid; of any other run, as {@link VerdictText} says it. */
+  /**
+   * Returns the verdict text of an invalid run. Other runs are passed on to {@link VerdictText}.
+   */
   public static String render(RunInfo info, History history, Conclusion conclusion, Path dir) {
     Verdict verdict = conclusion.verdict().orElse(null);
     if (verdict == null || verdict.anomalies().isEmpty()) {
@@ -44,7 +48,7 @@ public final class FailureText {
     headline(screen, info, history, verdict);
     screen.cause(prefix(verdict), first.because());
     var summary = new FaultSummary(info, history);
-    var faults = FaultsInForce.of(summary.timeline(), first);
+    var faults = ActiveFaults.of(summary.timeline(), first);
     Screen below = below(info, summary, verdict, faults);
     var closing = new Screen();
     VerdictText.closing(closing, info, conclusion, dir);
@@ -65,7 +69,7 @@ public final class FailureText {
     return Math.min(MOST_ARGUMENT, all.height());
   }
 
-  /** The steps that fit on so many lines; what is left out is counted. */
+  /** Adds the steps that fit in {@code most} lines, and a count of the omitted ones. */
   private static void argument(Screen screen, List<String> steps, int most) {
     int end = screen.height() + most;
     for (int i = 0; i < steps.size(); i++) {
@@ -83,14 +87,14 @@ public final class FailureText {
     }
   }
 
-  /** A step, as far in as it stands under the cases before it. */
+  /** Adds one step of the argument, keeping its indentation. */
   private static void step(Screen screen, String step, int most) {
     int indent = Math.min(MOST_INDENT, step.length() - step.stripLeading().length());
     screen.paragraph(" ".repeat(indent), step, most);
   }
 
   private static Screen below(
-      RunInfo info, FaultSummary summary, Verdict verdict, FaultsInForce faults) {
+      RunInfo info, FaultSummary summary, Verdict verdict, ActiveFaults faults) {
     History history = summary.timeline().history();
     var below = new Screen();
     explain(below, verdict.anomalies().get(0));
@@ -102,14 +106,14 @@ public final class FailureText {
     below.paragraph("heal failed: ", summary.failedHeal(), 2);
     below.paragraph("triggers:    ", EvidenceText.triggers(history), 2);
     Crash.sentences(Crash.in(summary.timeline())).forEach(one -> below.cause("note:        ", one));
-    // A client that ends operations wrongly accuses a sound system.
+    // A client that reports wrong completion types can make a correct system look buggy.
     SuspiciousEndings.of(history).stream()
         .limit(1)
         .forEach(note -> below.cause("note:        ", note));
     return below;
   }
 
-  /** What such an anomaly means, and what usually causes it; of names that nobody knows nothing. */
+  /** Adds the meaning and the usual cause of an anomaly, if its name is known. */
   private static void explain(Screen below, Anomaly anomaly) {
     AnomalyTable.named(anomaly.name())
         .ifPresent(
@@ -119,7 +123,7 @@ public final class FailureText {
                     .paragraph("usual cause: ", kind.causes(), 2));
   }
 
-  /** Which node each process of a witness was given, as the interpreter deals them out. */
+  /** Formats the node that the interpreter assigned to each process of the witness. */
   private static String clients(RunInfo info, List<Op> witness) {
     List<String> nodes = info.cluster().clientsAt();
     if (nodes.size() < 2) {
@@ -134,7 +138,7 @@ public final class FailureText {
         .collect(Collectors.joining(", "));
   }
 
-  /** What it is convicted of stands in whole, below the trial where both are too long. */
+  /** Adds the headline. The anomaly names move to a second line if both do not fit on one. */
   private static void headline(Screen screen, RunInfo info, History history, Verdict verdict) {
     var counts = verdict.counts();
     var kinds = new ArrayList<String>();
@@ -163,13 +167,15 @@ public final class FailureText {
     return (count.number() == 1 ? "" : count + " x ") + ValueText.escape(name, NAME_WIDTH);
   }
 
-  /** How many operations the verdict was on: of some the history may be gone. */
+  /**
+   * Returns the number of operations that the verdict counted, even if the history is now damaged.
+   */
   static long told(Verdict verdict) {
     return verdict.evidence().operations().values().stream().mapToLong(Tally::invoked).sum();
   }
 
   private static String prefix(Verdict verdict) {
     long found = verdict.counts().values().stream().mapToLong(Verdict.Count::number).sum();
-    return found == 1 && verdict.anomalies().size() == 1 ? "" : "the first: ";
+    return found == 1 && verdict.anomalies().size() == 1 ? "" : "first anomaly: ";
   }
 }

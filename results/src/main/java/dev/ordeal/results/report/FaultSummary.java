@@ -22,7 +22,9 @@ final class FaultSummary {
   /** A shorter delay is scheduling noise. */
   private static final Duration NOTABLE_LATENESS = Duration.ofMillis(250);
 
-  /** What {@code everything} needs for all kinds of fault on a system that recovers at once. */
+  /**
+   * The seconds that {@code everything} needs for all fault kinds if the system recovers at once.
+   */
   private static final int ROUNDS_SECONDS = 15;
 
   private static final int STEP_SECONDS = 5;
@@ -53,7 +55,7 @@ final class FaultSummary {
     return texts.isEmpty() ? "none" : String.join("; ", texts);
   }
 
-  /** Returns what a kind of fault is called, by what it really did. */
+  /** Returns the display name of a fault kind, which shows if it was replaced by a kill. */
   String name(String kind) {
     String name = ValueText.escape(kind, NAME_WIDTH);
     return timeline.ofKind(kind).isAppliedAsKill() ? "kill (instead of " + name + ")" : name;
@@ -71,7 +73,7 @@ final class FaultSummary {
     double ran = history.time(Math.min(timeline.endOfMainPhase(), history.size() - 1)) / 1e9;
     long reached = timeline.faults().stream().map(AppliedFault::kind).distinct().count();
     double needed = Math.max(ROUNDS_SECONDS, ran * timeline.kinds().size() / Math.max(1, reached));
-    return "run for longer: at this system's pace, the rounds of everything need about %d s"
+    return ("run for longer: at this system's pace, the plan \"everything\" needs about %d s")
         .formatted((long) Math.ceil(needed / STEP_SECONDS) * STEP_SECONDS);
   }
 
@@ -143,13 +145,13 @@ final class FaultSummary {
             .map(to -> from + " to " + OpLines.seconds(to.toNanos()))
             .orElse("since " + from + ", never healed");
     if (spans.size() == 1) {
-      return when + ", unprobed";
+      return when + ", not probed";
     }
     int left = spans.size() - tally.healed();
     return spans.size()
         + " times, first "
         + when
         + (left == 0 ? "" : ", " + left + " never healed")
-        + ", unprobed";
+        + ", not probed";
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What nodes counted, in a paragraph. */
+/** Formats the metrics that nodes reported in their logs. */
 final class FigureText {
   private static final int LINES = 3;
 
@@ -13,20 +13,23 @@ final class FigureText {
 
   static void add(Screen screen, List<Figure> figures) {
     var text = figures.stream().map(FigureText::words).collect(Collectors.joining("; "));
-    screen.paragraph("figures:     ", text, LINES);
+    screen.paragraph("metrics:     ", text, LINES);
   }
 
   private static String words(Figure figure) {
-    String times = figure.times() == 1 ? "once" : figure.times() + " times";
-    String of = figure.whole().isEmpty() ? "" : " of " + figure.whole();
-    String least = figure.name() + " " + times + ", " + words(figure.least()) + of;
-    if (figure.times() == 1) {
-      return least;
-    } else if (figure.least() == figure.greatest()) {
-      return least + " each";
+    String total = figure.whole().isEmpty() ? "" : " of " + figure.whole();
+    String samples = figure.times() == 1 ? " (1 sample)" : " (" + figure.times() + " samples)";
+    if (figure.least() == figure.greatest()) {
+      return figure.name() + " " + words(figure.least()) + total + samples;
     }
-    return "%s at least, %s on average, %s at most"
-        .formatted(least, words(figure.mean()), words(figure.greatest()));
+    return "%s min %s, mean %s, max %s%s%s"
+        .formatted(
+            figure.name(),
+            words(figure.least()),
+            words(figure.mean()),
+            words(figure.greatest()),
+            total,
+            samples);
   }
 
   private static String words(double number) {

@@ -4,7 +4,7 @@ import dev.ordeal.checkers.models.FencedLock;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What an object holds, in words: the state of a model. */
+/** Formats the state of a model for display. */
 final class HeldText {
   private static final int WIDTH = 80;
 

@@ -20,21 +20,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the objects of a run held after each operation: by an order in which the model of its
- * checker allows the answers; of transactions, by what they read and wrote.
+ * Reconstructs the state of each object after each operation, for the HTML report. It uses an order
+ * in which the checker's model allows the results or, for transactions, the values that they read
+ * and wrote.
  */
 final class HeldValues {
-  /** Checkers whose verdicts name no model, and the one that they count by. */
+  /** The model of each checker whose verdict does not name one. */
   private static final Map<String, String> MODELS =
       Map.of("counter-exact", "counter", "counter-durable", "counter", "bank", "bank");
 
   /**
-   * What was there after an operation.
+   * The state after an operation.
    *
-   * @param moment when it took effect at the earliest
-   * @param turn its place among those of the same moment
-   * @param texts what each key held that it is about, or the only object there is; may be empty
-   * @param fits whether its answer fits to what was there
+   * @param moment the earliest time at which the operation took effect
+   * @param turn its position among the operations with the same moment
+   * @param texts the value of each key that it touches, or of the only object; may be empty
+   * @param fits whether its result is consistent with the preceding state
    */
   record Held(long moment, int turn, List<String> texts, boolean fits) {}
 
@@ -49,7 +50,7 @@ final class HeldValues {
     this.isValid = isValid;
   }
 
-  /** By the positions of the invocations; what is not known is not there. */
+  /** Returns the states by invocation position. Unknown states are omitted. */
   static Map<Integer, Held> of(
       History history,
       OpValues read,
@@ -114,7 +115,7 @@ final class HeldValues {
     return calls;
   }
 
-  /** In a valid run all answers fit: where they seem not to, the order was not found. */
+  /** In a valid run every result fits, so a misfit means that the search missed the right order. */
   private <S> void put(List<Placed<S>> order) {
     long moment = 0;
     for (int turn = 0; turn < order.size(); turn++) {

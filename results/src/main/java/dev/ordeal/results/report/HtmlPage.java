@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of HTML with its style, its script and its data in one file.
+ * An HTML page with its style, script and data in one file.
  *
- * <p>What strangers wrote (values, names of nodes, lines of logs) is data on it and nothing else:
- * it stands in a block of JSON in which nothing can end the block, the script puts it on the page
- * as text alone, and the page forbids the browser any other script.
+ * <p>Untrusted text (values, node names, log lines) is only ever data: it is stored in a JSON block
+ * that it cannot terminate, the script inserts it only as text, and a Content Security Policy
+ * forbids any other script.
  */
 record HtmlPage(String style, String body, String script, String policy) {
 
@@ -25,7 +25,7 @@ record HtmlPage(String style, String body, String script, String policy) {
     this(style, body, script, policy(style, script));
   }
 
-  /** A page of these files, whose scripts see each other and nobody else sees them. */
+  /** Creates a page from resource files. The scripts share one private scope. */
   static HtmlPage of(String body, List<String> scripts) {
     return new HtmlPage(
         resource("page/page.css"),
@@ -35,17 +35,17 @@ record HtmlPage(String style, String body, String script, String policy) {
             .collect(Collectors.joining("\n", "(() => {\n'use strict';\n", "\n})();\n")));
   }
 
-  /** The same page, which uses what somebody else wrote. */
+  /** Returns a copy of this page that also includes a third-party style and script. */
   HtmlPage with(String otherStyle, String otherScript) {
     return new HtmlPage(otherStyle + style, body, otherScript + "\n" + script);
   }
 
   /**
-   * The whole file.
+   * Renders the complete file.
    *
-   * @param title what stands on its tab
-   * @param text what those see whose browser runs no script
-   * @param data what the script shows
+   * @param title the title of the page
+   * @param text the fallback for browsers without JavaScript
+   * @param data the data that the script displays
    */
   String render(String title, String text, @Nullable Object data) {
     return """
@@ -76,7 +76,7 @@ record HtmlPage(String style, String body, String script, String policy) {
             script);
   }
 
-  /** The browser runs this script, and nothing else. */
+  /** Returns a Content Security Policy that allows only this script and this style. */
   private static String policy(String style, String script) {
     return """
     default-src 'none'; script-src 'sha256-%s'; style-src 'sha256-%s'; \
@@ -95,14 +95,15 @@ record HtmlPage(String style, String body, String script, String policy) {
           MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
       return Base64.getEncoder().encodeToString(digest);
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every JVM has SHA-256", impossible);
+      throw new IllegalStateException(
+          "SHA-256 is unavailable, although every JVM must provide it", impossible);
     }
   }
 
   static String resource(String name) {
     try (InputStream in = HtmlPage.class.getResourceAsStream(name)) {
       if (in == null) {
-        throw new IllegalStateException("the page lacks " + name);
+        throw new IllegalStateException("missing resource of the HTML report: " + name);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -9,28 +9,31 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A run that was judged, and of whose history something is missing now. */
+/** Formats a run that has a stored verdict, but whose history is now missing or truncated. */
 public final class IncompleteText {
   private IncompleteText() {}
 
   /**
-   * A conviction with its witness, which stands in the verdict; of any other run what was stored,
-   * and that nothing shows it any more.
+   * Returns the text for a run with a damaged history. An invalid verdict is shown with its stored
+   * witness. For any other outcome, the text shows what was stored and that it cannot be verified.
+   *
+   * @param flaw a description of the damage
    */
   public static String render(
       RunInfo info, History history, Conclusion conclusion, String flaw, Path dir) {
     if (conclusion.outcome() == Outcome.INVALID) {
-      var problems = new ArrayList<>(List.of(flaw + ": the witness is of the stored verdict"));
+      var problems = new ArrayList<>(List.of(flaw + ": the witness comes from the stored verdict"));
       problems.addAll(conclusion.suppressed());
       return FailureText.render(info, history, conclusion.withSuppressed(problems), dir);
     }
     var screen = new Screen();
     String name = ValueText.escape(info.trial(), VerdictText.TRIAL_WIDTH);
-    screen.line(name + " is INCOMPLETE: " + flaw + ", so nothing shows its verdict");
+    screen.line(name + " is INCOMPLETE: " + flaw + ", so its verdict cannot be verified");
     Verdict verdict = conclusion.verdict().orElse(Verdict.unknown(conclusion.message()));
     screen.paragraph(
         "stored:      ",
-        "%s, on %d operations".formatted(conclusion.outcome().word(), FailureText.told(verdict)),
+        "%s, based on %d operations"
+            .formatted(conclusion.outcome().word(), FailureText.told(verdict)),
         1);
     screen.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), 2);
     screen.paragraph(

@@ -4,11 +4,11 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.transactions.KeptLevels;
 import java.util.List;
 
-/** The levels of isolation that transactions keep, and those that they break. */
+/** Formats the isolation levels that a history satisfies and violates. */
 final class IsolationText {
   private IsolationText() {}
 
-  /** Nothing, where no level is broken: then the verdict has said it. */
+  /** Returns an empty string if no level is violated, because the verdict already says so. */
   static String of(Verdict verdict) {
     return KeptLevels.in(verdict)
         .filter(levels -> !levels.weakest().isEmpty())
@@ -18,7 +18,7 @@ final class IsolationText {
 
   private static String text(KeptLevels levels) {
     String keeps = levels.strongest().isEmpty() ? "no level" : and(levels.strongest());
-    return "keeps " + keeps + "; breaks " + and(levels.weakest());
+    return "satisfies " + keeps + "; violates " + and(levels.weakest());
   }
 
   private static String and(List<String> words) {

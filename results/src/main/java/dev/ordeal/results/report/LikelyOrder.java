@@ -13,22 +13,22 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An order of the operations on one object in which its model allows all answers, or as many as may
- * be: an answer that fits nowhere is left out, and the order goes on without it. Operations are
- * taken as soon as their answers allow, the one that was answered first before the others.
+ * Finds an order of the operations on one object in which the model allows all results, or as many
+ * as possible. A result that fits nowhere is marked and skipped. Each operation is placed as early
+ * as its result allows, and earlier completions are tried first.
  */
 final class LikelyOrder<S> {
   private static final int LEAST_STEPS = 2_000;
   private static final int STEPS_EACH = 8;
 
-  /** No other order of operations so long ago would help. */
+  /** The search does not backtrack over more operations than this. */
   private static final int LONG_AGO = 64;
 
-  /** An operation that may have happened; if nobody saw its answer, it ends never. */
+  /** An operation that may have taken effect. An indeterminate one has no end time. */
   record Asked(int at, long begin, long end, Call call) {}
 
   /**
-   * An operation in its place, and what the object holds then; what does not fit changes nothing.
+   * A placed operation and the state after it. One that does not fit leaves the state unchanged.
    */
   record Placed<S>(int at, long begin, S state, boolean fits) {}
 
@@ -44,10 +44,10 @@ final class LikelyOrder<S> {
   private final Set<Seen<S>> known = new HashSet<>();
   private long steps;
 
-  /** How many that were answered have no place yet. */
+  /** The number of completed operations that are not placed yet. */
   private int left;
 
-  /** Whether a way was given up; until then nothing can be met again. */
+  /** Whether the search has backtracked. Until then, no configuration can recur. */
   private boolean isStuck;
 
   private LikelyOrder(Model<S> model, List<Asked> operations) {
@@ -60,9 +60,9 @@ final class LikelyOrder<S> {
   }
 
   /**
-   * The operations in their order, as far as one was found.
+   * Returns the operations in order, as far as an order was found.
    *
-   * @param operations by when they began
+   * @param operations the operations, sorted by invocation time
    */
   static <S> List<Placed<S>> of(Model<S> model, List<Asked> operations) {
     var order = new LikelyOrder<>(model, operations);
@@ -80,7 +80,7 @@ final class LikelyOrder<S> {
     return left == 0;
   }
 
-  /** Goes on from here, depth first; if there is no way to the end, as far as any leads. */
+  /** Searches depth first from the current order. On failure, keeps the longest prefix found. */
   private boolean isFound() {
     int base = order.size();
     List<Asked> farthest = List.of();
@@ -153,8 +153,8 @@ final class LikelyOrder<S> {
   }
 
   /**
-   * Those that nothing precedes which is still to come; guesses come last. One that changes nothing
-   * is taken alone and at once: that stands in nobody's way.
+   * Returns the candidates: operations with no unplaced predecessor, indeterminate ones last. A
+   * read-only operation that fits is the only candidate, because it cannot block another.
    */
   private Iterator<Asked> next() {
     var next = new ArrayList<Asked>();
@@ -180,7 +180,7 @@ final class LikelyOrder<S> {
     return next.iterator();
   }
 
-  /** What was answered first, and fits nowhere. */
+  /** Places the operation that completed first as one that fits nowhere. */
   private void leaveOut() {
     Iterator<Asked> next = next();
     if (next.hasNext()) {

@@ -25,7 +25,7 @@ record LossSuspects(List<AppliedFault> faults, List<Op> seen) {
 
   private static final int MOST = 3;
 
-  /** Finds the suspects among faults in their order; none if the anomaly is no data loss. */
+  /** Finds the suspects among faults in time order; none if the anomaly is not a data loss. */
   static LossSuspects of(History history, Anomaly anomaly, List<AppliedFault> all) {
     if (!anomaly.isDataLoss()) {
       return NONE;

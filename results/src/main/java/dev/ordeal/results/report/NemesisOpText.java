@@ -13,18 +13,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What an op of the nemesis did, in the words of the plan: {@code n1 n2 | n3}, not as a map. */
+/** Formats a nemesis op in the plan's syntax, such as {@code n1 n2 | n3}, rather than as a map. */
 final class NemesisOpText {
 
   private static final String NODES = "nodes";
   private static final String HEALED = "healed";
 
-  /** Less of what the probe saw says nothing. */
+  /** With fewer columns than this, the probe's observation is omitted. */
   private static final int LEAST_SEEN = 20;
 
   private NemesisOpText() {}
 
-  /** Whom it hit and how, and, as far as there is room, what the probe saw of it. */
+  /** Formats the targets and parameters of an op and, if there is room, the probe's observation. */
   static String of(Op op, int width) {
     var value = NemesisValue.of(op.value());
     return of(op, seen(value.observation().orElse(""), !value.tookEffect().orElse(true)), width);
@@ -45,7 +45,7 @@ final class NemesisOpText {
     return done + (done.isEmpty() ? "(" : " (") + shown + ")";
   }
 
-  /** Whom it hit and how. */
+  /** Formats the targets and parameters of an op. */
   static String done(Op op, int width) {
     if (!(op.value() instanceof Map<?, ?> map)) {
       return word(op.value(), width);
@@ -84,7 +84,7 @@ final class NemesisOpText {
     return isSaid ? name : name + " (" + told + ")";
   }
 
-  /** The two sides, if nobody of the one hears anybody of the other; else none. */
+  /** Returns the two sides of a grudge that is a complete two-way partition, or else none. */
   private static List<String> sides(Map<?, ?> grudge) {
     Map<Set<String>, Set<String>> deafTo = new LinkedHashMap<>();
     grudge.forEach(

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What keys held after each transaction {@code [[f key value] ...]}, by what the transactions
- * themselves read and wrote, in the order in which they were answered.
+ * Reconstructs the value of each key after each transaction {@code [[f key value] ...]} from the
+ * transactions' own reads and writes, in order of completion.
  */
 final class ObservedValues {
   private static final int STEP = 3;
@@ -22,7 +22,7 @@ final class ObservedValues {
 
   private ObservedValues() {}
 
-  /** By the positions of the invocations. */
+  /** Returns the values by invocation position. */
   static Map<Integer, Held> of(History history, OpValues read, List<Integer> invocations) {
     var values = new ObservedValues();
     var held = new HashMap<Integer, Held>();
@@ -52,7 +52,9 @@ final class ObservedValues {
     return touched.values().stream().map(HeldText::of).toList();
   }
 
-  /** A read that was answered late may tell of less than was appended meanwhile. */
+  /**
+   * Applies one step. A read that completed late may lack elements that were appended meanwhile.
+   */
   private @Nullable Object after(String f, Object key, @Nullable Object value) {
     Object before = now.get(key);
     if (f.equals("append")) {
@@ -74,7 +76,7 @@ final class ObservedValues {
     return value;
   }
 
-  /** A list that grows here. */
+  /** A mutable list owned by this class. */
   private static final class Appended extends ArrayList<@Nullable Object> {
     private static final long serialVersionUID = 1;
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Ops as lines in columns, as the notation has them, with times in milliseconds and notes. */
+/** Formats ops as aligned lines in the history notation, with times rounded to milliseconds. */
 final class OpLines {
   private static final long MILLISECOND = 1_000_000;
   private static final int F_WIDTH = 30;
@@ -29,11 +29,11 @@ final class OpLines {
   private OpLines() {}
 
   /**
-   * What a witness is about.
+   * The annotation that marks the violation in a witness.
    *
-   * @param text what stands at an op
-   * @param at that op
-   * @param names what the sentence about it names: of long values that is shown
+   * @param text the text shown next to the op
+   * @param at the op to annotate
+   * @param names the words of the anomaly's explanation; long values keep the elements named there
    */
   private record Note(String text, Optional<Op> at, Set<String> names) {
     static final Note NONE = new Note("", Optional.empty(), Set.of());
@@ -55,10 +55,10 @@ final class OpLines {
   }
 
   /**
-   * The witness of an anomaly and what the nemesis did meanwhile; the op that breaks the promise
-   * carries its name. Of long values what its sentence names is shown.
+   * Formats the witness of an anomaly with the nemesis ops in between. The violating op is marked
+   * with the anomaly's name. Long values keep the elements that the explanation names.
    */
-  static List<String> witness(Anomaly anomaly, FaultsInForce faults, int most) {
+  static List<String> witness(Anomaly anomaly, ActiveFaults faults, int most) {
     List<Op> ops = withNemesis(anomaly, faults);
     Note note = Note.of(anomaly);
     for (int room = Math.min(most, ops.size()); ; room--) {
@@ -72,7 +72,8 @@ final class OpLines {
   }
 
   /**
-   * Returns the positions that fit on so many lines: the first ones, and those at the violation.
+   * Returns the positions that fit in {@code room} lines: the first ones and those at the
+   * violation.
    */
   private static TreeSet<Integer> window(int size, int breaks, int room) {
     var shown = new TreeSet<Integer>();
@@ -109,7 +110,7 @@ final class OpLines {
     return INDENT + "... " + ops + (ops == 1 ? " more op ..." : " more ops ...");
   }
 
-  private static List<Op> withNemesis(Anomaly anomaly, FaultsInForce faults) {
+  private static List<Op> withNemesis(Anomaly anomaly, ActiveFaults faults) {
     var all = new TreeMap<Integer, Op>();
     for (Op op : anomaly.witness()) {
       if (op.index() < 0 || all.put(op.index(), op) != null) {
@@ -127,7 +128,7 @@ final class OpLines {
     return op.isNemesis() && PlanMarks.isMark(op.f());
   }
 
-  /** Ops in columns. */
+  /** Formats ops in aligned columns. */
   static List<String> columns(List<Op> ops) {
     return rows(ops, Note.NONE).stream().flatMap(List::stream).toList();
   }
@@ -173,7 +174,7 @@ final class OpLines {
     return rows;
   }
 
-  /** Of an op that did not succeed, what was asked for stands in the line of its invocation. */
+  /** Formats the value of an op. A failed op does not repeat the value of its invocation. */
   private static String tail(Op op, boolean isAsked, Set<String> names, int width) {
     if (op.error() != null) {
       return isAsked ? "" : ValueText.of(op.value(), width / 2);

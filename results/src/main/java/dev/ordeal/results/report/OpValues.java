@@ -3,7 +3,7 @@ package dev.ordeal.results.report;
 import dev.ordeal.history.History;
 import org.jspecify.annotations.Nullable;
 
-/** The values of a history's ops, each read once, for those who need them again and again. */
+/** Caches the decoded values of a history's ops. */
 final class OpValues {
   private static final Object NIL = new Object();
 

@@ -17,9 +17,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Anomalies as a page takes them: in words, and the operations that prove each. */
+/** Converts anomalies to data for the HTML report: their explanations and their witnesses. */
 final class PageAnomalies {
-  /** More of them nobody looks at one by one. */
+  /** The maximum number of anomalies in a report. */
   private static final int MOST = 100;
 
   private static final int MOST_OPS = 200;
@@ -29,9 +29,9 @@ final class PageAnomalies {
   private PageAnomalies() {}
 
   /**
-   * As plain data.
+   * Returns the anomalies as plain data.
    *
-   * @param cycles those that the verdict carries
+   * @param cycles the dependency cycles of the verdict
    * @param suspects returns the faults that may have caused an anomaly
    */
   static List<Map<String, @Nullable Object>> of(
@@ -66,7 +66,7 @@ final class PageAnomalies {
     return data;
   }
 
-  /** Why its transactions have no order, a step each; empty if that is not why. */
+  /** Returns the edges of the anomaly's dependency cycle; empty if it has none. */
   private static List<Map<String, Object>> cycle(Anomaly anomaly, List<Cycle> cycles) {
     var shown = anomaly.witness().stream().map(Op::index).collect(Collectors.toSet());
     return cycles.stream()
@@ -87,7 +87,7 @@ final class PageAnomalies {
         ValueText.escape(step.because(), WORDS));
   }
 
-  /** Each operation of a witness once, from its invocation to its end, as far as both are in it. */
+  /** Returns one bar per operation of the witness, from invocation to completion where present. */
   private static List<Map<String, @Nullable Object>> bars(Anomaly anomaly) {
     var bars = new ArrayList<Map<String, @Nullable Object>>();
     var open = new HashMap<Integer, Map<String, @Nullable Object>>();

@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** All that the page of a run shows, reckoned once, as plain data; the page only draws. */
+/**
+ * Computes everything that the HTML report shows, as plain data. The report's scripts only draw it.
+ */
 final class PageData {
-  /** So many operations are shown one by one. */
+  /** The maximum number of operations that are shown individually. */
   static final int MOST_OPS = 20_000;
 
   private static final int WORDS = 2_000;
@@ -42,7 +44,7 @@ final class PageData {
     this.faults = summary.timeline().faults();
   }
 
-  /** The same of a part. */
+  /** Selects the time range whose operations are shown, and returns this object. */
   PageData of(PagePart asked) {
     part = asked;
     return this;
@@ -53,10 +55,10 @@ final class PageData {
   }
 
   /**
-   * All of it.
+   * Returns all data of the report.
    *
-   * @param text the run on one screen
-   * @param dir its folder, with the nodes' logs
+   * @param text the verdict text
+   * @param dir the run directory, which contains the node logs
    */
   Map<String, @Nullable Object> plain(String text, Path dir) {
     long end = history.size() == 0 ? 0 : history.time(history.size() - 1);
@@ -69,7 +71,7 @@ final class PageData {
     data.put("trial", ValueText.escape(info.trial(), WORDS));
     data.put("outcome", conclusion.map(one -> one.outcome().word()).orElse("unfinished"));
     data.put("reason", ValueText.escape(reason(), WORDS));
-    data.put("promise", Promises.of(info.checker()));
+    data.put("promise", Guarantees.of(info.checker()));
     data.put("about", about());
     data.put("facts", facts());
     data.put("text", text);
@@ -82,11 +84,11 @@ final class PageData {
     data.put(
         "anomalies",
         PageAnomalies.of(anomalies, cycles, one -> LossSuspects.of(history, one, faults)));
-    data.put("faults", PageFaults.of(faults, info.cluster().nodes()));
+    data.put("faults", PageFaults.of(faults, info.cluster().nodes(), summary::name));
     data.put("ops", PageOps.of(history, values, shown, held(values, shown, operations)));
     data.put("density", shown.size() < operations ? detail.density(end) : null);
     data.put("plots", PagePlots.of(history, end));
-    data.put("recovery", PageRecovery.of(verdict().flatMap(Recovery::in)));
+    data.put("recovery", PageRecovery.of(verdict().flatMap(Recovery::in), summary::name));
     var roles = new PageRoles(info.cluster().nodes());
     roles.answered(history);
     data.put("logs", PageLogs.of(dir, info.cluster().nodes(), info.began(), moment(end), roles));
@@ -95,11 +97,11 @@ final class PageData {
     return data;
   }
 
-  /** Of a part of a run nobody knows what was there before, but for the keys that matter most. */
+  /** If only part of a run is shown, states are reconstructed only for the keys of anomalies. */
   private Map<Integer, Held> held(OpValues values, List<Integer> shown, long operations) {
     List<Integer> reckoned =
         shown.size() < operations
-            ? new GuiltyKeys(history, values, anomalies).invocations(MOST_OPS)
+            ? new AnomalyKeys(history, values, anomalies).invocations(MOST_OPS)
             : shown;
     return HeldValues.of(history, values, reckoned, verdict(), info.checker());
   }
@@ -111,7 +113,7 @@ final class PageData {
         .orElse(null);
   }
 
-  /** When it went wrong; of what did not, the middle. */
+  /** Returns the time of the first violation, or the middle of the run if there is none. */
   private long moment(long end) {
     return anomalies.stream().findFirst().map(one -> one.breaks().time()).orElse(end / 2);
   }
@@ -121,44 +123,45 @@ final class PageData {
       return anomalies.get(0).because();
     }
     String said = verdict().map(Verdict::reason).orElse("");
-    String message = conclusion.map(Conclusion::message).orElse("it was killed, or it still runs");
+    String message =
+        conclusion.map(Conclusion::message).orElse("the run was killed or is still running");
     String gap = verdict().flatMap(one -> one.evidence().gaps().stream().findFirst()).orElse("");
     return !gap.isEmpty() ? gap : !said.isEmpty() ? said : message;
   }
 
-  /** How the run was set up, name by name; a history from elsewhere does not tell. */
+  /** Returns the setup of the run by label; empty for an imported history. */
   private Map<String, @Nullable Object> about() {
     var about = new LinkedHashMap<String, @Nullable Object>();
     if (info.cluster().backend().isEmpty()) {
       return about;
     }
-    about.put("began", info.started().toString());
+    about.put("started", info.started().toString());
     about.put("seed", Long.toString(info.seed()));
     about.put("workload", info.workload());
     about.put("cluster", info.cluster().backend() + ": " + info.cluster().description());
     about.put("faults", info.faults().plan());
     info.commit().ifPresent(commit -> about.put("commit", commit.id()));
-    about.put("again", info.again());
+    about.put("reproduce", info.again());
     about.replaceAll((name, text) -> ValueText.escape(String.valueOf(text), WORDS));
     return about;
   }
 
-  /** What the verdict rests on, a label and a text each. */
+  /** Returns the evidence of the verdict as pairs of label and text. */
   private List<List<String>> facts() {
     var facts = new ArrayList<List<String>>();
     if (anomalies.isEmpty()) {
-      fact(facts, "promised", Promises.of(info.checker()));
+      fact(facts, "guarantee", Guarantees.of(info.checker()));
     }
     verdict().ifPresent(one -> fact(facts, "anomalies", counts(one)));
     verdict().ifPresent(one -> fact(facts, "isolation", IsolationText.of(one)));
     Evidence evidence = verdict().map(Verdict::evidence).orElse(Evidence.none());
     evidence.gaps().forEach(gap -> fact(facts, "missing", gap));
-    EvidenceText.cures(evidence, summary.moreTime()).forEach(cure -> fact(facts, "cure", cure));
+    EvidenceText.hints(evidence, summary.moreTime()).forEach(hint -> fact(facts, "hint", hint));
     evidence.notes().forEach(note -> fact(facts, "note", note));
-    conclusion.ifPresent(one -> one.suppressed().forEach(text -> fact(facts, "also", text)));
+    conclusion.ifPresent(one -> one.suppressed().forEach(text -> fact(facts, "problem", text)));
     fact(facts, "operations", EvidenceText.operations(evidence));
     fact(facts, "faults", summary.text(evidence));
-    fact(facts, "served", EvidenceText.served(evidence, history, info.faults().kinds()));
+    fact(facts, "succeeded", EvidenceText.served(evidence, history, info.faults().kinds()));
     fact(facts, "triggers", EvidenceText.triggers(history));
     return facts;
   }

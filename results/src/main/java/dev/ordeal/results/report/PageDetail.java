@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much of a history a page shows operation by operation: all of it, or, of a long one, what is
- * nearest in time to its anomalies, or to its faults if it has none. Of the rest it is told how
- * much there was when.
+ * Selects the operations that the HTML report shows individually. A short history is shown in full.
+ * Of a long one, the report shows the operations closest in time to the anomalies, or to the faults
+ * if there are no anomalies, and only a density histogram for the rest.
  */
 final class PageDetail {
   private static final int STEPS = 1_000;
@@ -29,10 +29,10 @@ final class PageDetail {
   private final int lanes;
 
   /**
-   * Of a history.
+   * Creates a selector for a history.
    *
-   * @param most how many operations are shown one by one
-   * @param lanes how many clients there were at a time; process p had the place p modulo that
+   * @param most the maximum number of operations to show individually
+   * @param lanes the number of concurrent clients; process p is in lane p modulo this number
    */
   PageDetail(History history, int most, int lanes) {
     this.history = history;
@@ -40,12 +40,12 @@ final class PageDetail {
     this.lanes = lanes;
   }
 
-  /** How many there are. */
+  /** Returns the total number of operations. */
   long operations() {
     return history.invocations().count();
   }
 
-  /** The positions of the invocations to show, in order. */
+  /** Returns the positions of the invocations to show, in order. */
   List<Integer> shown(List<Anomaly> anomalies, List<AppliedFault> faults) {
     int[] all = history.invocations().toArray();
     var times = new TreeSet<Long>();
@@ -56,7 +56,9 @@ final class PageDetail {
     return nearest(all, times);
   }
 
-  /** Those that were under way in a part of the run; of too many, those in its middle. */
+  /**
+   * Returns the invocations in flight during a time range; if too many, those nearest its middle.
+   */
   List<Integer> within(PagePart part) {
     int[] all = history.invocations().filter(at -> isWithin(at, part)).toArray();
     return nearest(all, new TreeSet<>(Set.of((part.from() + part.to()) / 2 * MICROSECOND)));
@@ -95,7 +97,7 @@ final class PageDetail {
         after == null ? Long.MAX_VALUE : after - time);
   }
 
-  /** How many operations began in each step of time, by client. */
+  /** Returns the number of invocations per time step and lane. */
   Map<String, @Nullable Object> density(long end) {
     long step = Math.max(1, end / STEPS + 1);
     var counts = new int[lanes][STEPS];

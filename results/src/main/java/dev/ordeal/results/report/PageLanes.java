@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * How many clients there were at a time, for a lane each; process p stands in lane p modulo that. A
- * history from elsewhere does not tell, but whoever takes the place of a client that crashed has
- * its number and that many more, as in Jepsen.
+ * Determines the number of timeline lanes, one per concurrent client. Process p is drawn in lane p
+ * modulo that number. For an imported history the number is inferred from Jepsen's convention: a
+ * crashed process is replaced by one whose number is greater by the concurrency.
  */
 final class PageLanes {
   private static final int MOST = 100;
 
-  /** Where each process began its first operation, and where it crashed. */
+  /** The position of each process's first invocation, and of its crash. */
   private final Map<Integer, Integer> began = new HashMap<>();
 
   private final Map<Integer, Integer> crashed = new HashMap<>();

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** What the nodes' logs said, by the clock of the run: of long logs what is nearest to a moment. */
+/**
+ * Converts node logs to data for the HTML report. Of a long log, it keeps the lines nearest a given
+ * time.
+ */
 final class PageLogs {
   private static final int MOST = 300;
   private static final int WORDS = 1_000;
@@ -21,11 +24,11 @@ final class PageLogs {
   private PageLogs() {}
 
   /**
-   * By node, each line with its time.
+   * Returns the log lines of each node with their times.
    *
-   * @param began when the run's clock began, if that is known
-   * @param moment in nanoseconds, what matters most
-   * @param roles hears every line
+   * @param began the wall-clock time at which the history's clock started, if known
+   * @param moment the time of interest, in nanoseconds
+   * @param roles receives every line
    */
   static Map<String, @Nullable Object> of(
       Path run, List<String> nodes, Optional<Instant> began, long moment, PageRoles roles) {

@@ -17,13 +17,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operations in columns, as a page takes them: numbers in one text each, {@code 1,2,3}, since a
- * page has a hundred thousand of them. Where an operation may have several, {@code 1 2,,3}.
+ * Converts operations to columns for the HTML report. To keep the file small, each column is one
+ * string of numbers, such as {@code 1,2,3}, or {@code 1 2,,3} if an operation can have several.
  */
 final class PageOps {
   private static final int TEXT = 160;
 
-  /** How an operation ended, by its place in the page's list of endings. */
+  /** The completion types, in the order in which the report's script lists them. */
   private static final List<Type> ENDINGS = List.of(Type.OK, Type.FAIL, Type.INFO);
 
   private final History history;
@@ -49,7 +49,7 @@ final class PageOps {
     TURN
   }
 
-  /** Each text once, and its place. */
+  /** A string table that stores each distinct text once. */
   private static final class Strings {
     private final Map<String, Integer> places = new HashMap<>();
     private final List<String> all = new ArrayList<>();
@@ -71,9 +71,9 @@ final class PageOps {
   }
 
   /**
-   * As plain data.
+   * Returns the operations as plain data.
    *
-   * @param held what is known of what was there after them
+   * @param held the known states after the operations
    */
   static Map<String, @Nullable Object> of(
       History history, OpValues values, List<Integer> invocations, Map<Integer, Held> held) {
@@ -117,7 +117,7 @@ final class PageOps {
     return column.append(',');
   }
 
-  /** What went in and out, and the keys. */
+  /** Adds the input, the output and the keys of an operation. */
   private void addValues(int at, int end) {
     Pair shape = history.pair(at, pair);
     if (shape == Pair.NONE) {
@@ -159,14 +159,16 @@ final class PageOps {
     return nanos / 1_000;
   }
 
-  /** What came back: the value, or the error. */
+  /** Formats the result of an operation: its value or its error. */
   static String answer(Op completion) {
     return completion.error() == null
         ? ValueText.of(completion.value(), TEXT)
         : ValueText.error(completion.error());
   }
 
-  /** The order in which operations took effect; of others, in which they ended. */
+  /**
+   * Adds the order in which operations took effect, or their completion order if that is unknown.
+   */
   private void addTurns(List<Integer> invocations) {
     record Moment(int n, long time, int turn) {}
     var order = new ArrayList<Moment>();

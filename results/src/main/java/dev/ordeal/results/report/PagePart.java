@@ -1,14 +1,13 @@
 package dev.ordeal.results.report;
 
 /**
- * The part of a long run whose operations a page shows one by one, where somebody can be asked for
- * others.
+ * The time range of a long run whose operations a served HTML report shows individually.
  *
- * @param from since the run began, in microseconds
- * @param to since the run began, in microseconds
+ * @param from the start, in microseconds since the run began
+ * @param to the end, in microseconds since the run began
  */
 public record PagePart(long from, long to) {
-  /** What a page shows that nobody asked for a part. */
+  /** The default selection: the operations nearest to the anomalies, or else to the faults. */
   public static final PagePart BEST = new PagePart(0, 0);
 
   boolean isBest() {

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Throughput, latency and open operations over the time of a run, in steps of equal length. */
+/** Computes throughput, latency and in-flight operations over time, in steps of equal length. */
 final class PagePlots {
   private static final int STEPS = 240;
   private static final long SHORTEST = 10_000_000;
 
   private PagePlots() {}
 
-  /** Operations that ended within a step. */
+  /** The operations that completed within one step. */
   private static final class Step {
     private final int[] ended = new int[Type.values().length];
     private int open;
@@ -31,7 +31,7 @@ final class PagePlots {
       latencies[count++] = latency;
     }
 
-    /** Once all are there. */
+    /** Sorts the latencies. Call this after all have been added. */
     void sort() {
       Arrays.sort(latencies, 0, count);
     }
@@ -41,7 +41,7 @@ final class PagePlots {
     }
   }
 
-  /** As plain data: times in seconds, rates a second, latencies in milliseconds. */
+  /** Returns the series: times in seconds, rates per second and latencies in milliseconds. */
   static Map<String, @Nullable Object> of(History history, long end) {
     long length = Math.max(SHORTEST, end / STEPS + 1);
     var steps = new Step[(int) (end / length) + 1];

@@ -7,28 +7,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/** When a system had come back from each fault, as a page marks it in its plots. */
+/** Computes the marks in the report's plots that show when the system recovered from each fault. */
 final class PageRecovery {
-  private static final int WORDS = 60;
 
   private PageRecovery() {}
 
-  static List<Map<String, Object>> of(Optional<Recovery> recovery) {
+  static List<Map<String, Object>> of(Optional<Recovery> recovery, UnaryOperator<String> names) {
     var marks = new ArrayList<Map<String, Object>>();
     for (Healed fault : recovery.map(Recovery::faults).orElse(List.of())) {
-      fault.firstOk().ifPresent(back -> marks.add(mark("ok", fault, back)));
-      fault.throughput().ifPresent(back -> marks.add(mark("throughput", fault, back)));
+      String kind = names.apply(fault.kind());
+      fault.firstOk().ifPresent(back -> marks.add(mark("ok", kind, back)));
+      fault.throughput().ifPresent(back -> marks.add(mark("throughput", kind, back)));
     }
     return marks;
   }
 
-  private static Map<String, Object> mark(String what, Healed fault, Comeback back) {
+  private static Map<String, Object> mark(String what, String kind, Comeback back) {
     return Map.of(
         "what",
         what,
         "fault",
-        ValueText.escape(fault.kind(), WORDS),
+        kind,
         "at",
         PageOps.micros(back.at().toNanos()),
         "after",

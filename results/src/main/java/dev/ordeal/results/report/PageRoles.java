@@ -14,15 +14,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which role each node had when: as its log says ({@code leads}, {@code no longer leads}, or a line
- * that ends in {@code role primary}), and as it answered clients ({@code {node n1 leader n1}}, or
- * {@code {node n1 role primary}}). No role is an empty text.
+ * Tracks the role of each node over time. Roles come from log lines ({@code leads}, {@code no
+ * longer leads}, or a line that ends in {@code role primary}) and from responses to clients ({@code
+ * {node n1 leader n1}} or {@code {node n1 role primary}}). An empty string means no role.
  */
 final class PageRoles {
   private static final Pattern SAID = Pattern.compile("(?:.*\\s)?role ([\\p{L}\\p{N}_-]{1,20})");
   private static final String LEADER = "leader";
 
-  /** What is known of each node, by time. */
+  /** The roles of each node, by time. */
   private final Map<String, TreeMap<Long, String>> known = new LinkedHashMap<>();
 
   private final List<String> nodes;
@@ -31,7 +31,7 @@ final class PageRoles {
     this.nodes = nodes;
   }
 
-  /** A line of a node's log. */
+  /** Records the role in a log line, if it has one. */
   void said(String node, long nanos, String text) {
     if (text.equals("leads")) {
       put(node, nanos, LEADER);
@@ -51,7 +51,7 @@ final class PageRoles {
     }
   }
 
-  /** All answers of functions whose first answer tells a role. */
+  /** Records the roles in all results of those functions whose first result contains a role. */
   void answered(History history) {
     var tells = new HashMap<String, Boolean>();
     for (int at = 0; at < history.size(); at++) {
@@ -65,7 +65,7 @@ final class PageRoles {
     }
   }
 
-  /** A node and its role. */
+  /** Returns the node and the role in a result. */
   private static Optional<String[]> role(@Nullable Object answer) {
     if (!(answer instanceof Map<?, ?> map && map.get("node") instanceof String node)) {
       return Optional.empty();
@@ -78,7 +78,7 @@ final class PageRoles {
         : Optional.empty();
   }
 
-  /** By node, the times at which it had another role than before, each with the new one. */
+  /** Returns the role changes of each node as pairs of time and new role. */
   Map<String, List<List<Object>>> plain() {
     var data = new LinkedHashMap<String, List<List<Object>>>();
     known.forEach(

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** How long the phases of the nodes' work took: in a paragraph, or in a table node by node. */
+/** Formats the phase timings that nodes reported in their logs, as a summary or as a table. */
 public final class PhaseText {
   private static final int NAME_WIDTH = 40;
   private static final int LINES = 4;
@@ -15,7 +15,7 @@ public final class PhaseText {
 
   private PhaseText() {}
 
-  /** Of each phase what all nodes took, in so many lines at most. */
+  /** Adds the timings of each phase over all nodes, in at most {@code most} lines. */
   static void add(Screen screen, List<Phase> phases, int most) {
     if (most < 1) {
       return;
@@ -34,10 +34,10 @@ public final class PhaseText {
         : "%d times, p50 %s, p99 %s".formatted(times.count(), p50, RecoveryText.words(times.p99()));
   }
 
-  /** Of each phase what each node took, and all of them. */
+  /** Returns a table of the timings of each phase, over all nodes and for each node. */
   public static String table(List<Phase> phases) {
     if (phases.isEmpty()) {
-      return "no log of a node tells of a phase (phase NAME took 12.345ms)\n";
+      return "no node logged a phase timing (a line such as: phase NAME took 12.345ms)\n";
     }
     var rows = new ArrayList<List<String>>();
     rows.add(HEAD);

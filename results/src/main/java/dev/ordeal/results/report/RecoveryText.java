@@ -13,13 +13,13 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** How a system bore its faults and came back from them, in two paragraphs of numbers. */
+/** Formats the availability, latency and recovery metrics of a verdict. */
 public final class RecoveryText {
   private static final int NAME_WIDTH = 30;
 
   private RecoveryText() {}
 
-  /** Nothing is said of a run without faults. */
+  /** Adds the metrics under faults and after heals. Adds nothing for a run without faults. */
   static void add(Screen screen, Recovery recovery, UnaryOperator<String> names) {
     if (!recovery.kinds().isEmpty()) {
       screen.paragraph("recovery:    ", recovered(recovery, names), 2);
@@ -29,19 +29,23 @@ public final class RecoveryText {
     }
   }
 
-  /** What clients got in the calm, on this cluster: also of a run without faults. */
-  static void addCalm(Screen screen, Recovery recovery) {
+  /** Adds the throughput and latency of the fault-free periods. */
+  static void addBaseline(Screen screen, Recovery recovery) {
     var text = new StringBuilder();
     recovery
         .calmThroughput()
-        .ifPresent(rate -> text.append(String.format(Locale.ROOT, "%.0f ok/s", rate)));
+        .ifPresent(
+            rate ->
+                text.append(
+                    String.format(
+                        Locale.ROOT, "%.0f successful operations/s without faults", rate)));
     if (!text.isEmpty()) {
       recovery
           .calm()
           .latency()
           .ifPresent(
               latency ->
-                  text.append("; p50 ")
+                  text.append("; latency p50 ")
                       .append(words(latency.p50()))
                       .append(", p99 ")
                       .append(words(latency.p99())));
@@ -56,18 +60,16 @@ public final class RecoveryText {
         + words(wait.length());
   }
 
-  /** The worst of each kind; after how many healings, if not after all. */
+  /** Formats the worst recovery times of each fault kind. */
   private static String recovered(Recovery recovery, UnaryOperator<String> names) {
-    var texts = new ArrayList<String>();
-    texts.add("first ok after " + each(recovery, names, OfKind::firstOk, OfKind::returned));
-    recovery
-        .calmThroughput()
-        .ifPresent(
-            rate ->
-                texts.add(
-                    String.format(Locale.ROOT, "90 %% of %.0f ok/s after ", rate)
-                        + each(recovery, names, OfKind::throughput, OfKind::regained)));
-    return String.join("; ", texts);
+    String text =
+        "worst time from heal to first success: "
+            + each(recovery, names, OfKind::firstOk, OfKind::returned);
+    return recovery.calmThroughput().isEmpty()
+        ? text
+        : text
+            + "; to 90 % of baseline throughput: "
+            + each(recovery, names, OfKind::throughput, OfKind::regained);
   }
 
   private static String each(
@@ -82,8 +84,11 @@ public final class RecoveryText {
               int seen = times.apply(kind);
               String name = names.apply(entry.getKey()) + " ";
               String part =
-                  seen == kind.injected() ? "" : " (" + seen + " of " + kind.injected() + ")";
-              return name + time.apply(kind).map(RecoveryText::words).orElse("?") + part;
+                  seen == kind.injected()
+                      ? ""
+                      : " (seen after " + seen + " of " + kind.injected() + " faults)";
+              return name
+                  + time.apply(kind).map(worst -> words(worst) + part).orElse("not observed");
             })
         .collect(Collectors.joining(", "));
   }
@@ -94,27 +99,34 @@ public final class RecoveryText {
         recovery.faultToleranceRate().isEmpty()
             ? ""
             : String.format(
-                Locale.ROOT, ", tolerance %.2f", recovery.faultToleranceRate().getAsDouble());
-    texts.add(share(recovery.storm()) + " ok, calm " + share(recovery.calm()) + tolerance);
-    texts.add("p99 " + p99(recovery.storm()) + ", calm " + p99(recovery.calm()));
+                Locale.ROOT, ", ratio %.2f", recovery.faultToleranceRate().getAsDouble());
+    texts.add(
+        share(recovery.storm())
+            + " of operations succeeded (baseline "
+            + share(recovery.calm())
+            + tolerance
+            + ")");
+    texts.add("p99 latency " + p99(recovery.storm()) + " (baseline " + p99(recovery.calm()) + ")");
     recovery
         .longest()
         .map(Outage::length)
-        .ifPresent(longest -> texts.add("longest without any ok " + words(longest)));
+        .ifPresent(longest -> texts.add("longest time without a success " + words(longest)));
     return String.join("; ", texts);
   }
 
   private static String share(Load load) {
     return load.share().isEmpty()
-        ? "?"
+        ? "n/a"
         : String.format(Locale.ROOT, "%.1f %%", 100 * load.share().getAsDouble());
   }
 
   private static String p99(Load load) {
-    return load.latency().map(latency -> words(latency.p99())).orElse("?");
+    return load.latency().map(latency -> words(latency.p99())).orElse("n/a");
   }
 
-  /** A duration in three or so digits: {@code 2.1 ms}, {@code 350 ms}, {@code 1.204 s}. */
+  /**
+   * Formats a duration with two to four digits: {@code 2.1 ms}, {@code 350 ms}, {@code 1.204 s}.
+   */
   public static String words(Duration duration) {
     double millis = duration.toNanos() / 1e6;
     if (millis >= 999.5) {

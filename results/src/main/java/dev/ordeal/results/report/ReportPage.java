@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A run as one page of HTML, which needs no other file, no network and no installation. */
+/** Renders a run as a self-contained HTML report that needs no other file and no network. */
 public final class ReportPage {
-  /** The name of the page in a run's folder. */
+  /** The file name of the report in a run directory. */
   public static final String FILE = "report.html";
 
   private static final String PLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot";
 
-  /** In this order: later ones use earlier ones. */
+  /** The scripts in load order: later ones depend on earlier ones. */
   static final List<String> SCRIPTS =
       List.of(
           "elements.js",
@@ -36,11 +36,11 @@ public final class ReportPage {
   private ReportPage() {}
 
   /**
-   * The page.
+   * Returns the HTML report of a run.
    *
-   * @param conclusion how it ended, if it did
-   * @param text the run on one screen, for those whose browser runs no script
-   * @param dir its folder, with the nodes' logs
+   * @param conclusion the conclusion, or empty if the run is unfinished
+   * @param text the verdict text, which is also the fallback for browsers without JavaScript
+   * @param dir the run directory, which contains the node logs
    */
   public static String render(
       RunInfo info, History history, Optional<Conclusion> conclusion, String text, Path dir) {
@@ -48,7 +48,10 @@ public final class ReportPage {
         info.trial(), text, new PageData(info, history, conclusion).plain(text, dir));
   }
 
-  /** The page with a part of the run; it offers to ask whoever served it for others. */
+  /**
+   * Returns the HTML report for one time range of a run. The report lets the reader request other
+   * ranges from the server that delivered it.
+   */
   public static String render(
       RunInfo info,
       History history,
@@ -61,7 +64,7 @@ public final class ReportPage {
     return PAGE.render(info.trial(), text, data);
   }
 
-  /** The page of a judged history that no run of Ordeal recorded. */
+  /** Returns the HTML report of a history file that was checked outside a trial. */
   public static String ofFile(String name, History history, Conclusion conclusion, String text) {
     RunInfo info = RunInfo.ofFile(name, conclusion.ended(), EvidenceOf.recordedKinds(history));
     return render(info, history, Optional.of(conclusion), text, Path.of(""));

@@ -3,12 +3,12 @@ package dev.ordeal.results.report;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines that fit on one screen: none is wider than 110 columns. */
+/** Builds console text that is at most 110 columns wide. */
 final class Screen {
   static final int COLUMNS = 110;
   private static final String INDENT = "  ";
 
-  /** Longer than what anybody pastes: strangers' runs have commands, too. */
+  /** The length limit for a command, which may come from an untrusted run. */
   private static final int COMMAND = 10_000;
 
   private static final int CAUSE_LINES = 60;
@@ -16,13 +16,13 @@ final class Screen {
 
   private final List<String> lines = new ArrayList<>();
 
-  /** A line as it is; the caller knows that it is safe. */
+  /** Adds a line without escaping it. The caller guarantees that it is safe. */
   Screen line(String text) {
     lines.add(ValueText.cut(text, COLUMNS));
     return this;
   }
 
-  /** Text of strangers, one indented paragraph per line of it, wrapped; at most so many lines. */
+  /** Adds untrusted text under a label: escaped, wrapped and limited to {@code most} lines. */
   Screen paragraph(String label, String text, int most) {
     if (text.isBlank()) {
       return this;
@@ -40,8 +40,8 @@ final class Screen {
   }
 
   /**
-   * Adds a text that explains a failure. It is wrapped and never cut to fit the screen; only of a
-   * dump, with very many or very long lines, the middle is left out.
+   * Adds a text that explains a failure. It is wrapped and never cut to fit the screen. Only a dump
+   * with very many or very long lines loses its middle.
    */
   Screen cause(String label, String text) {
     var all = new ArrayList<>(text.strip().lines().map(ValueText::explanation).toList());
@@ -66,7 +66,7 @@ final class Screen {
     wrapped.add(rest);
   }
 
-  /** A number is not torn from its unit, or from what it counts. */
+  /** Moves a line break so that a number stays with the word that follows it. */
   private static int beforeNumber(String text, int space) {
     boolean isAfterNumber = space > 0 && Character.isDigit(text.charAt(space - 1));
     int before = isAfterNumber ? text.lastIndexOf(' ', space - 1) : -1;
@@ -74,8 +74,8 @@ final class Screen {
   }
 
   /**
-   * A command line that works when it is pasted: it goes on after a backslash where it is long, and
-   * is neither cut nor broken within quotes, even if a line gets wider than the screen.
+   * Adds a command that can be pasted into a shell. A long one continues after a backslash. It is
+   * never cut, nor broken within quotes, even if a line becomes wider than the screen.
    */
   Screen command(String label, String command) {
     int width = COLUMNS - INDENT.length() - label.length() - " \\".length();

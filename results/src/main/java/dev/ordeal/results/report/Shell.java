@@ -4,19 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Commands that somebody pastes into a POSIX shell. */
+/** Quotes and splits commands for a POSIX shell. */
 public final class Shell {
   private static final Pattern PLAIN =
       Pattern.compile("[A-Za-z0-9_./:%+,-][A-Za-z0-9_./:=@%+,#-]*");
 
   private Shell() {}
 
-  /** The text as one word: in single quotes, unless it means itself anyway. */
+  /** Returns the text as one shell word, in single quotes unless it needs none. */
   public static String quote(String text) {
     return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
-  /** The words of a command, as they are written: a quoted part is never torn. */
+  /** Splits a command into words, keeping their quotes. A quoted part is never split. */
   static List<String> words(String command) {
     var words = new ArrayList<String>();
     var word = new StringBuilder();

@@ -9,10 +9,10 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All runs of a store: as a page that leads to theirs, and as Markdown for the page of a CI job.
+ * Renders the runs of a store as an HTML index that links to their reports, or as Markdown for CI.
  */
 public final class StorePage {
-  /** The name of the page in the store's folder. */
+  /** The file name of the index in the store's root directory. */
   public static final String FILE = "index.html";
 
   static final List<String> SCRIPTS = List.of("elements.js", "store.js");
@@ -22,7 +22,7 @@ public final class StorePage {
 
   private StorePage() {}
 
-  /** The page, which lies in the folder of the store. */
+  /** Returns the HTML index. Its links are relative to the store's root directory. */
   public static String render(List<RunSummary> runs) {
     return PAGE.render(
         "Ordeal: runs", markdown(runs), runs.stream().map(StorePage::plain).toList());
@@ -41,12 +41,15 @@ public final class StorePage {
     return data;
   }
 
-  /** Seeds may be greater than what a script can count. */
+  /** Returns a number as a string, because a seed may exceed JavaScript's integer range. */
   private static String number(OptionalLong number) {
     return number.isPresent() ? Long.toString(number.getAsLong()) : "";
   }
 
-  /** How many came out how, and each that is not valid with the command that runs it again. */
+  /**
+   * Returns a Markdown summary: the number of runs per outcome, and a table of the runs that are
+   * not valid, with the commands that reproduce them.
+   */
   public static String markdown(List<RunSummary> runs) {
     var counts = new LinkedHashMap<String, Integer>();
     runs.forEach(run -> counts.merge(run.outcome(), 1, Integer::sum));
@@ -57,7 +60,7 @@ public final class StorePage {
     text.append(words.isEmpty() ? "" : ": " + String.join(", ", words)).append("**\n");
     List<RunSummary> wrong = runs.stream().filter(run -> !run.outcome().equals("valid")).toList();
     if (!wrong.isEmpty()) {
-      text.append("\n| trial | outcome | again |\n|---|---|---|\n");
+      text.append("\n| trial | outcome | reproduce |\n|---|---|---|\n");
     }
     for (RunSummary run : wrong) {
       String why = run.anomaly().isEmpty() ? "" : ": " + code(run.anomaly());
@@ -68,7 +71,7 @@ public final class StorePage {
     return text.toString();
   }
 
-  /** Text of strangers, in which no Markdown counts and which ends no cell. */
+  /** Formats untrusted text as a code span that cannot inject Markdown or end a table cell. */
   private static String code(String text) {
     String safe = ValueText.escape(text, WORDS).replace("`", "'").replace("|", "\\|");
     return safe.isEmpty() ? "" : "`" + safe + "`";

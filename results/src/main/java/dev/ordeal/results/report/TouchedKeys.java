@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What an operation is about, as its input tells: one key, those of a transaction, or none. */
+/**
+ * Extracts the keys that an operation touches from its input: one, several for a transaction, or
+ * none.
+ */
 final class TouchedKeys {
   private static final int STEP = 3;
 

@@ -8,25 +8,30 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Values in the notation of histories, elided to fit on a line; what is left out is counted. */
+/**
+ * Formats values in the history notation, shortened to fit a line, with a count of omitted
+ * elements.
+ */
 public final class ValueText {
   private static final int HEAD = 8;
   private static final int TAIL = 2;
   private static final int STRING = 60;
   private static final int NESTING = 6;
 
-  /** A longer line is a dump of data and no explanation. */
+  /** A longer line is treated as a data dump and loses its middle. */
   private static final int EXPLANATION = 2_000;
 
   private static final int END_OF_DUMP = 150;
 
-  /** So many are not worth a count of what is left out. */
+  /** Lists of up to this many elements are never shortened. */
   private static final int FEW = 4;
 
-  /** A shorter string is shorter than what would tell that it was cut. */
+  /** A shorter string is not cut, because the truncation mark would be longer than the string. */
   private static final int LEAST_STRING = 15;
 
-  /** No more than what is named: of lists of lists, too, only those with a name in them. */
+  /**
+   * The lowest level of detail: only named elements, and only the nested lists that contain one.
+   */
   private static final int BARE = -1;
 
   private final int head;
@@ -39,12 +44,12 @@ public final class ValueText {
     this.names = names;
   }
 
-  /** A plain value; a map at the top needs no braces. */
+  /** Formats a plain value. A top-level map is shown without braces. */
   static String of(@Nullable Object value, int width) {
     return of(value, Set.of(), width);
   }
 
-  /** The same, where elements of lists with one of these names are the last to be left out. */
+  /** Formats a plain value. List elements that match one of the names are omitted last. */
   static String of(@Nullable Object value, Set<String> names, int width) {
     if (value == null) {
       return "";
@@ -86,7 +91,7 @@ public final class ValueText {
     return new ValueText(head == 0 ? BARE : head / 2, Math.max(LEAST_STRING, string / 2), names);
   }
 
-  /** Whether it, or something in it, has one of these names. */
+  /** Returns whether the value, or an element of it, matches one of the names. */
   private static boolean isNamed(@Nullable Object value, Set<String> names, int depth) {
     if (names.isEmpty()) {
       return false;
@@ -97,7 +102,10 @@ public final class ValueText {
     return value != null && names.contains(String.valueOf(value));
   }
 
-  /** Text of strangers on one line: nothing in it can break the line or steer a terminal. */
+  /**
+   * Escapes untrusted text so that it cannot break the line or control a terminal, and truncates it
+   * to {@code width} characters.
+   */
   public static String escape(String text, int width) {
     if (isPlain(text)) {
       return cut(text, width);
@@ -115,7 +123,7 @@ public final class ValueText {
     return cut(safe.toString(), width, text.length());
   }
 
-  /** Most texts are; whole pages of them are written. */
+  /** The fast path: most texts are printable ASCII, and a report contains very many. */
   private static boolean isPlain(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
@@ -148,7 +156,7 @@ public final class ValueText {
     };
   }
 
-  /** The text, or its beginning if it is wider than this. */
+  /** Truncates a text to {@code width} characters, and marks the cut with the original length. */
   static String cut(String text, int width) {
     return cut(text, width, text.length());
   }
@@ -181,7 +189,7 @@ public final class ValueText {
     return value == null ? "nil" : value.toString();
   }
 
-  /** What the notation has as it is, told without its help: most keys are such words. */
+  /** The fast path for short words, such as most keys, that the notation does not quote. */
   private static boolean isShortWord(String text) {
     boolean isShort = !text.isEmpty() && text.length() < LEAST_STRING;
     for (int i = 0; isShort && i < text.length(); i++) {

@@ -19,18 +19,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** How a run ended, on one screen, whichever way it ended. */
+/**
+ * Formats the outcome of a run as the one-screen text that is printed and stored in verdict.txt.
+ */
 public final class VerdictText {
-  /** How much of a trial's name fits beside what must stand beside it. */
+  /** The maximum width of a trial name in a headline. */
   static final int TRIAL_WIDTH = 60;
 
-  /** Where a history lies that no run recorded. */
+  /** The directory of a history that does not belong to a stored run. */
   private static final Path NOWHERE = Path.of("");
 
   private static final int NAME_WIDTH = 40;
 
   private static final int GAPS = 5;
-  private static final int CURES = 4;
+  private static final int HINTS = 4;
   private static final int NOTES = 3;
   private static final int FAULT_LINES = 7;
 
@@ -40,7 +42,7 @@ public final class VerdictText {
 
   private VerdictText() {}
 
-  /** The text of a run that ended. */
+  /** Returns the verdict text of a finished run, whatever its outcome. */
   public static String render(RunInfo info, History history, Conclusion conclusion, Path dir) {
     return switch (conclusion.outcome()) {
       case INVALID -> FailureText.render(info, history, conclusion, dir);
@@ -49,22 +51,27 @@ public final class VerdictText {
     };
   }
 
-  /** The text of a judged history that no run of Ordeal recorded; its name stands at the head. */
+  /** Returns the verdict text of a history file, with the given name in the headline. */
   public static String ofFile(String name, History history, Conclusion conclusion) {
     RunInfo info = RunInfo.ofFile(name, conclusion.ended(), EvidenceOf.recordedKinds(history));
     return render(info, history, conclusion, NOWHERE);
   }
 
-  /** The text of a run that was killed, or that still runs: what is known of it. */
+  /**
+   * Returns a summary of a run that was killed or is still running.
+   *
+   * @param torn a description of the journal's torn last line, if it has one
+   */
   public static String unfinished(RunInfo info, History history, Optional<String> torn, Path dir) {
     var screen = new Screen();
-    screen.line(name(info) + " is UNFINISHED: it was killed, or it still runs; nothing was judged");
+    screen.line(
+        name(info) + " is UNFINISHED: it was killed or is still running; nothing was checked");
     screen.paragraph("history:     ", counts(history), 1);
     torn.ifPresent(text -> screen.paragraph("             ", text, 1));
     setup(screen, info);
     List<Op> last = history.stream().skip(Math.max(0, history.size() - LAST_OPS)).toList();
     if (!last.isEmpty()) {
-      screen.line(INDENT + "the last ops:");
+      screen.line(INDENT + "last ops:");
       screen.all(OpLines.columns(last));
     }
     screen.command(
@@ -80,7 +87,7 @@ public final class VerdictText {
     boolean valid = conclusion.outcome() == Outcome.VALID;
     var screen = new Screen();
     screen.line(name(info) + (valid ? " is VALID" : " is INCONCLUSIVE") + ": " + counts(history));
-    // Where the checker is content, what is missing is the message, and comes first.
+    // If the checker found no violation, the evidence gaps are the reason and come first.
     boolean lacksEvidence = !valid && verdict.validity() == Verdict.Validity.VALID;
     var summary = new FaultSummary(info, history);
     if (lacksEvidence) {
@@ -106,18 +113,18 @@ public final class VerdictText {
     int room = FailureText.LINES - closing.height();
     figures(screen, conclusion, summary, room);
     String served = EvidenceText.served(verdict.evidence(), history, info.faults().kinds());
-    part(screen, room, s -> s.paragraph("succeeded:   ", served, 1));
+    part(screen, room, s -> s.paragraph("succeeded:   ", served, 2));
     return screen.text() + closing.text();
   }
 
-  /** How fast it was, as far as there is room: what is missing, or a witness, matters more. */
+  /** Adds the performance metrics if there is room. Evidence gaps and witnesses take priority. */
   static void figures(Screen screen, Conclusion conclusion, FaultSummary summary, int most) {
     var recovered = conclusion.verdict().flatMap(Recovery::in);
     boolean isValid = conclusion.outcome() != Outcome.INVALID;
     recovered
         .filter(any -> isValid)
         .ifPresent(r -> part(screen, most, s -> RecoveryText.add(s, r, summary::name)));
-    recovered.ifPresent(r -> part(screen, most, s -> RecoveryText.addCalm(s, r)));
+    recovered.ifPresent(r -> part(screen, most, s -> RecoveryText.addBaseline(s, r)));
     part(screen, most, s -> FigureText.add(s, conclusion.figures()));
     PhaseText.add(screen, conclusion.phases(), most - screen.height());
   }
@@ -136,9 +143,9 @@ public final class VerdictText {
     if (gaps.size() > GAPS) {
       more(screen, gaps.size() - GAPS);
     }
-    EvidenceText.cures(verdict.evidence(), summary.moreTime()).stream()
-        .limit(CURES)
-        .forEach(cure -> screen.cause("hint:        ", cure));
+    EvidenceText.hints(verdict.evidence(), summary.moreTime()).stream()
+        .limit(HINTS)
+        .forEach(hint -> screen.cause("hint:        ", hint));
   }
 
   /** Shows every note that limits the verdict, and observations up to {@code room} notes in all. */
@@ -162,8 +169,8 @@ public final class VerdictText {
     screen.line(
         name(info)
             + (setup
-                ? " SETUP FAILURE: the cluster did not come up; nothing was judged"
-                : " HARNESS FAILURE: the fault is not the system's; nothing was judged"));
+                ? " SETUP FAILURE: the cluster did not start; nothing was checked"
+                : " HARNESS FAILURE: the test itself failed, not the system; nothing was checked"));
     screen.cause("", conclusion.message());
     screen.paragraph("history:     ", counts(history), 1);
     setup(screen, info);
@@ -177,7 +184,7 @@ public final class VerdictText {
     screen.paragraph("faults:      ", info.faults().plan(), 1);
   }
 
-  /** The lines that end every text: other problems, how to run it again, where it lies. */
+  /** Adds the closing lines: other problems, the command to reproduce, and the run directory. */
   static void closing(Screen screen, RunInfo info, Conclusion conclusion, Path dir) {
     List<String> problems = conclusion.suppressed();
     problems.stream().limit(PROBLEMS).forEach(problem -> screen.cause("problem:     ", problem));
@@ -207,7 +214,7 @@ public final class VerdictText {
     }
   }
 
-  /** A path that is too wide keeps its end, which tells runs apart. */
+  /** Shortens a long path at its beginning, because the end identifies the run. */
   private static String ending(String path, int width) {
     String safe = ValueText.escape(path, Integer.MAX_VALUE);
     return safe.length() <= width ? safe : "..." + safe.substring(safe.length() - width + 3);
@@ -218,11 +225,11 @@ public final class VerdictText {
     long open = history.invocations().filter(at -> history.partner(at) < 0).count();
     return operations
         + (operations == 1 ? " operation" : " operations")
-        + (open == 0 ? "" : ", " + open + " still open")
+        + (open == 0 ? "" : ", " + open + " still in flight")
         + (history.size() == 0 ? "" : ", " + OpLines.seconds(history.time(history.size() - 1)));
   }
 
-  /** The figures of a verdict, or, where it has none of its own, those of its parts. */
+  /** Formats the statistics of a verdict, or those of its parts if it has none of its own. */
   private static String figures(Verdict verdict) {
     var texts = new ArrayList<String>();
     verdict
@@ -242,7 +249,7 @@ public final class VerdictText {
     return String.join(", ", texts);
   }
 
-  /** A figure that counts nothing says nothing, and a list is for programs, not for readers. */
+  /** Formats one statistic. Zeros are omitted, and so are lists, which are meant for programs. */
   private static Optional<String> figure(String name, @Nullable Object value) {
     boolean nothing = value instanceof Number number && number.longValue() == 0;
     return nothing || value instanceof List

@@ -19,11 +19,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cycle of the transactions that prove an anomaly, as their own reads and writes tell it: for
- * verdicts that carry no {@link Cycle}, such as those of earlier releases.
+ * Derives a dependency cycle from the reads and writes of the transactions in a witness. It is used
+ * for verdicts that carry no {@link Cycle}, such as those of earlier releases.
  */
 final class WitnessCycle {
-  /** Of more transactions nobody sees a picture. */
+  /** A diagram of more transactions would be unreadable. */
   private static final int MOST = 20;
 
   private final List<WitnessTransaction> all;
@@ -39,7 +39,7 @@ final class WitnessCycle {
     }
   }
 
-  /** The shortest one, without time in it if there is such a one. */
+  /** Returns the shortest cycle, preferring one without real-time edges. */
   static Optional<Cycle> of(Anomaly anomaly) {
     List<WitnessTransaction> all = transactions(anomaly.witness());
     if (all.size() < 2 || all.size() > MOST) {
@@ -69,7 +69,7 @@ final class WitnessCycle {
         .map(Cycle::new);
   }
 
-  /** Breadth first, from a transaction back to it. */
+  /** Searches breadth first for a path from a transaction back to itself. */
   private List<Step> from(int first, boolean isTimed) {
     var before = new int[all.size()];
     Arrays.fill(before, -1);
@@ -92,7 +92,7 @@ final class WitnessCycle {
     return List.copyOf(cycle);
   }
 
-  /** Why one comes before the other, if anything says so. */
+  /** Returns the dependency that orders {@code a} before {@code b}, if there is one. */
   private Optional<Step> step(WitnessTransaction a, WitnessTransaction b) {
     return saw(a, b)
         .or(() -> missed(a, b))
@@ -101,7 +101,7 @@ final class WitnessCycle {
             () ->
                 a.end() < b.begin()
                     ? a.before(
-                        Reason.ENDED_BEFORE, a.who() + " had ended when " + b.who() + " began")
+                        Reason.ENDED_BEFORE, a.who() + " completed before " + b.who() + " began")
                     : Optional.empty());
   }
 
@@ -122,9 +122,7 @@ final class WitnessCycle {
                     Reason.MISSED, a.who() + " did not see " + b.who() + "'s " + write.text()));
   }
 
-  /**
-   * Whether a read tells of a key as it was before a write: lists grow, and values are replaced.
-   */
+  /** Returns whether a read saw a key as it was before a write. Lists grow; values are replaced. */
   private static boolean isBefore(Access read, Access write, WitnessTransaction writer) {
     if (!read.key().equals(write.key()) || read.shows(write)) {
       return false;
@@ -142,7 +140,7 @@ final class WitnessCycle {
         if (isBehind) {
           return a.before(
               Reason.OVERWROTE,
-              b.who() + "'s " + second.text() + " stands behind " + a.who() + "'s " + first.text());
+              b.who() + "'s " + second.text() + " comes after " + a.who() + "'s " + first.text());
         }
       }
     }

@@ -11,20 +11,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction {@code [[f key value] ...]} with what it read of others and what it wrote.
+ * A transaction {@code [[f key value] ...]} with its external reads and its writes.
  *
  * @param at the position of its invocation
- * @param end when it ended; never, if nobody saw it
+ * @param end its completion time; {@code Long.MAX_VALUE} if it is indeterminate
  */
 record WitnessTransaction(
     int at, int process, long begin, long end, List<Access> reads, List<Access> writes) {
   private static final int STEP = 3;
   private static final int VALUE = 40;
 
-  /** A key that is read or written. */
+  /** A read or write of one key. */
   record Access(Object key, @Nullable Object value, boolean isAppended) {
 
-    /** Whether this read found what that wrote. */
+    /** Returns whether this read observed the given write. */
     boolean shows(Access write) {
       return key.equals(write.key)
           && write.value != null
@@ -32,7 +32,7 @@ record WitnessTransaction(
               || value instanceof List<?> all && all.contains(write.value));
     }
 
-    /** Whether this read found the one before the other. */
+    /** Returns whether this read observed both writes, in the given order. */
     boolean has(Access first, Access second) {
       return shows(first)
           && shows(second)
@@ -45,7 +45,7 @@ record WitnessTransaction(
     }
   }
 
-  /** None if it is no transaction. */
+  /** Parses a transaction; empty if the operation is not one. */
   static Optional<WitnessTransaction> of(Op invoke, Op completion) {
     boolean isSeen = completion.type() == Type.OK;
     var reads = new ArrayList<Access>();
@@ -77,7 +77,7 @@ record WitnessTransaction(
     return "p" + process;
   }
 
-  /** That this one comes before another. */
+  /** Returns an edge that orders this transaction before another. */
   Optional<Step> before(Reason reason, String because) {
     return Optional.of(new Step(at, reason, because));
   }

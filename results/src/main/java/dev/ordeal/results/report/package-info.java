@@ -1,4 +1,4 @@
-/** Reports: what a stored run shows, as text that fits on one screen. */
+/** Renders a run as a one-screen verdict text and as a self-contained HTML report. */
 @NullMarked
 package dev.ordeal.results.report;
 

@@ -8,17 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Reads small text files that may come from strangers. */
+/** Reads small text files that may be untrusted. */
 public final class BoundedFiles {
 
   private BoundedFiles() {}
 
   /**
-   * The text of a file.
+   * Returns the content of a UTF-8 text file.
    *
-   * @throws NoSuchFileException if there is none
-   * @throws IOException if it is no regular file (a pipe would hang), longer than {@code maxBytes},
-   *     or not UTF-8; the message says which
+   * @throws NoSuchFileException if the file does not exist
+   * @throws IOException if it is not a regular file (reading a pipe could block), is longer than
+   *     {@code maxBytes}, or is not UTF-8
    */
   public static String read(Path file, int maxBytes) throws IOException {
     if (!Files.exists(file)) {

@@ -4,39 +4,39 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A checker that came to no verdict; the message says why, and what helps. */
+/** Thrown when a checker fails without a verdict. The message gives the cause and a remedy. */
 public final class BrokenChecker extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final long MEBIBYTE = 1 << 20;
   private static final int MOST_WRAPPERS = 10;
 
-  /** One that threw this. */
+  /** Creates an exception for a checker that threw {@code cause}. */
   public BrokenChecker(Throwable cause) {
     super(text(cause), cause);
   }
 
-  /** Why there is no verdict, and what helps: one sentence. */
+  /** Returns a sentence that explains a checker's failure and suggests a remedy. */
   public static String text(Throwable thrown) {
     Throwable cause = exhaustion(thrown);
     if (cause instanceof OutOfMemoryError) {
       long heap = Runtime.getRuntime().maxMemory() / MEBIBYTE;
-      return ("nothing was judged, for %d MB of memory were not enough: give java more, as in"
-              + " -Xmx%dm, or judge a shorter history")
+      return ("nothing was checked: out of memory with a heap of %d MB; raise it, for example with"
+                  + " -Xmx%dm, or check a shorter history")
           .formatted(heap, 4 * heap);
     }
     if (cause instanceof StackOverflowError) {
-      return "nothing was judged, for the stack was not enough"
+      return "nothing was checked: stack overflow"
           + where(cause)
-          + ": give java more, as in -Xss64m, or judge a shorter history";
+          + "; raise the stack size, for example with -Xss64m, or check a shorter history";
     }
-    return "nothing was judged, for the checker broke"
+    return "nothing was checked: the checker failed"
         + where(cause)
         + ": "
         + cause
-        + "; mend it, or judge by another one";
+        + "; fix the checker, or use another one";
   }
 
-  /** What ran out, also if somebody wrapped it. */
+  /** Returns the VirtualMachineError in the chain of causes, or else the throwable itself. */
   private static Throwable exhaustion(Throwable thrown) {
     return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
         .limit(MOST_WRAPPERS)

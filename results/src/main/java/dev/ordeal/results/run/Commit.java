@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Which source a trial ran.
+ * The git commit of the source that a trial ran.
  *
- * @param id the full name of the git commit
- * @param dirty whether tracked files differed from it, stored runs aside; empty where git could not
- *     be asked
+ * @param id the full commit hash
+ * @param dirty whether tracked files, other than stored runs, differed from the commit; empty if
+ *     git could not be run
  */
 public record Commit(String id, Optional<Boolean> dirty) {
   private static final Pattern ID = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
@@ -20,8 +20,8 @@ public record Commit(String id, Optional<Boolean> dirty) {
   private static final int PACKED_BYTES = 16 << 20;
 
   /**
-   * The commit that is checked out in this folder or one above it, if there is one. That of a
-   * repository around it which does not have the folder tells nothing of it.
+   * Returns the commit that is checked out in the repository that contains a directory. Returns
+   * empty if there is no such repository, or if it tracks no file in the directory.
    */
   public static Optional<Commit> of(Path folder) {
     Path at = folder.toAbsolutePath().normalize();
@@ -41,12 +41,12 @@ public record Commit(String id, Optional<Boolean> dirty) {
     }
   }
 
-  /** The first letters of the commit, and {@code +changes} if files differed from it. */
+  /** Returns the abbreviated hash, followed by {@code +changes} if tracked files were modified. */
   public String brief() {
     return id.substring(0, Math.min(7, id.length())) + (dirty.orElse(false) ? "+changes" : "");
   }
 
-  /** A worktree or submodule has a file that says where its git folder lies. */
+  /** In a worktree or submodule, {@code .git} is a file that points at the git directory. */
   private static Path gitDirectory(Path top) throws IOException {
     Path git = top.resolve(".git");
     if (Files.isDirectory(git)) {

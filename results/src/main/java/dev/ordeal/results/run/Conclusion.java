@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a trial ended.
+ * The result of a run: its outcome, its verdict and the metrics from its node logs.
  *
- * @param outcome what it comes to
- * @param verdict what the checker said, if it came to be asked
- * @param message why there is no verdict, or what else there is to say; may be empty
+ * @param outcome the overall outcome
+ * @param verdict the checker's verdict; empty if the history was not checked
+ * @param message the reason why there is no verdict, or an additional remark; may be empty
  * @param suppressed problems that did not decide the outcome, such as a failed teardown
- * @param ended when
- * @param phases how long the phases of the nodes' work took, as their logs tell
- * @param figures what else nodes count, as their logs tell
- * @param isBrokenChecker whether the trial ran to its end, and then the checker failed
+ * @param ended the time at which the run ended
+ * @param phases the phase timings that the nodes logged
+ * @param figures the other metrics that the nodes logged
+ * @param isBrokenChecker whether the trial ran to its end and then the checker failed
  */
 public record Conclusion(
     Outcome outcome,
@@ -29,11 +29,17 @@ public record Conclusion(
     boolean isBrokenChecker) {
 
   /**
-   * How the message of a broken checker begins. Runs stored without the flag are recognized by it.
+   * The prefix of the message for a checker failure. It identifies such a failure in older runs,
+   * which were stored without the flag {@code isBrokenChecker}.
    */
   public static final String CHECKER_BROKE = "the checker broke on the history";
 
-  /** Copies its parts; refuses an outcome that contradicts the verdict. */
+  /**
+   * Creates a conclusion with copies of the lists.
+   *
+   * @throws IllegalArgumentException if the outcome is valid or invalid, and the verdict is absent
+   *     or has a different outcome
+   */
   public Conclusion {
     suppressed = List.copyOf(suppressed);
     phases = List.copyOf(phases);
@@ -68,7 +74,7 @@ public record Conclusion(
         outcome == Outcome.HARNESS_FAILURE && message.startsWith(CHECKER_BROKE));
   }
 
-  /** A conclusion without figures. */
+  /** Creates a conclusion without node metrics. */
   public Conclusion(
       Outcome outcome,
       Optional<Verdict> verdict,
@@ -79,19 +85,19 @@ public record Conclusion(
     this(outcome, verdict, message, suppressed, ended, phases, List.of());
   }
 
-  /** The trial was judged. */
+  /** Returns the conclusion of a run whose history was checked. */
   public static Conclusion of(Verdict verdict, Instant ended) {
     return new Conclusion(
         Outcome.of(verdict), Optional.of(verdict), "", List.of(), ended, List.of());
   }
 
-  /** The cluster could not be brought up. */
+  /** Returns the conclusion of a run whose cluster could not be started. */
   public static Conclusion setupFailure(String message, Instant ended) {
     return new Conclusion(
         Outcome.SETUP_FAILURE, Optional.empty(), message, List.of(), ended, List.of());
   }
 
-  /** The harness, a client or a checker failed. */
+  /** Returns the conclusion of a run in which the harness, a client or a checker failed. */
   public static Conclusion harnessFailure(String message, Instant ended) {
     return new Conclusion(
         Outcome.HARNESS_FAILURE, Optional.empty(), message, List.of(), ended, List.of());
@@ -102,18 +108,18 @@ public record Conclusion(
     return new Conclusion(outcome, verdict, message, suppressed, ended, phases, figures, broken);
   }
 
-  /** The same conclusion with these problems beside it. */
+  /** Returns a copy of this conclusion with the given secondary problems instead of its own. */
   public Conclusion withSuppressed(List<String> problems) {
     return new Conclusion(
         outcome, verdict, message, problems, ended, phases, figures, isBrokenChecker);
   }
 
-  /** The same conclusion with these phases. */
+  /** Returns a copy of this conclusion with the given phase timings. */
   public Conclusion withPhases(List<Phase> measured) {
     return with(new NodeWork(measured, figures));
   }
 
-  /** The same conclusion with what the nodes tell of their work. */
+  /** Returns a copy of this conclusion with the given phase timings and node metrics. */
   public Conclusion with(NodeWork work) {
     return new Conclusion(
         outcome,
@@ -126,7 +132,7 @@ public record Conclusion(
         isBrokenChecker);
   }
 
-  /** The same conclusion with at most so many anomalies per verdict; says so if it leaves any. */
+  /** Returns a copy with at most this many anomalies per verdict, and a problem that says so. */
   Conclusion trimmed(int anomalies) {
     if (verdict.isEmpty()) {
       return this;

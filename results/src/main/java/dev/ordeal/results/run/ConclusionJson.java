@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Conclusions as plain data, and back. */
+/** Converts conclusions to and from plain JSON data. */
 final class ConclusionJson {
 
   private ConclusionJson() {}

@@ -3,16 +3,16 @@ package dev.ordeal.results.run;
 import java.util.Objects;
 
 /**
- * What a trial ran on.
+ * The environment in which a trial ran.
  *
  * @param java the version and vendor of the JVM
- * @param os the operating system: name, version, architecture
- * @param cores the processors that the JVM may use
+ * @param os the name, version and architecture of the operating system
+ * @param cores the number of processors available to the JVM
  * @param ordeal the version of Ordeal
  */
 public record Environment(String java, String os, int cores, String ordeal) {
 
-  /** This JVM's. */
+  /** Returns the environment of this JVM. */
   public static Environment here() {
     String version = Environment.class.getPackage().getImplementationVersion();
     return new Environment(

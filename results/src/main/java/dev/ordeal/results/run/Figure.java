@@ -1,14 +1,15 @@
 package dev.ordeal.results.run;
 
 /**
- * A number that nodes tell again and again, such as how many votes a leader got, as their logs say.
+ * A summary of a metric that nodes log repeatedly, such as the number of votes that a leader got.
  *
- * @param name as the nodes name it
- * @param whole what it is a part of, such as {@code 5 nodes}; empty if of nothing
- * @param times how often it was told
- * @param least the least of these numbers
- * @param mean their average
- * @param greatest the greatest of them
+ * @param name the name in the log lines
+ * @param whole the total that the value is a part of, such as {@code 5 nodes}; empty if there is
+ *     none
+ * @param times the number of samples
+ * @param least the minimum
+ * @param mean the mean
+ * @param greatest the maximum
  */
 public record Figure(
     String name, String whole, long times, double least, double mean, double greatest) {}

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Figures as plain data, and back. */
+/** Converts node metrics to and from plain JSON data. */
 final class FigureJson {
   private static final String FIELD = "figures";
 
@@ -22,7 +22,7 @@ final class FigureJson {
     return json;
   }
 
-  /** The figures of a conclusion; older ones have none. */
+  /** Reads the node metrics of a conclusion. Older conclusions have none. */
   static List<Figure> figures(JsonFields conclusion) {
     return conclusion.plain(FIELD) == null
         ? List.of()

@@ -9,12 +9,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sums up the figures in the logs of nodes: lines that end in {@code figure queue was 17} or {@code
- * figure votes was 3 of 5 nodes}, whatever stands before it. What is no such line is passed over,
- * as are figures beyond the first {@value #FIGURES}; one with another whole is another figure.
+ * Aggregates the metrics in node logs: lines that end in {@code figure queue was 17} or {@code
+ * figure votes was 3 of 5 nodes}. Other lines are ignored, and so are metrics beyond the first
+ * {@value #FIGURES}. The same name with a different total counts as a different metric.
  */
 final class FigureLog {
-  /** How many figures are told apart. */
+  /** The maximum number of distinct metrics. */
   static final int FIGURES = 64;
 
   private static final Pattern LINE =
@@ -43,7 +43,7 @@ final class FigureLog {
     }
   }
 
-  /** The figures, in order of their names. */
+  /** Returns the metrics, sorted by name. */
   List<Figure> figures() {
     var summed = new ArrayList<Figure>();
     found.forEach(

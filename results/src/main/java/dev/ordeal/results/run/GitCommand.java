@@ -9,25 +9,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What only git itself knows, since it takes its index, attributes and line endings to tell; a
- * machine without git is none the wiser.
+ * Runs git for facts that depend on its index, attributes and line-ending rules. Every method
+ * returns empty if git is not installed.
  */
 final class GitCommand {
   private static final int SECONDS = 5;
 
-  /** Where tests run in a git hook, these name the hook's repository, not that of the folder. */
+  /**
+   * Variables that point at the hook's repository when tests run in a git hook; they are removed.
+   */
   private static final String OF_A_HOOK = "GIT_(DIR|WORK_TREE|INDEX_FILE|PREFIX|COMMON_DIR)";
 
   private GitCommand() {}
 
-  /** Whether the repository around this folder has any of its files. */
+  /** Returns whether the enclosing repository tracks any file in this directory. */
   static Optional<Boolean> tracks(Path folder) {
     return answer(folder, "ls-files", "--error-unmatch", "--", ".");
   }
 
   /**
-   * Whether tracked files differ from the commit: in content, as a checkout, a copy or a container
-   * changes their times. Runs that somebody tracks are results, not source.
+   * Returns whether the content of tracked files differs from the commit. Modification times do not
+   * count, because a checkout, a copy or a container changes them. Tracked runs are excluded.
    */
   static Optional<Boolean> differs(Path top) {
     return answer(
@@ -43,7 +45,7 @@ final class GitCommand {
         .map(same -> !same);
   }
 
-  /** Yes for exit code 0, no for 1; any other, and a git that takes too long, is no answer. */
+  /** Returns true for exit code 0, false for 1, and empty for any other code or a timeout. */
   private static Optional<Boolean> answer(Path folder, String... question) {
     Process git = null;
     try {

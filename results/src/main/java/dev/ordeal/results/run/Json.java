@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** JSON text to plain data and back: strict, bounded in depth. */
+/** Converts between JSON text and plain data. Parsing is strict and limits the nesting depth. */
 public final class Json {
 
   private static final int MAX_DEPTH = 200;
 
   private Json() {}
 
-  /** What a text that should be JSON is not. */
+  /** Thrown when a text is not a valid JSON object. */
   public static final class BadJsonException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -27,18 +27,23 @@ public final class Json {
     }
   }
 
-  /** The object that a text says, as plain data. */
+  /**
+   * Parses a JSON object into plain data.
+   *
+   * @throws BadJsonException if the text is not a JSON object, or is nested more than 200 levels
+   *     deep
+   */
   public static Map<String, @Nullable Object> parse(String text) throws BadJsonException {
     try {
       return StrictJson.object(text, MAX_DEPTH);
     } catch (EOFException e) {
-      throw new BadJsonException("it ends too early; it was cut");
+      throw new BadJsonException("the JSON ends too early; the file is truncated");
     } catch (IOException | IllegalArgumentException e) {
       throw new BadJsonException(String.valueOf(e.getMessage()));
     }
   }
 
-  /** Plain data as indented JSON text with a line feed at its end. */
+  /** Formats plain data as indented JSON that ends with a line feed. */
   public static String print(@Nullable Object value) {
     var text = new StringWriter();
     try (var writer = new JsonWriter(text)) {
@@ -51,7 +56,9 @@ public final class Json {
     return text.append('\n').toString();
   }
 
-  /** Plain data as JSON on one line, in which there is no {@code <}: it can stand in HTML. */
+  /**
+   * Formats plain data as one line of JSON without {@code <}, so that it can be embedded in HTML.
+   */
   public static String printForHtml(@Nullable Object value) {
     var text = new StringWriter();
     try (var writer = new JsonWriter(text)) {
@@ -64,7 +71,7 @@ public final class Json {
     return text.toString();
   }
 
-  /** The value as plain data; what is none becomes its text. */
+  /** Converts a value to plain data, or to its string form if that is impossible. */
   static @Nullable Object plain(@Nullable Object value) {
     try {
       return PlainData.of(value);

@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a JSON object, by type; what does not fit is refused with the field's name. */
+/** Gives typed access to the fields of a JSON object. Errors name the offending field. */
 final class JsonFields {
   private final String path;
   private final Map<?, ?> values;
@@ -50,19 +50,19 @@ final class JsonFields {
   int count(String name) {
     long number = number(name);
     if (number < Integer.MIN_VALUE || number > Integer.MAX_VALUE) {
-      throw wrong(name, "a number of 32 bits");
+      throw wrong(name, "a 32-bit integer");
     }
     return (int) number;
   }
 
-  /** A place in a list of so many. */
+  /** Reads an optional index into a list of the given size. */
   Optional<Integer> maybePlace(String name, int size) {
     if (values.get(name) == null) {
       return Optional.empty();
     }
     int place = count(name);
     if (place < 0 || place >= size) {
-      throw wrong(name, "a place in a list of " + size);
+      throw wrong(name, "a valid index into a list of size " + size);
     }
     return Optional.of(place);
   }
@@ -90,7 +90,7 @@ final class JsonFields {
         return constant;
       }
     }
-    throw wrong(name, "one that this Ordeal knows");
+    throw wrong(name, "a value that this version of Ordeal knows");
   }
 
   JsonFields object(String name) {
@@ -132,7 +132,7 @@ final class JsonFields {
         map -> each.apply(new JsonFields(path + name + "[" + at[0]++ + "].", map)));
   }
 
-  /** The fields of the object in a field, each made into something by its name and value. */
+  /** Converts each field of the nested object {@code name} with the given function. */
   <T> Map<String, T> entries(String name, BiFunction<JsonFields, String, T> each) {
     JsonFields object = object(name);
     var made = new LinkedHashMap<String, T>();

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The lines of nodes' logs, as far as anybody looks for something in them: lines that are too long
- * are passed over, as is what comes after the first {@value #BYTES} bytes of a log.
+ * Reads node logs line by line, within limits. It skips overlong lines and everything after the
+ * first {@value #BYTES} bytes of a log.
  */
 final class LogLines {
   static final int BYTES = 256 << 20;
@@ -24,7 +24,7 @@ final class LogLines {
 
   private LogLines() {}
 
-  /** Hands over the lines of these nodes' logs in a run's folder, each with the node's name. */
+  /** Passes each log line of the given nodes to the consumer, together with the node's name. */
   static void read(Path run, List<String> nodes, BiConsumer<String, String> lines) {
     for (String node : nodes) {
       Path file = run.resolve(node + ".log");
@@ -34,7 +34,7 @@ final class LogLines {
     }
   }
 
-  /** A log that cannot be read says nothing: the verdict does not rest on it. */
+  /** An unreadable log only causes a warning, because the verdict does not depend on it. */
   private static void read(Path file, Consumer<String> lines) {
     try (var in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
       var line = new byte[LINE_BYTES];
@@ -51,11 +51,11 @@ final class LogLines {
       }
     } catch (IOException unreadable) {
       System.getLogger(LogLines.class.getName())
-          .log(System.Logger.Level.WARNING, "nothing is known of " + file + ": " + unreadable);
+          .log(System.Logger.Level.WARNING, "cannot read the node log " + file + ": " + unreadable);
     }
   }
 
-  /** Fills the buffer; answers how long the line is, be it longer, or nothing at the end. */
+  /** Fills the buffer and returns the full length of the line, or empty at the end of the input. */
   private static OptionalInt readLine(InputStream in, byte[] line) throws IOException {
     int length = 0;
     int next = in.read();

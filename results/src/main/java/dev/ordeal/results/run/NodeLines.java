@@ -12,9 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The lines of nodes' logs by the clock of their run, as far as they begin with a time: seconds
- * since the run began ({@code 1.250 elected}), as simulated nodes print them, or a time of the day
- * ({@code 2026-12-23T22:23:37.441Z elected}). What has none is as late as the line before it.
+ * Reads node logs and places their lines on the clock of the run. A line may begin with the seconds
+ * since the run began ({@code 1.250 elected}), as simulated nodes print them, or with a UTC
+ * timestamp ({@code 2026-12-23T22:23:37.441Z elected}). A line without a time gets that of the line
+ * before it.
  */
 public final class NodeLines {
   private static final Pattern SECONDS = Pattern.compile("(\\d{1,9}\\.\\d{1,9})\\s+(.*)");
@@ -25,18 +26,21 @@ public final class NodeLines {
   private NodeLines() {}
 
   /**
-   * A line.
+   * A log line with its time.
    *
-   * @param nanos since the run began; below 0 before that
-   * @param number its place among the lines of its node
-   * @param text what stands after the time
+   * @param nanos the nanoseconds since the run began; negative for earlier lines
+   * @param number its position among the lines of its node
+   * @param text the text after the time
    */
   public record Line(long nanos, long number, String text) {}
 
   /**
-   * Hands over the lines of these nodes' logs in a run's folder, with the nodes' names.
+   * Passes each log line of the given nodes to the consumer, together with the node's name. Lines
+   * before the first one with a time are skipped.
    *
-   * @param began when the run's clock began; if that is unknown, times of the day tell nothing
+   * @param run the run directory
+   * @param began the wall-clock time at which the history's clock started; if empty, UTC timestamps
+   *     are ignored
    */
   public static void read(
       Path run, List<String> nodes, Optional<Instant> began, BiConsumer<String, Line> lines) {

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What nodes tell of their work in their logs, which are read once for all of it.
+ * The phase timings and metrics that nodes reported in their logs.
  *
- * @param phases how long its phases took
- * @param figures what else they counted
+ * @param phases the duration of each phase of the nodes' work
+ * @param figures the other metrics
  */
 public record NodeWork(List<Phase> phases, List<Figure> figures) {
 
-  /** What the logs of these nodes in a run's folder tell. */
+  /** Reads the logs of the given nodes in a run directory, in one pass. */
   public static NodeWork in(Path run, List<String> nodes) {
     var phases = new PhaseLog();
     var figures = new FigureLog();

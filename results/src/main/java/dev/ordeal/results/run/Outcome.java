@@ -3,20 +3,22 @@ package dev.ordeal.results.run;
 import dev.ordeal.checkers.Verdict;
 import java.util.Locale;
 
-/** How a trial ended; only {@link #VALID} is green. */
+/** The outcome of a run. Only {@link #VALID} passes the test. */
 public enum Outcome {
-  /** The promise held, and the evidence shows that it was put to the test. */
+  /** The guarantee held, and the evidence shows that it was really tested. */
   VALID,
-  /** The promise is broken, and a witness shows it. */
+  /** The guarantee was violated, and a witness proves it. */
   INVALID,
-  /** Nobody can tell: evidence is missing, or a budget ran out. */
+  /**
+   * The run neither passed nor failed: evidence is missing, or the checker exhausted its budget.
+   */
   INCONCLUSIVE,
-  /** The cluster could not be brought up; nothing was put to the test. */
+  /** The cluster could not be started, so nothing was tested. */
   SETUP_FAILURE,
-  /** The harness, a client or a checker failed; the fault is not the system's. */
+  /** The harness, a client or a checker failed. This says nothing about the system under test. */
   HARNESS_FAILURE;
 
-  /** What a verdict comes to: a valid one with a gap in its evidence is inconclusive. */
+  /** Returns the outcome for a verdict. A valid verdict with an evidence gap is inconclusive. */
   public static Outcome of(Verdict verdict) {
     return switch (verdict.validity()) {
       case INVALID -> INVALID;
@@ -25,7 +27,7 @@ public enum Outcome {
     };
   }
 
-  /** Its name in files and tables: {@code setup-failure}. */
+  /** Returns the name used in files and tables, such as {@code setup-failure}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -6,23 +6,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A phase of the nodes' work, such as prepare or recovery, and how long it took, as their logs say.
+ * The timings that nodes logged for one phase of their work, such as prepare or recovery.
  *
- * @param name as the nodes name it
- * @param all what all nodes took together
- * @param nodes what each node took that went through it
+ * @param name the name in the log lines
+ * @param all the timings over all nodes
+ * @param nodes the timings of each node that logged the phase
  */
 public record Phase(String name, Times all, SortedMap<String, Times> nodes) {
 
-  /** Copies its parts. */
+  /** Creates a phase with a copy of the map. */
   public Phase {
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
   }
 
   /**
-   * How long it took, over all its times: median and p99 (nearest rank) to within 1 %.
+   * The distribution of a phase's duration. The median and p99 (nearest rank) are accurate to 1 %.
    *
-   * @param count how often it was gone through
+   * @param count the number of samples
    */
   public record Times(long count, Duration median, Duration p99, Duration max) {}
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Phases as plain data, times in nanoseconds, and back. */
+/** Converts phase timings to and from plain JSON data, with times in nanoseconds. */
 final class PhaseJson {
   private static final String FIELD = "phases";
 
@@ -35,7 +35,7 @@ final class PhaseJson {
     return json;
   }
 
-  /** The phases of a conclusion; older ones have none. */
+  /** Reads the phase timings of a conclusion. Older conclusions have none. */
   static List<Phase> phases(JsonFields conclusion) {
     return conclusion.maybeObject(FIELD).isEmpty()
         ? List.of()

@@ -11,21 +11,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sums up the phases in the logs of nodes: lines that end in {@code phase prepare took 12.345ms},
- * whatever stands before it. The unit is ns, us, ms or s.
+ * Aggregates the phase timings in node logs: lines that end in {@code phase prepare took 12.345ms}.
+ * The unit is ns, us, ms or s.
  *
- * <p>Whoever prints them may print what he likes: what is no such line is passed over, as is a line
- * that is too long, a phase beyond the first {@value #PHASES} names, and what comes after the first
- * {@value #BYTES} bytes of a log.
+ * <p>Logs are untrusted. Other lines and overlong lines are ignored, and so are phases beyond the
+ * first {@value #PHASES} names and everything after the first {@value #BYTES} bytes of a log.
  */
 public final class PhaseLog {
-  /** How many names of phases are told apart. */
+  /** The maximum number of distinct phase names. */
   public static final int PHASES = 64;
 
-  /** How much of each log is read. */
+  /** The maximum number of bytes that are read from each log. */
   public static final int BYTES = LogLines.BYTES;
 
-  /** How long a line may be. */
+  /** The maximum length of a log line, in bytes. */
   public static final int LINE_BYTES = LogLines.LINE_BYTES;
 
   private static final Pattern LINE =
@@ -45,7 +44,9 @@ public final class PhaseLog {
 
   PhaseLog() {}
 
-  /** The phases in the logs of these nodes in a run's folder, in order of their names. */
+  /**
+   * Returns the phase timings in the logs of the given nodes in a run directory, sorted by name.
+   */
   public static List<Phase> in(Path run, List<String> nodes) {
     return NodeWork.in(run, nodes).phases();
   }

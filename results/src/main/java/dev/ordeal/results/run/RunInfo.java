@@ -10,23 +10,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How a run was set up: what is needed to read it, to check it again and to run it again.
+ * The setup of a run: everything needed to read, recheck and reproduce it.
  *
  * @param trial the name of the trial
- * @param started when
- * @param seed what everything random was drawn from
+ * @param started the time at which the run started
+ * @param seed the seed of all random choices
  * @param workload the name of the workload
- * @param checker the name under which its checker is found again
- * @param cluster what the trial ran against
- * @param concurrency how many clients ran at once
- * @param timeLimit how long clients were to run before recovery
- * @param faults which faults it met
- * @param expected which operations must have succeeded when
+ * @param checker the name under which the checker can be looked up
+ * @param cluster the cluster that the trial ran against
+ * @param concurrency the number of concurrent clients
+ * @param timeLimit the duration of the main phase, before the final heal
+ * @param faults the fault plan
+ * @param expected the operations that must succeed, and when
  * @param options the trial's options, by name
- * @param commit which source it ran, if that could be told
- * @param environment what it ran on
- * @param again the command line that runs it again
- * @param began when its clock began, that of the history, if nodes that tell the time of the day
+ * @param commit the commit of the source, if known
+ * @param environment the JVM and the machine
+ * @param again the command that reproduces the run
+ * @param began the wall-clock time at which the history's clock started, if timestamps in node logs
  *     can be compared with it
  */
 public record RunInfo(
@@ -46,12 +46,12 @@ public record RunInfo(
     String again,
     Optional<Instant> began) {
 
-  /** Copies its parts. */
+  /** Creates a run setup with a sorted copy of the options. */
   public RunInfo {
     options = Collections.unmodifiableMap(new TreeMap<>(options));
   }
 
-  /** A run of which nobody knows when its clock began. */
+  /** Creates a run setup for which the start of the history's clock is unknown. */
   public RunInfo(
       String trial,
       Instant started,
@@ -85,7 +85,7 @@ public record RunInfo(
         Optional.empty());
   }
 
-  /** The same run, whose clock began then. */
+  /** Returns a copy with the given wall-clock time as the start of the history's clock. */
   public RunInfo began(Instant time) {
     return new RunInfo(
         trial,
@@ -105,12 +105,16 @@ public record RunInfo(
         Optional.of(time));
   }
 
-  /** What is known of a history that no trial recorded: the name of its file. */
+  /** Returns a placeholder setup for a history file that no trial recorded. */
   public static RunInfo ofFile(String name, Instant judged) {
     return ofFile(name, judged, Map.of());
   }
 
-  /** The same, where the names of what its nemesis did tell which faults it met. */
+  /**
+   * Returns a placeholder setup for a history file with known fault kinds.
+   *
+   * @param faultKinds maps each function that injects a fault to the function that heals it
+   */
   public static RunInfo ofFile(String name, Instant judged, Map<String, String> faultKinds) {
     return new RunInfo(
         name,
@@ -130,41 +134,41 @@ public record RunInfo(
   }
 
   /**
-   * What a trial ran against.
+   * The cluster that a trial ran against.
    *
    * @param backend {@code simulated}, {@code processes} or {@code containers}
-   * @param description one line on what the backend started
+   * @param description a one-line description of what the backend started
    * @param nodes the names of the nodes
-   * @param clientsAt the names of those that clients connect to: process p to the one at p modulo
+   * @param clientsAt the nodes that clients connect to; process p uses the one at index p modulo
    *     their number
    */
   public record ClusterInfo(
       String backend, String description, List<String> nodes, List<String> clientsAt) {
-    /** Copies its parts. */
+    /** Creates a cluster description with copies of the lists. */
     public ClusterInfo {
       nodes = List.copyOf(nodes);
       clientsAt = List.copyOf(clientsAt);
     }
 
-    /** A cluster whose clients connect to all nodes. */
+    /** Creates the description of a cluster whose clients connect to all nodes. */
     public ClusterInfo(String backend, String description, List<String> nodes) {
       this(backend, description, nodes, nodes);
     }
   }
 
   /**
-   * Which faults a trial met.
+   * The fault plan of a trial.
    *
-   * @param plan the plan in words
-   * @param kinds for each function that injects a fault, the function that heals it
+   * @param plan the plan as text
+   * @param kinds maps each function that injects a fault to the function that heals it
    */
   public record Faults(String plan, Map<String, String> kinds) {
-    /** Copies its parts. */
+    /** Creates a fault description with a sorted copy of the map. */
     public Faults {
       kinds = Collections.unmodifiableMap(new TreeMap<>(kinds));
     }
 
-    /** No faults. */
+    /** Returns the description of a trial without faults. */
     public static Faults none() {
       return new Faults("none", Map.of());
     }

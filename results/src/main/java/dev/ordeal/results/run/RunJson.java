@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The files {@code run.json} and {@code verdict.json}: their form, and reading strangers' ones. */
+/**
+ * Writes and reads {@code run.json} and {@code verdict.json}. Files that are read may be untrusted.
+ */
 public final class RunJson {
-  /** The version of the run folder. Since version 2, the ops of the nemesis may overlap. */
+  /** The format version of the run directory. Since version 2, nemesis ops may overlap. */
   static final int VERSION = 2;
 
   private static final int INFO_BYTES = 4 << 20;
@@ -24,12 +26,15 @@ public final class RunJson {
 
   private RunJson() {}
 
-  /** The text of {@code run.json}. */
+  /** Returns the content of {@code run.json}. */
   public static String print(RunInfo info) {
     return Json.print(plain(info));
   }
 
-  /** The text of {@code verdict.json}; leaves out anomalies beyond what is read again. */
+  /**
+   * Returns the content of {@code verdict.json}. If it would be too large to read back, only the
+   * first 100 anomalies are kept.
+   */
   public static String print(Conclusion conclusion) {
     String text = Json.print(ConclusionJson.plain(conclusion));
     if (text.length() <= CONCLUSION_BYTES / 4) {
@@ -41,7 +46,8 @@ public final class RunJson {
   /**
    * Reads {@code run.json}.
    *
-   * @throws CorruptRunException if it is missing, not JSON, too long, or lacks what it must say
+   * @throws CorruptRunException if the file is missing, too long or not JSON, or lacks a required
+   *     field
    */
   public static RunInfo readInfo(Path file) {
     return read(file, INFO_BYTES, RunJson::info);
@@ -50,7 +56,8 @@ public final class RunJson {
   /**
    * Reads {@code verdict.json}.
    *
-   * @throws CorruptRunException if it is missing, not JSON, too long, or lacks what it must say
+   * @throws CorruptRunException if the file is missing, too long or not JSON, or lacks a required
+   *     field
    */
   public static Conclusion readConclusion(Path file) {
     return read(file, CONCLUSION_BYTES, ConclusionJson::conclusion);
@@ -67,7 +74,7 @@ public final class RunJson {
     }
   }
 
-  /** What {@code run.json} says, as plain data. */
+  /** Returns the content of {@code run.json} as plain data. */
   public static Map<String, @Nullable Object> plain(RunInfo info) {
     var json = new LinkedHashMap<String, @Nullable Object>();
     json.put("version", VERSION);
@@ -104,7 +111,7 @@ public final class RunJson {
     return json;
   }
 
-  /** What {@code verdict.json} says, as plain data. */
+  /** Returns the content of {@code verdict.json} as plain data. */
   public static Map<String, @Nullable Object> plain(Conclusion conclusion) {
     return ConclusionJson.plain(conclusion);
   }

@@ -5,17 +5,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A run of a store in a few words.
+ * A one-line summary of a stored run.
  *
- * @param trial the name of its trial's folder
- * @param time the name of its own
- * @param outcome also {@code incomplete}, {@code corrupt}, {@code unfinished} or {@code empty}
- * @param seed if it can be read
- * @param operations how many there were, if that can be told
- * @param faults how many were injected
- * @param length from its start to its verdict; empty if it has none
- * @param anomaly the name of the first one; empty if there is none
- * @param again the command that runs it again; empty if it is unknown
+ * @param trial the name of the trial's directory
+ * @param time the name of the run's directory
+ * @param outcome an {@linkplain Outcome#word outcome}, or {@code incomplete}, {@code corrupt},
+ *     {@code unfinished} or {@code empty}
+ * @param seed the seed, if it can be read
+ * @param operations the number of operations, if known
+ * @param faults the number of injected faults, if known
+ * @param length the time from the start to the verdict; empty if there is no verdict
+ * @param anomaly the name of the first anomaly; empty if there is none
+ * @param again the command that reproduces the run; empty if unknown
  */
 public record RunSummary(
     String trial,

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts times in buckets that are at most 1/128 of their time wide, so that what it holds does not
- * grow with how many there are: below 128 ns one for each, then 128 for each doubling.
+ * A histogram of durations with bounded memory. Each bucket is at most 1/128 of its value wide:
+ * there is one per nanosecond below 128 ns, and then 128 per power of two.
  */
 final class TimeTally {
   private static final int BITS = 7;
@@ -27,7 +27,7 @@ final class TimeTally {
     return new Times(count, quantile(50), quantile(99), Duration.ofNanos(max));
   }
 
-  /** By nearest rank: the least bucket below whose end that share of the times lies. */
+  /** Returns a percentile by nearest rank, as the upper bound of its bucket. */
   private Duration quantile(int percent) {
     long rank = Math.max(1, (count * percent + 99) / 100);
     long seen = 0;
@@ -45,7 +45,7 @@ final class TimeTally {
     return doublings * WIDTH + (int) (nanos >> doublings);
   }
 
-  /** The longest time of a bucket. */
+  /** Returns the upper bound of a bucket. */
   private static long last(int bucket) {
     int doublings = Math.max(0, bucket / WIDTH - 1);
     return ((long) (bucket - doublings * WIDTH) + 1 << doublings) - 1;

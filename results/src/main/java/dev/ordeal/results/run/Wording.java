@@ -10,33 +10,33 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How a history says what its checker knows by other names. A run keeps it among its options, so
- * that its history can be judged again.
+ * Maps the function names of a history to those that its checker expects. A run stores the mapping
+ * in its options, so that its history can be rechecked.
  *
- * @param renamed for each function of the history the one that is meant
- * @param ignored the functions that do not matter
+ * @param renamed maps a function name in the history to the checker's name for it
+ * @param ignored the functions whose operations the checker ignores
  */
 public record Wording(Map<String, String> renamed, Set<String> ignored) {
   private static final String RENAME = "rename ";
   private static final String IGNORE = "ignore ";
 
-  /** Copies its parts, in their order. */
+  /** Creates a mapping with order-preserving copies of its arguments. */
   public Wording {
     renamed = Collections.unmodifiableMap(new LinkedHashMap<>(renamed));
     ignored = Collections.unmodifiableSet(new LinkedHashSet<>(ignored));
   }
 
-  /** What somebody asked for. */
+  /** Returns a mapping with the given renamed and ignored functions. */
   public static Wording of(Map<String, String> renamed, Collection<String> ignored) {
     return new Wording(renamed, new LinkedHashSet<>(ignored));
   }
 
-  /** That of a checker which was told already. */
+  /** Returns the mapping that a checker's vocabulary already has. */
   public static Wording of(Vocabulary vocabulary) {
     return new Wording(vocabulary.renamed(), vocabulary.ignored());
   }
 
-  /** That among the options of a run. */
+  /** Returns the mapping that is stored in the options of a run. */
   public static Wording among(Map<String, String> options) {
     var renamed = new LinkedHashMap<String, String>();
     var ignored = new LinkedHashSet<String>();
@@ -51,7 +51,7 @@ public record Wording(Map<String, String> renamed, Set<String> ignored) {
     return new Wording(renamed, ignored);
   }
 
-  /** As options of a run. */
+  /** Returns this mapping as options of a run. */
   public Map<String, String> options() {
     var options = new LinkedHashMap<String, String>();
     renamed.forEach((from, to) -> options.put(RENAME + from, to));
@@ -59,7 +59,7 @@ public record Wording(Map<String, String> renamed, Set<String> ignored) {
     return options;
   }
 
-  /** The same checker, of histories that are worded so. */
+  /** Returns a checker that applies this mapping and then delegates to the given checker. */
   public Checker on(Checker checker) {
     Checker told = checker;
     for (var name : renamed.entrySet()) {

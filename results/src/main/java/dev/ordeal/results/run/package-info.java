@@ -1,4 +1,6 @@
-/** What is stored of a run beside its history: how it was set up, and how it ended. */
+/**
+ * The data stored with a run's history: its setup, its conclusion and the metrics from node logs.
+ */
 @NullMarked
 package dev.ordeal.results.run;
 

@@ -132,7 +132,7 @@ class CausesTest {
         StoredRun.open(stored(FAILED, Conclusion.of(verdict, Samples.END)))
             .conclusion()
             .orElseThrow();
-    assertThat(EvidenceText.cures(read.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME))
+    assertThat(EvidenceText.hints(read.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME))
         .containsExactly("give the workload a final generator");
   }
 
@@ -142,10 +142,10 @@ class CausesTest {
     Path json = stored(FAILED, judged).resolve("verdict.json");
     Files.writeString(json, Files.readString(json).replace("gap_causes", "unknown_field"));
     Conclusion read = StoredRun.open(json.getParent()).conclusion().orElseThrow();
-    assertThat(EvidenceText.cures(read.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME))
+    assertThat(EvidenceText.hints(read.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME))
         .isNotEmpty()
         .isEqualTo(
-            EvidenceText.cures(judged.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME));
+            EvidenceText.hints(judged.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME));
   }
 
   @ParameterizedTest

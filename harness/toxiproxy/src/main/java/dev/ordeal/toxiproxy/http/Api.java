@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What every path of the API does. Decoding and looking up listen addresses happen on the caller's
- * thread; each change is one task of the loop, so no other call sees it half done.
+ * Implements the endpoints of the Toxiproxy API. Requests are decoded and listen addresses are
+ * resolved on the caller's thread. Each change runs as one task on the event loop, so it is atomic.
  */
 public final class Api {
   private static final Logger LOG = System.getLogger(Api.class.getName());
 
-  /** The version of the original whose API this is: clients compare it. */
+  /** The version of Toxiproxy whose API is implemented. Clients check it. */
   public static final String VERSION = "2.12.0";
 
   private final Calls calls;
@@ -30,7 +30,9 @@ public final class Api {
   private final RequestIds ids = new RequestIds();
   private final Router router = new Router();
 
-  /** The API of these proxies; with a page of metrics where some are wanted. */
+  /**
+   * Creates the API for the given proxies. It serves {@code /metrics} only if metrics are enabled.
+   */
   public Api(Calls calls, Proxies proxies, Metrics metrics) {
     this.calls = calls;
     this.proxies = proxies;
@@ -59,7 +61,7 @@ public final class Api {
     router.on(method, pattern, (request, names) -> guarded(request, names, handler));
   }
 
-  /** Answers one request; whatever goes wrong becomes an answer too. */
+  /** Handles one request. Every failure is converted to an error response. */
   Response answer(Request request) {
     return router.answer(request);
   }
@@ -73,7 +75,7 @@ public final class Api {
       return Response.plain(403, "User agent not allowed");
     }
     if (request.header("origin").isPresent()) {
-      // Only browsers send one: a page whose name was rebound to this address may spoof the agent.
+      // Only browsers send Origin. After DNS rebinding, a web page could spoof the user agent.
       return Response.plain(403, "Origin not allowed");
     }
     try {
@@ -81,7 +83,7 @@ public final class Api {
     } catch (Refusal refusal) {
       return refusal.status() == 503 ? Response.empty(503) : Response.refused(refusal);
     } catch (RuntimeException e) {
-      LOG.log(Level.ERROR, "a call of the API failed", e);
+      LOG.log(Level.ERROR, "an API call failed", e);
       return Response.refused(new Refusal(500, "the server failed: " + e));
     }
   }
@@ -197,9 +199,9 @@ public final class Api {
   }
 
   /**
-   * Creates the proxies of a configuration: the same JSON as for {@code POST /populate}.
+   * Creates the proxies of a configuration, given as the JSON body of {@code POST /populate}.
    *
-   * @throws Refusal for the first that cannot be had; those before it stay
+   * @throws Refusal for the first proxy that cannot be created; the earlier ones remain
    */
   public void populate(byte[] config) {
     List<ProxySpec> specs = Json.proxies(config);
@@ -207,7 +209,7 @@ public final class Api {
     specs.forEach(this::populate);
   }
 
-  /** Nothing is created if one of them cannot be. */
+  /** Validates all proxies before any of them is created. */
   private static void check(List<ProxySpec> specs) {
     for (int i = 0; i < specs.size(); i++) {
       required(specs.get(i), " at proxy " + (i + 1));

@@ -21,19 +21,21 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What the original cannot do, under paths that it does not have: all begin with {@code /ordeal/}.
+ * Implements Ordeal's extensions of the Toxiproxy API, all under {@code /ordeal/}.
  *
  * <ul>
- *   <li>{@code GET /ordeal/proxies}: all proxies with connect fault, kept ends and open connections
- *   <li>{@code POST /ordeal/change}: an array of proxies that all change or none: name, listen,
- *       upstream, enabled, toxics (all of them), connect, delay, keep_ends
- *   <li>{@code GET /ordeal/connections} and {@code GET /ordeal/proxies/{p}/connections}: who is
- *       connected, with bytes received, sent and held by direction
- *   <li>{@code POST /ordeal/proxies/{p}/reset}: resets all its connections now (RST)
- *   <li>{@code GET /ordeal/traffic}: when each proxy was last used, by direction, and what time it
- *       is; {@code POST /ordeal/probes}: an array of the ports from which clients connect that only
- *       probe, from now on, which is no use
- *   <li>{@code GET /ordeal/events?since=N}: what has happened after event N
+ *   <li>{@code GET /ordeal/proxies} lists the proxies with their connect fault, keep_ends setting
+ *       and number of open connections.
+ *   <li>{@code POST /ordeal/change} atomically applies an array of proxy changes with the fields
+ *       name, listen, upstream, enabled, toxics (the complete list), connect, delay and keep_ends.
+ *   <li>{@code GET /ordeal/connections} and {@code GET /ordeal/proxies/{p}/connections} list the
+ *       open connections, with the bytes received, sent and buffered in each direction.
+ *   <li>{@code POST /ordeal/proxies/{p}/reset} resets all connections of a proxy (RST).
+ *   <li>{@code GET /ordeal/traffic} returns the current time, and when each proxy was last used in
+ *       each direction.
+ *   <li>{@code POST /ordeal/probes} sets the source ports of probes, whose connections do not count
+ *       as use.
+ *   <li>{@code GET /ordeal/events?since=N} lists the events after event N.
  * </ul>
  */
 final class BeyondApi {
@@ -86,7 +88,7 @@ final class BeyondApi {
 
   private static Duration millis(long value) {
     if (value > Duration.ofDays(365).toMillis()) {
-      throw Refusal.badRequest("delay must be at most a year of milliseconds, was " + value);
+      throw Refusal.badRequest("delay must be at most one year, in milliseconds, but was " + value);
     }
     return Duration.ofMillis(value);
   }
@@ -119,9 +121,9 @@ final class BeyondApi {
 
   private Response probes(Request request) {
     Set<Integer> ports = new HashSet<>();
-    for (long port : Fields.wholes("the ports of probes", Json.firstValue(request.body()))) {
+    for (long port : Fields.wholes("the probe ports", Json.firstValue(request.body()))) {
       if (port < 1 || port > 65_535) {
-        throw Refusal.badRequest("a port lies between 1 and 65535, not at " + port);
+        throw Refusal.badRequest("a probe port must be from 1 to 65535, but was " + port);
       }
       ports.add((int) port);
     }
@@ -138,7 +140,7 @@ final class BeyondApi {
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException e) {
-      throw Refusal.badRequest("since must be the number of an event, was " + text);
+      throw Refusal.badRequest("since must be the sequence number of an event, but was " + text);
     }
   }
 

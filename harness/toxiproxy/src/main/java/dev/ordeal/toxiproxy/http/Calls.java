@@ -6,25 +6,26 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** Runs what the API does on the loop, each call as one task, and waits for its answer. */
+/** Runs each API call as one task on the event loop, and waits for its result. */
 public final class Calls {
-  private static final Duration PATIENCE = Duration.ofSeconds(25);
+  private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
   private final EventLoop loop;
 
-  /** Calls to this loop. */
+  /** Creates an executor of calls on the given event loop. */
   public Calls(EventLoop loop) {
     this.loop = loop;
   }
 
   /**
-   * Runs a task and answers what it does.
+   * Runs a task on the event loop and returns its result. An exception of the task is rethrown.
    *
-   * @throws Refusal 503 when the loop does not come to it, or what the task throws
+   * @throws Refusal with status 503 if the task does not finish within 25 seconds, or the caller is
+   *     interrupted
    */
   public <T> T call(Supplier<T> task) {
     try {
-      return loop.call(task, PATIENCE);
+      return loop.call(task, TIMEOUT);
     } catch (TimeoutException e) {
       throw new Refusal(503, "the server is too busy");
     } catch (InterruptedException e) {
@@ -33,7 +34,7 @@ public final class Calls {
     }
   }
 
-  /** The same for a task without an answer. */
+  /** Runs a task without a result on the event loop, and waits until it has finished. */
   public void run(Runnable task) {
     call(
         () -> {

@@ -16,9 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * A small HTTP/1.1 server, one daemon thread per kept connection, since a control plane has few.
- * Why not the JDK's: on JDK 17 that one needs a system property, set before its classes load, to
- * answer a POST in less than 44 ms, and a library has no business setting one.
+ * A small HTTP/1.1 server with one daemon thread per connection, which is enough for a control API.
+ * The JDK's server is not used because on JDK 17 it takes 44 ms to respond to a POST unless a
+ * system property is set before its classes load, and a library should not set system properties.
  */
 public final class HttpServer implements AutoCloseable {
   private static final Logger LOG = System.getLogger(HttpServer.class.getName());
@@ -40,9 +40,9 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
-   * Listens.
+   * Starts a server that serves the API on the given address.
    *
-   * @throws IOException when the address cannot be had
+   * @throws IOException if the address cannot be bound
    */
   public static HttpServer start(InetSocketAddress address, Api api) throws IOException {
     ServerSocket socket = new ServerSocket();
@@ -58,12 +58,12 @@ public final class HttpServer implements AutoCloseable {
     return server;
   }
 
-  /** Where it listens. */
+  /** Returns the address on which the server listens. */
   public InetSocketAddress address() {
     return new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
   }
 
-  /** Hangs up on every client and ends every thread; waits until they have ended. */
+  /** Closes all client connections, and waits for the server's threads to end. */
   @Override
   public void close() {
     closed = true;
@@ -79,7 +79,7 @@ public final class HttpServer implements AutoCloseable {
         serve(server.accept());
       } catch (IOException e) {
         if (!closed) {
-          LOG.log(Level.WARNING, "the API cannot accept: {0}", e.getMessage());
+          LOG.log(Level.WARNING, "the API server cannot accept a connection: {0}", e.getMessage());
           rest();
         }
       }
@@ -115,9 +115,9 @@ public final class HttpServer implements AutoCloseable {
         out.write(exchange.response().encode(keepAlive));
       }
     } catch (SocketTimeoutException e) {
-      LOG.log(Level.DEBUG, "an API client fell silent");
+      LOG.log(Level.DEBUG, "an API client timed out");
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "an API client went away: {0}", e.getMessage());
+      LOG.log(Level.DEBUG, "an API client disconnected: {0}", e.getMessage());
     } finally {
       connections.remove(client);
     }

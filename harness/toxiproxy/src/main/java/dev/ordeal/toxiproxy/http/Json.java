@@ -22,14 +22,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The JSON of the API: requests decoded, views encoded. */
+/** Decodes the JSON requests of the API and encodes its responses. */
 final class Json {
   private static final Logger LOG = System.getLogger(Json.class.getName());
 
-  /** Unlike JsonParser, it leaves a reader as strict as it is. */
+  /** Used instead of JsonParser, which would make the reader lenient. */
   private static final TypeAdapter<JsonElement> ANY = new Gson().getAdapter(JsonElement.class);
 
-  /** What the original tells of itself, its Logger, comes back in files that were saved from it. */
+  /**
+   * Includes Logger, which Toxiproxy returns with each proxy and so appears in saved
+   * configurations.
+   */
   private static final List<String> PROXY_FIELDS =
       List.of("name", "listen", "upstream", "enabled", "toxics", "Logger");
 
@@ -38,14 +41,15 @@ final class Json {
 
   private Json() {}
 
-  /** A proxy that is to be created, with the toxics that it is to have. */
+  /** Decodes a request to create a proxy, including its toxics. */
   static ProxySpec newProxy(byte[] body) {
     return newProxy(Fields.of("the body", firstValue(body)));
   }
 
   /**
-   * What is to change of a proxy. Its toxics are not read: clients send the whole proxy as they
-   * once saw it, to enable it, say, and would bring back toxics that were removed since.
+   * Decodes a request to update a proxy. Toxics are ignored: to enable a proxy, for example,
+   * clients send it back as they last saw it, which would restore toxics that have since been
+   * removed.
    */
   static ProxySpec proxy(byte[] body) {
     return proxy(Fields.of("the body", firstValue(body)), List.of());
@@ -74,7 +78,7 @@ final class Json {
     }
     List<String> unread = fields.others(PROXY_FIELDS);
     if (!unread.isEmpty()) {
-      LOG.log(Level.WARNING, "a proxy has no field {0}: passed over", String.join(", ", unread));
+      LOG.log(Level.WARNING, "ignoring unknown proxy fields: {0}", String.join(", ", unread));
     }
     return proxy(fields, toxics);
   }
@@ -101,7 +105,7 @@ final class Json {
         fields.object("attributes"));
   }
 
-  /** Go's decoder takes the first value and leaves whatever follows unread. */
+  /** Parses the first JSON value and ignores the rest of the body, as Go's decoder does. */
   static JsonElement firstValue(byte[] body) {
     String text = new String(body, StandardCharsets.UTF_8);
     if (text.isBlank()) {
@@ -122,7 +126,7 @@ final class Json {
     return object;
   }
 
-  /** Null where there is none, as Go encodes a slice that was never made. */
+  /** Encodes an empty list as null, as Go encodes a nil slice. */
   static JsonElement encodeDone(List<ProxyView> proxies) {
     if (proxies.isEmpty()) {
       return JsonNull.INSTANCE;
@@ -160,7 +164,7 @@ final class Json {
     return object;
   }
 
-  /** 1 and not 1.0, as Go prints it. */
+  /** Returns a whole number without a fraction (1, not 1.0), as Go prints it. */
   private static Number shortest(float toxicity) {
     if (toxicity == Math.rint(toxicity)) {
       return (long) toxicity;

@@ -2,7 +2,7 @@ package dev.ordeal.toxiproxy.http;
 
 import java.io.IOException;
 
-/** What came is not a request of HTTP/1.1, or larger than any this server takes. */
+/** Thrown when a request is not valid HTTP/1.1, or exceeds the server's size limits. */
 final class MalformedRequestException extends IOException {
   private static final long serialVersionUID = 1L;
 

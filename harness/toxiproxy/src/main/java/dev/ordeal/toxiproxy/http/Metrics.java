@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * The page of metrics, in the text format of Prometheus (version 0.0.4): the bytes of every proxy
- * under the names of the original, and what this Java machine uses.
+ * Renders {@code /metrics} in the Prometheus text format (version 0.0.4): the byte counters of each
+ * proxy under Toxiproxy's metric names, and the resource usage of this JVM.
  */
 public final class Metrics {
   private static final String BYTES_IN = "toxiproxy_proxy_received_bytes_total";
@@ -21,7 +21,7 @@ public final class Metrics {
   private final boolean ofProxies;
   private final boolean ofRuntime;
 
-  /** A page with either part, both or none. */
+  /** Creates a metrics page with proxy metrics, JVM metrics, both or neither. */
   public Metrics(Calls calls, Traffic traffic, boolean ofProxies, boolean ofRuntime) {
     this.calls = calls;
     this.traffic = traffic;
@@ -29,7 +29,7 @@ public final class Metrics {
     this.ofRuntime = ofRuntime;
   }
 
-  /** Whether there is a page at all. */
+  /** Returns whether any metrics are enabled. */
   boolean any() {
     return ofProxies || ofRuntime;
   }

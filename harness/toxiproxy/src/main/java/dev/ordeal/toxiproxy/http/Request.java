@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One HTTP request, read whole.
+ * A completely read HTTP request.
  *
- * @param path percent-decoded, without the query
- * @param query what follows the question mark, as it is
- * @param headers by name in lower case
+ * @param path the percent-decoded path, without the query
+ * @param query the raw text after the question mark
+ * @param headers the headers by lower-case name
  */
 record Request(
     String method,
@@ -17,7 +17,7 @@ record Request(
     Map<String, String> headers,
     byte[] body,
     boolean keepAlive) {
-  /** The value of a parameter of the query. */
+  /** Returns the value of a query parameter. */
   Optional<String> parameter(String name) {
     for (String pair : query.split("&")) {
       if (pair.startsWith(name + "=")) {

@@ -2,7 +2,7 @@ package dev.ordeal.toxiproxy.http;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Twenty characters per request: ten that tell one server from another, ten that count. */
+/** Generates request ids of 20 characters: ten identify the server, and ten are a counter. */
 final class RequestIds {
   private static final int RADIX = 32;
   private static final long FIRST_OF_TEN_DIGITS = 1L << 45;

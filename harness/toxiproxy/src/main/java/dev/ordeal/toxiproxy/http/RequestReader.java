@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the requests of one connection: HTTP/1.1 (RFC 9112) with bodies by length or in chunks. A
- * request with neither has no body; that is how toxiproxy-java resets.
+ * Reads the HTTP/1.1 (RFC 9112) requests of one connection. A body has a Content-Length or is
+ * chunked. A request with neither, such as the reset call of toxiproxy-java, has no body.
  */
 final class RequestReader {
   private static final int MAX_HEAD = 64 * 1024;
@@ -30,7 +30,7 @@ final class RequestReader {
     this.out = out;
   }
 
-  /** The first line of the next request; absent when the client has gone. */
+  /** Reads the request line of the next request; empty if the client has disconnected. */
   Optional<String> firstLine() throws IOException {
     headLeft = MAX_HEAD;
     try {
@@ -41,11 +41,11 @@ final class RequestReader {
     }
   }
 
-  /** The rest of the request whose first line is given. */
+  /** Reads the headers and the body that follow the given request line. */
   Request rest(String firstLine) throws IOException {
     String[] parts = firstLine.split(" ", -1);
     if (parts.length != 3 || !parts[2].startsWith("HTTP/1.")) {
-      throw new MalformedRequestException("not a request line of HTTP/1.1");
+      throw new MalformedRequestException("not an HTTP/1.1 request line");
     }
     Map<String, String> headers = headers();
     String connection = headers.getOrDefault("connection", "").toLowerCase(Locale.ROOT);
@@ -116,15 +116,15 @@ final class RequestReader {
         return size;
       }
     } catch (NumberFormatException e) {
-      // Falls through: as wrong as a size out of range.
+      // Reported below, like a size that is out of range.
     }
-    throw new MalformedRequestException("a body of no acceptable size: " + digits);
+    throw new MalformedRequestException("the body size is invalid or exceeds 16 MiB: " + digits);
   }
 
   private byte[] exactly(int size) throws IOException {
     byte[] bytes = in.readNBytes(size);
     if (bytes.length < size) {
-      throw new EOFException("the client left in the middle of a body");
+      throw new EOFException("the client disconnected in the middle of a body");
     }
     return bytes;
   }
@@ -133,10 +133,10 @@ final class RequestReader {
     StringBuilder line = new StringBuilder(64);
     for (int b = in.read(); b != '\n'; b = in.read()) {
       if (b < 0) {
-        throw new EOFException("the client left");
+        throw new EOFException("the client disconnected");
       }
       if (--headLeft < 0) {
-        throw new MalformedRequestException("a head of more than " + MAX_HEAD + " bytes");
+        throw new MalformedRequestException("the request headers exceed " + MAX_HEAD + " bytes");
       }
       line.append((char) b);
     }
@@ -166,6 +166,6 @@ final class RequestReader {
         return high << 4 | low;
       }
     }
-    throw new MalformedRequestException("a broken % escape in " + raw);
+    throw new MalformedRequestException("invalid % escape in " + raw);
   }
 }

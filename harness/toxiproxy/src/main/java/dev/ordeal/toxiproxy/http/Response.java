@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** One HTTP answer. */
+/** An HTTP response. */
 record Response(int status, Map<String, String> headers, byte[] body) {
   private static final Map<Integer, String> REASONS =
       Map.ofEntries(
@@ -32,7 +32,7 @@ record Response(int status, Map<String, String> headers, byte[] body) {
     return new Response(status, Map.of("Content-Type", "application/json"), bytes(body.toString()));
   }
 
-  /** Go's http.Error: the text with a newline, never to be sniffed for another type. */
+  /** Returns a plain-text response like Go's http.Error: a trailing newline and nosniff. */
   static Response plain(int status, String text) {
     return new Response(
         status,
@@ -57,7 +57,7 @@ record Response(int status, Map<String, String> headers, byte[] body) {
     return new Response(status, more, body);
   }
 
-  /** Head and body in one piece: two writes would meet Nagle and a delayed acknowledgement. */
+  /** Encodes headers and body for one write. Two writes would stall on Nagle and delayed ACKs. */
   byte[] encode(boolean keepAlive) {
     StringBuilder head = new StringBuilder(256);
     head.append("HTTP/1.1 ").append(status).append(' ');

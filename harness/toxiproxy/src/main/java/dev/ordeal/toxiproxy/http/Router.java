@@ -7,18 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the handler for a method and a path; {@code *} in a pattern stands for a name. */
+/** Finds the handler for a method and a path. In a pattern, {@code *} matches one path segment. */
 final class Router {
-  /** Stands for every method. */
+  /** Matches every HTTP method. */
   static final String ANY = "*";
 
-  /** Answers a request whose path holds these names. */
+  /** Handles the requests of one route. */
   @FunctionalInterface
   interface Handler {
     /**
-     * Answers.
+     * Returns the response to a request.
      *
-     * @throws Refusal which becomes the answer
+     * @param names the path segments that matched the wildcards
+     * @throws Refusal to send an error response
      */
     Response handle(Request request, List<String> names);
   }
@@ -50,7 +51,7 @@ final class Router {
     return this;
   }
 
-  /** The answer: 404 without such a path, 405 without such a method on it. */
+  /** Returns the handler's response, 404 for an unknown path, or 405 for an unsupported method. */
   Response answer(Request request) {
     if (request.path().contains("//")) {
       return Response.empty(301).with("Location", request.path().replaceAll("/+", "/"));

@@ -1,4 +1,4 @@
-/** The HTTP API: requests read, routed, decoded, answered. */
+/** The HTTP API of the Toxiproxy server: request parsing, routing, JSON and responses. */
 @NullMarked
 package dev.ordeal.toxiproxy.http;
 

@@ -30,10 +30,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * }
  * }</pre>
  *
- * In a static field one server lives as long as the class, in another field as long as a test.
- * After each test the proxies that it created are deleted; those that were there before have their
- * toxics and connect faults removed and are enabled; so tests that share one must not run at the
- * same time. A test method may ask for a {@link ToxiproxyServer} and for a {@link ToxiproxyClient}.
+ * <p>With a static field, all tests of the class share one server. With an instance field, each
+ * test gets its own. After each test, the proxies that it created are deleted. Proxies that existed
+ * before it are enabled, and their toxics and connect faults are removed. Tests that share a server
+ * must therefore not run concurrently. A test method may declare {@link ToxiproxyServer} and {@link
+ * ToxiproxyClient} parameters.
  */
 public final class ToxiproxyExtension
     implements BeforeAllCallback,
@@ -45,34 +46,38 @@ public final class ToxiproxyExtension
   private final Set<String> before = new HashSet<>();
   private @Nullable ToxiproxyServer server;
 
-  /** How many classes it runs for: nested ones share the server of the outer one. */
+  /** The number of active test classes. Nested classes share the server of the outer class. */
   private int classes;
 
-  /** A server as it comes: seed 0. */
+  /** Creates an extension that starts a server with the default settings, including seed 0. */
   public ToxiproxyExtension() {
     this(ToxiproxyServer.builder());
   }
 
-  /** A server started as the builder says. */
+  /** Creates an extension that starts its server from the given builder. */
   public ToxiproxyExtension(ToxiproxyServer.Builder builder) {
     this.builder = builder;
   }
 
   /**
-   * The running server.
+   * Returns the running server.
    *
-   * @throws IllegalStateException outside of the tests it runs for
+   * @throws IllegalStateException if called outside a test or a lifecycle method
    */
   public ToxiproxyServer server() {
     if (server == null) {
       throw new IllegalStateException(
-          "the Toxiproxy server runs during tests only: ask for it in a test or a lifecycle method,"
-              + " and annotate the field of the extension with @RegisterExtension");
+          "the Toxiproxy server runs during tests only: access it in a test or a lifecycle method,"
+              + " and annotate the extension's field with @RegisterExtension");
     }
     return server;
   }
 
-  /** A client of the running server. */
+  /**
+   * Returns a new toxiproxy-java client for the running server.
+   *
+   * @throws IllegalStateException if called outside a test or a lifecycle method
+   */
   public ToxiproxyClient client() {
     return new ToxiproxyClient(server().address().getHostString(), server().port());
   }

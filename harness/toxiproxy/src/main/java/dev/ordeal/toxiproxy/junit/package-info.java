@@ -1,4 +1,4 @@
-/** A Toxiproxy server for the tests of a class, without a container: a JUnit 5 extension. */
+/** A JUnit 5 extension that runs a Toxiproxy server in the test JVM, without a container. */
 @NullMarked
 package dev.ordeal.toxiproxy.junit;
 

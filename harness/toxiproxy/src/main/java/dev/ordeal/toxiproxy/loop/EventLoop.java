@@ -23,11 +23,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * One daemon thread around a selector. Everything a proxy is made of is touched by this thread
- * only, so nothing needs a lock, and a change made by one task is seen whole or not at all.
+ * A selector loop on one daemon thread. Only this thread accesses the state of proxies, so no locks
+ * are needed and each task is atomic.
  */
 public final class EventLoop implements AutoCloseable {
-  /** The most one read takes off a socket: fits the second-level cache, saves system calls. */
+  /** The maximum size of one socket read. It fits the L2 cache and keeps system calls few. */
   public static final int READ_BYTES = 256 * 1024;
 
   private static final int MAX_KEPT_BUFFERS = 64;
@@ -59,19 +59,23 @@ public final class EventLoop implements AutoCloseable {
     return loop;
   }
 
-  /** Nanoseconds since this loop was made: never negative, never runs back. */
+  /**
+   * Returns the nanoseconds since this loop was created. The value is monotonic and never negative.
+   */
   public long now() {
     return System.nanoTime() - origin;
   }
 
-  /** The buffer every read of this loop goes through; its content is gone after the next read. */
+  /** Returns the buffer shared by all reads of this loop. The next read overwrites its content. */
   public ByteBuffer readBuffer() {
     return readBuffer;
   }
 
   /**
-   * Takes the read buffer out of use, since it holds what could not be written yet; false when too
-   * many are out already, and the caller must copy what it needs. To be given back.
+   * Lends the current read buffer to a caller that could not write all of it yet, and replaces it.
+   * The caller must return it with {@link #giveBack}.
+   *
+   * @return false if too many buffers are on loan, in which case the caller must copy the bytes
    */
   public boolean keepReadBuffer() {
     if (keptBuffers >= MAX_KEPT_BUFFERS) {
@@ -83,7 +87,7 @@ public final class EventLoop implements AutoCloseable {
     return true;
   }
 
-  /** Takes back a buffer that was kept. */
+  /** Returns a buffer that {@link #keepReadBuffer} lent to the pool. */
   public void giveBack(ByteBuffer buffer) {
     keptBuffers--;
     if (spareBuffers.size() < MAX_SPARE_BUFFERS) {
@@ -91,7 +95,7 @@ public final class EventLoop implements AutoCloseable {
     }
   }
 
-  /** Hands a task to the loop, which runs it soon; from any thread. */
+  /** Submits a task to the loop. May be called from any thread. */
   public void execute(Runnable task) {
     tasks.add(task);
     if (Thread.currentThread() != thread) {
@@ -100,12 +104,12 @@ public final class EventLoop implements AutoCloseable {
   }
 
   /**
-   * Runs a task on the loop and waits for its answer; never from the loop itself.
+   * Runs a task on the loop and waits for its result. Must not be called from the loop's thread.
    *
-   * @throws TimeoutException when the loop has not come to it within {@code patience}
-   * @throws IllegalStateException when the loop is closed
+   * @throws TimeoutException if the task has not finished within the timeout
+   * @throws IllegalStateException if the loop is closed
    */
-  public <T> T call(Supplier<T> task, Duration patience)
+  public <T> T call(Supplier<T> task, Duration timeout)
       throws TimeoutException, InterruptedException {
     CompletableFuture<T> answer = new CompletableFuture<>();
     execute(
@@ -120,7 +124,7 @@ public final class EventLoop implements AutoCloseable {
       answer.completeExceptionally(new IllegalStateException("the server is closed"));
     }
     try {
-      return answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException refused) {
         throw refused;
@@ -129,22 +133,24 @@ public final class EventLoop implements AutoCloseable {
     }
   }
 
-  /** Runs {@code task} once {@link #now()} has reached {@code due}; only from the loop. */
+  /**
+   * Schedules a task for when {@link #now()} reaches {@code due}. Call only on the loop's thread.
+   */
   public Timer at(long due, Runnable task) {
     Timer timer = new Timer(due, task, timers::remove);
     timers.add(timer);
     return timer;
   }
 
-  /** Registers a non-blocking channel; only from the loop. */
+  /** Registers a non-blocking channel. Call only on the loop's thread. */
   public SelectionKey register(SelectableChannel channel, int interest, ReadyHandler handler)
       throws ClosedChannelException {
     return channel.register(selector, interest, handler);
   }
 
   /**
-   * Lets the kernel see closes at once: a registered channel keeps its port until the selector has
-   * run. Only from a task.
+   * Completes pending closes now. A registered channel keeps its port until the selector runs
+   * again. Call only from a task of this loop.
    */
   public void flushCloses() {
     try {
@@ -154,7 +160,7 @@ public final class EventLoop implements AutoCloseable {
     }
   }
 
-  /** Closes every registered channel and ends the thread; waits until it has. */
+  /** Closes every registered channel, and waits for the loop's thread to end. */
   @Override
   public void close() {
     closing = true;
@@ -180,7 +186,7 @@ public final class EventLoop implements AutoCloseable {
         fireTimers();
       }
     } catch (IOException | RuntimeException | Error e) {
-      LOG.log(Level.ERROR, "the proxy loop died; every proxy of this server is gone", e);
+      LOG.log(Level.ERROR, "the event loop failed; all proxies of this server have stopped", e);
     } finally {
       shutDown();
     }
@@ -195,7 +201,9 @@ public final class EventLoop implements AutoCloseable {
     }
   }
 
-  /** Rounded up, since a chunk may leave late but never early; -1 when there is no timer. */
+  /**
+   * Returns -1 if there is no timer. Rounds up, because a chunk may be sent late but never early.
+   */
   private long millisToNextTimer() {
     Timer next = timers.peek();
     if (next == null) {
@@ -234,7 +242,7 @@ public final class EventLoop implements AutoCloseable {
     try {
       task.run();
     } catch (RuntimeException e) {
-      LOG.log(Level.ERROR, "a task of the proxy loop failed", e);
+      LOG.log(Level.ERROR, "an event loop task failed", e);
     }
   }
 
@@ -247,7 +255,7 @@ public final class EventLoop implements AutoCloseable {
     runTasks();
   }
 
-  /** Closes what there is no more use for; an error in closing helps nobody. */
+  /** Closes a resource, and only logs a failure to do so. */
   public static void closeQuietly(AutoCloseable closeable) {
     try {
       closeable.close();

@@ -3,11 +3,11 @@ package dev.ordeal.toxiproxy.loop;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 
-/** Whoever owns a channel registered with the loop. */
+/** Handles the readiness events of a channel that is registered with the event loop. */
 public interface ReadyHandler {
-  /** The channel can do at least one of the things the key is interested in. */
+  /** Called when the channel is ready for at least one operation in the key's interest set. */
   void ready(SelectionKey key) throws IOException;
 
-  /** {@link #ready} threw; whoever owns the channel must give it up. */
+  /** Called when {@link #ready} has thrown. The handler must stop using the channel. */
   void failed(Exception cause);
 }

@@ -2,7 +2,7 @@ package dev.ordeal.toxiproxy.loop;
 
 import java.util.function.Consumer;
 
-/** One task that is due at a time of its {@link EventLoop}. Used from the loop only. */
+/** A task scheduled on an {@link EventLoop}. Use it only on the loop's thread. */
 public final class Timer implements Comparable<Timer> {
   private final long due;
   private final Runnable task;
@@ -14,12 +14,12 @@ public final class Timer implements Comparable<Timer> {
     this.forget = forget;
   }
 
-  /** When it fires, in nanoseconds of {@link EventLoop#now()}. */
+  /** Returns the time at which the timer fires, in nanoseconds of {@link EventLoop#now()}. */
   public long due() {
     return due;
   }
 
-  /** Keeps the task from running; harmless once it has run. */
+  /** Cancels the task. Has no effect if the task has already run. */
   public void cancel() {
     forget.accept(this);
   }

@@ -1,4 +1,4 @@
-/** The one thread that moves every byte: a selector, its timers, and tasks handed to it. */
+/** The single-threaded event loop that moves all proxied bytes, with its timers and tasks. */
 @NullMarked
 package dev.ordeal.toxiproxy.loop;
 

@@ -4,43 +4,46 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * What happens to those who connect to a proxy from now on; connections that are open go on.
+ * A fault that affects new connection attempts to a proxy. Open connections are unaffected.
  *
- * @param delay how long a slow accept takes; zero for every other kind
+ * @param delay the delay of a {@link Kind#SLOW} fault; zero for every other kind
  */
 public record ConnectFault(Kind kind, Duration delay) {
-  /** Everyone is let in. */
+  /** No fault: connections are accepted normally. */
   public static final ConnectFault NONE = new ConnectFault(Kind.NONE, Duration.ZERO);
 
   /** A kind of connect fault. */
   public enum Kind {
-    /** Everyone is let in. */
+    /** Connections are accepted normally. */
     NONE,
-    /** Connecting fails at once: connection refused. The port stays taken. */
+    /** Connection attempts fail immediately with "connection refused". The port stays bound. */
     REFUSE,
-    /** Connecting does not end: nobody answers, as if packets were dropped (on Linux). */
+    /** Connection attempts hang as if their packets were dropped (on Linux). */
     HANG,
-    /** Connecting works, and the upstream is dialled after a delay. */
+    /** Connections are accepted, but the proxy connects to the upstream only after a delay. */
     SLOW,
-    /** Connecting works, and is followed by a reset (RST). */
+    /** Connections are accepted and then reset (RST). */
     RESET;
 
-    /** As the API writes it. */
+    /** Returns the lower-case name that the API uses. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
   /**
-   * Reads a kind and its delay.
+   * Returns the connect fault with the given API name and delay.
    *
-   * @throws Refusal 400 for an unknown kind, or a delay that is negative or of another kind
+   * @throws Refusal with status 400 if the kind is unknown, the delay is negative, or a kind other
+   *     than {@code slow} has a delay
    */
   public static ConnectFault of(String kind, Duration delay) {
     for (Kind known : Kind.values()) {
       if (known.word().equals(kind)) {
         if (delay.isNegative() || (known != Kind.SLOW && !delay.isZero())) {
-          throw Refusal.badRequest("delay must be at least 0, and 0 for all but slow");
+          throw Refusal.badRequest(
+              "delay must be at least 0, and 0 unless connect is slow, but was "
+                  + delay.toMillis());
         }
         return new ConnectFault(known, delay);
       }

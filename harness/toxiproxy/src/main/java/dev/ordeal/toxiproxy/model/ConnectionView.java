@@ -3,12 +3,12 @@ package dev.ordeal.toxiproxy.model;
 import java.time.Instant;
 
 /**
- * A connection through a proxy, at one moment.
+ * A snapshot of a connection through a proxy.
  *
- * @param id unique on its server, ascending
- * @param client the address the client came from
+ * @param id the number of the connection, ascending within its proxy
+ * @param client the address of the client
  * @param server the address of the upstream
- * @param state {@code open}, or how it has ended
+ * @param state {@code open}, or a description of how the connection ended
  */
 public record ConnectionView(
     long id,
@@ -21,11 +21,11 @@ public record ConnectionView(
     String state) {
 
   /**
-   * The bytes of one direction.
+   * The byte counts of one direction.
    *
-   * @param received read from the one side
-   * @param sent written to the other
-   * @param held waiting in between
+   * @param received the bytes read from the sender
+   * @param sent the bytes written to the receiver
+   * @param held the bytes buffered in the proxy
    */
   public record Bytes(long received, long sent, long held) {}
 }

@@ -3,12 +3,12 @@ package dev.ordeal.toxiproxy.model;
 import java.time.Instant;
 
 /**
- * Something that has happened on a server.
+ * An entry in the server's event log.
  *
- * @param seq its place in the order of all events, from 1
- * @param at when, to the microsecond; never earlier than the event before
- * @param what the kind, such as {@code toxic_added}
+ * @param seq the sequence number, starting at 1
+ * @param at the time, in microsecond precision; never earlier than that of the previous event
+ * @param what the kind of event, such as {@code toxic_added}
  * @param proxy the name of the proxy
- * @param detail the rest, for humans; may be empty
+ * @param detail a human-readable description; may be empty
  */
 public record Event(long seq, Instant at, String what, String proxy, String detail) {}

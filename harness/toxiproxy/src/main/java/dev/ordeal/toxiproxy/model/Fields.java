@@ -14,9 +14,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a JSON object, read as Go's decoder reads them into a struct: keys match in any
- * case, unknown keys are ignored, null counts as absent, the last of several wins, and a whole
- * number is spelt without point or exponent. A value of the wrong kind is refused with 400.
+ * Reads the fields of a JSON object as Go's decoder reads them into a struct. Keys are
+ * case-insensitive, unknown keys are ignored, null counts as absent, the last duplicate wins, and
+ * an integer has no decimal point or exponent. A value of the wrong type is rejected with status
+ * 400.
  */
 public final class Fields {
   private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
@@ -29,15 +30,16 @@ public final class Fields {
     this.object = object;
   }
 
-  /** No fields at all. */
+  /** Returns an object without fields. */
   public static Fields none() {
     return new Fields(new JsonObject());
   }
 
   /**
-   * Reads an object; null counts as an empty one.
+   * Returns the fields of a JSON object. JSON null counts as an empty object.
    *
-   * @throws Refusal 400 for any other value
+   * @param what the name of the value in error messages
+   * @throws Refusal with status 400 for any other value
    */
   public static Fields of(String what, JsonElement value) {
     if (value.isJsonNull()) {
@@ -50,9 +52,9 @@ public final class Fields {
   }
 
   /**
-   * Sees that nothing would be passed over.
+   * Checks that this object has no unknown fields.
    *
-   * @throws Refusal 400 naming a field that is none of these
+   * @throws Refusal with status 400, naming the first field that is not in {@code known}
    */
   public void allowOnly(String what, Collection<String> known) {
     List<String> others = others(known);
@@ -62,14 +64,14 @@ public final class Fields {
     }
   }
 
-  /** Its keys that are none of these. */
+  /** Returns the keys that are not in {@code known}. */
   public List<String> others(Collection<String> known) {
     return object.keySet().stream()
         .filter(key -> known.stream().noneMatch(key::equalsIgnoreCase))
         .toList();
   }
 
-  /** A string field. */
+  /** Returns a string field, or empty if it is absent. */
   public Optional<String> text(String key) {
     return get(key)
         .map(
@@ -81,7 +83,7 @@ public final class Fields {
             });
   }
 
-  /** A boolean field. */
+  /** Returns a boolean field, or empty if it is absent. */
   public Optional<Boolean> flag(String key) {
     return get(key)
         .map(
@@ -93,7 +95,7 @@ public final class Fields {
             });
   }
 
-  /** A whole number of 64 bits. */
+  /** Returns a 64-bit integer field, or empty if it is absent. */
   public Optional<Long> whole(String key) {
     return get(key).map(value -> whole(key, value));
   }
@@ -107,7 +109,7 @@ public final class Fields {
     throw wrong(key, "a whole number", value);
   }
 
-  /** A number of any kind. */
+  /** Returns a numeric field that may have a fraction, or empty if it is absent. */
   public Optional<Double> fraction(String key) {
     return get(key)
         .map(
@@ -119,12 +121,12 @@ public final class Fields {
             });
   }
 
-  /** An object within this one; absent counts as empty. */
+  /** Returns a nested object. An absent one is returned as an object without fields. */
   public Fields object(String key) {
     return get(key).map(value -> of(key, value)).orElseGet(Fields::none);
   }
 
-  /** An array of objects; absent differs from empty. */
+  /** Returns an array of objects, or an empty Optional if the field is absent. */
   public Optional<List<Fields>> objects(String key) {
     return get(key).map(value -> objects(key, value));
   }
@@ -132,7 +134,7 @@ public final class Fields {
   /**
    * Reads an array of objects.
    *
-   * @throws Refusal 400 for any other value
+   * @throws Refusal with status 400 for any other value
    */
   public static List<Fields> objects(String what, JsonElement value) {
     if (!value.isJsonArray()) {
@@ -144,9 +146,9 @@ public final class Fields {
   }
 
   /**
-   * Reads an array of whole numbers.
+   * Reads an array of integers.
    *
-   * @throws Refusal 400 for any other value
+   * @throws Refusal with status 400 for any other value
    */
   public static List<Long> wholes(String what, JsonElement value) {
     if (!value.isJsonArray()) {

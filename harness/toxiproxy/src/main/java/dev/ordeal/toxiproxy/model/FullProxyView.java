@@ -1,11 +1,11 @@
 package dev.ordeal.toxiproxy.model;
 
 /**
- * A proxy with what the original does not have.
+ * A snapshot of a proxy, including Ordeal's extensions of Toxiproxy.
  *
- * @param connect what happens to those who connect
- * @param keepEnds whether half-closes and resets are passed on as what they are
- * @param connections how many are open
+ * @param connect the fault that affects new connection attempts
+ * @param keepEnds whether half-closes and resets are forwarded unchanged
+ * @param connections the number of open connections
  */
 public record FullProxyView(
     ProxyView proxy, ConnectFault connect, boolean keepEnds, int connections) {}

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * When a proxy was last used; connections of probes, which are told to the server, do not count.
+ * The times at which a proxy was last used. Connections from registered probe ports do not count.
  *
  * @param upstream when a client last connected or sent a byte
  * @param downstream when the upstream last sent a byte

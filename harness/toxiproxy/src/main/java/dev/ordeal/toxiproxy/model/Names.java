@@ -1,13 +1,13 @@
 package dev.ordeal.toxiproxy.model;
 
-/** The rule for names of proxies and toxics: what is created can be addressed afterwards. */
+/** Validates the names of proxies and toxics, which must be usable as a URL path segment. */
 public final class Names {
   private Names() {}
 
   /**
-   * Answers the name itself.
+   * Returns the name if it is valid.
    *
-   * @throws Refusal 400 when no URL of the API could name it
+   * @throws Refusal with status 400 if the name contains a slash, or is {@code .} or {@code ..}
    */
   public static String addressable(String name) {
     if (name.indexOf('/') >= 0 || name.equals(".") || name.equals("..")) {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a request says about a proxy: absent where it says nothing.
+ * The proxy settings in a request. Fields that the request omits are empty.
  *
- * @param toxics what it is to have, if any; the original has no such field and drops them
+ * @param toxics the initial toxics, an extension that Toxiproxy ignores
  */
 public record ProxySpec(
     String name,
@@ -15,18 +15,18 @@ public record ProxySpec(
     Optional<Boolean> enabled,
     List<ToxicSpec> toxics) {
 
-  /** Copies the list. */
+  /** Creates a specification with a copy of the list. */
   public ProxySpec {
     toxics = List.copyOf(toxics);
   }
 
-  /** A proxy without toxics. */
+  /** Creates a specification without toxics. */
   public ProxySpec(
       String name, Optional<String> listen, Optional<String> upstream, Optional<Boolean> enabled) {
     this(name, listen, upstream, enabled, List.of());
   }
 
-  /** Whether the proxy is to listen when the request creates it: yes unless it says no. */
+  /** Returns whether a newly created proxy starts listening. The default is true. */
   public boolean startsEnabled() {
     return enabled.orElse(true);
   }

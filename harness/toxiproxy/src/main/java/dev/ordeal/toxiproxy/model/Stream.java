@@ -8,9 +8,9 @@ public enum Stream {
   DOWNSTREAM;
 
   /**
-   * Reads either word in any case.
+   * Parses {@code upstream} or {@code downstream}, ignoring case.
    *
-   * @throws Refusal 400 for any other word
+   * @throws Refusal with status 400 for any other text
    */
   public static Stream parse(String text) {
     for (Stream stream : values()) {

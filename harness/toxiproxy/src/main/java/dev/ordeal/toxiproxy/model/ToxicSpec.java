@@ -2,7 +2,7 @@ package dev.ordeal.toxiproxy.model;
 
 import java.util.Optional;
 
-/** What a request says about a toxic; its attributes are read once its type is known. */
+/** The toxic settings in a request. The attributes are decoded later, when the type is known. */
 public record ToxicSpec(
     Optional<String> name,
     Optional<String> type,

@@ -1,4 +1,4 @@
-/** What a proxy and a toxic look like to the API, and how a request is refused. */
+/** The requests, snapshots and errors of the Toxiproxy API. */
 @NullMarked
 package dev.ordeal.toxiproxy.model;
 

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One change of several proxies: first everything is checked, then what can still fail is done with
- * a way back (ports are taken, doors change), and last what cannot fail. Since one task of the loop
- * does all of it, nobody sees it half done.
+ * Changes several proxies atomically, in three steps. It validates all changes, performs the steps
+ * that can fail (binding ports, changing connect faults) with an undo log, and then applies the
+ * rest. All of this is one task of the event loop, so no partial change is visible.
  */
 final class AtomicChange {
-  /** A proxy that is there or new, and the toxics it is to have. */
+  /** An existing or new proxy, with its validated toxics. */
   private record Planned(Proxy proxy, ProxyChange change, boolean isNew, List<Toxic> toxics) {
     boolean enabledAfterwards() {
       return change.enabled().orElse(isNew || proxy.enabled());
@@ -28,21 +28,21 @@ final class AtomicChange {
 
   private final Resources resources;
   private final Map<String, Proxy> proxies;
-  private final Deque<Runnable> waysBack = new ArrayDeque<>();
+  private final Deque<Runnable> undo = new ArrayDeque<>();
 
   AtomicChange(Resources resources, Map<String, Proxy> proxies) {
     this.resources = resources;
     this.proxies = proxies;
   }
 
-  /** Changes all or, where it throws, none; answers the proxies in the order of the changes. */
+  /** Applies all changes, or none if it throws. Returns the proxies in the order of the changes. */
   List<Proxy> apply(List<ProxyChange> changes) {
     List<Planned> plan = plan(changes);
     try {
       plan.forEach(this::takePort);
-      plan.forEach(this::changeDoor);
+      plan.forEach(this::changeConnectFault);
     } catch (Refusal refusal) {
-      waysBack.forEach(Runnable::run);
+      undo.forEach(Runnable::run);
       throw refusal;
     }
     plan.forEach(this::settle);
@@ -70,7 +70,8 @@ final class AtomicChange {
     }
     if (change.listen().filter(wanted -> !existing.listensLike(wanted)).isPresent()) {
       throw Refusal.badRequest(
-          "proxy %s cannot be moved together with others: POST /proxies/%s moves it alone"
+          ("the listen address of proxy %s cannot be changed in an atomic change: use POST"
+               + " /proxies/%s")
               .formatted(change.name(), change.name()));
     }
     return new Planned(existing, change, false, toxics);
@@ -83,7 +84,12 @@ final class AtomicChange {
             .upstream()
             .filter(text -> !text.isEmpty())
             .orElseThrow(
-                () -> new Refusal(404, "proxy not found: " + change.name() + ", and no upstream"));
+                () ->
+                    new Refusal(
+                        404,
+                        "proxy not found: "
+                            + change.name()
+                            + "; to create it, specify an upstream"));
     ListenAddress listen = change.listen().orElseGet(() -> ListenAddress.resolve(""));
     return new Proxy(resources, change.name(), listen, upstream);
   }
@@ -92,15 +98,15 @@ final class AtomicChange {
     Proxy proxy = planned.proxy();
     if (planned.enabledAfterwards() && !proxy.enabled()) {
       proxy.update(planned.change().listen(), Optional.empty(), true);
-      waysBack.push(proxy::stop);
+      undo.push(proxy::stop);
     }
   }
 
-  private void changeDoor(Planned planned) {
+  private void changeConnectFault(Planned planned) {
     Proxy proxy = planned.proxy();
     ConnectFault before = proxy.fault();
     planned.change().connect().ifPresent(proxy::become);
-    waysBack.push(() -> proxy.become(before));
+    undo.push(() -> proxy.become(before));
   }
 
   private void settle(Planned planned) {

@@ -23,11 +23,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Those who have connected to one proxy: held up, being dialled for, or joined with a server. */
+/** The client connections of one proxy: delayed, waiting for the upstream, or established. */
 final class Clients {
   private static final Logger LOG = System.getLogger(Clients.class.getName());
 
-  /** What the proxy wants done with a client that comes now. */
+  /** The current settings of the proxy, which apply to a newly accepted client. */
   record Terms(
       String listen,
       String upstream,
@@ -35,7 +35,7 @@ final class Clients {
       ConnectFault fault,
       Collection<PlacedToxic> toxics) {}
 
-  /** When somebody last spoke, by direction. */
+  /** The time of the last activity in each direction. */
   private record Use(Moment upstream, Moment downstream) {
     static Use begun(EventLoop loop) {
       return new Use(new Moment(loop), new Moment(loop));
@@ -60,7 +60,7 @@ final class Clients {
     this.ofAll = Use.begun(resources.loop());
   }
 
-  /** Takes a client in, as the connect fault in force says. */
+  /** Handles a newly accepted client according to the active connect fault. */
   void accept(SocketChannel client) {
     Use use = isProbe(client) ? Use.begun(resources.loop()) : ofAll;
     use.upstream().isNow();
@@ -90,7 +90,7 @@ final class Clients {
     try {
       client.setOption(StandardSocketOptions.SO_LINGER, 0);
     } catch (IOException e) {
-      LOG.log(Level.TRACE, "a client left before it was reset", e);
+      LOG.log(Level.TRACE, "a client disconnected before it was reset", e);
     }
     EventLoop.closeQuietly(client);
   }
@@ -167,12 +167,12 @@ final class Clients {
                     view.downstream().received()));
   }
 
-  /** Does something to every connection there is now. */
+  /** Applies an action to every established connection. */
   void forEach(Consumer<Connection> action) {
     List.copyOf(connections).forEach(action);
   }
 
-  /** Closes every connection at once, made or in the making. */
+  /** Closes every connection immediately, including those that are not established yet. */
   void drop() {
     dials.values().forEach(Dial::cancel);
     dials.keySet().forEach(EventLoop::closeQuietly);
@@ -185,9 +185,9 @@ final class Clients {
   }
 
   /**
-   * Resets every connection at once (RST on both sides), made or in the making.
+   * Resets every connection (RST on both sides), including those that are not established yet.
    *
-   * @return how many
+   * @return the number of connections that were reset
    */
   int resetNow() {
     int count = connections.size() + dials.size() + heldUp.size();
@@ -202,12 +202,12 @@ final class Clients {
     return count;
   }
 
-  /** The connections there are now, oldest first. */
+  /** Returns the established connections, oldest first. */
   List<ConnectionView> views() {
     return connections.stream().map(Connection::view).toList();
   }
 
-  /** When one who is no probe last used the proxy. */
+  /** Returns when a client other than a probe last used the proxy. */
   LastUse lastUse() {
     return new LastUse(proxy, at(ofAll.upstream()), at(ofAll.downstream()));
   }

@@ -11,18 +11,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two links between a client and its server. When a link is over, the socket it wrote is closed
- * whole, as the original does; a proxy that keeps ends passes on a half-close as a half-close and a
- * reset as a reset.
+ * A proxied connection, which consists of one link in each direction. When a link ends, the socket
+ * that it wrote to is fully closed, as in Toxiproxy. With {@code keepEnds}, a half-close is
+ * forwarded as a half-close and a reset as a reset.
  */
 final class Connection {
   /**
-   * What is known of a connection before its first byte.
+   * The settings of a connection.
    *
-   * @param seed what its draws derive from
-   * @param keepEnds whether a half-close and a reset are passed on as what they are
-   * @param upstream where the bytes to the server are counted
-   * @param downstream where the bytes to the client are counted
+   * @param seed the seed for its random choices
+   * @param keepEnds whether half-closes and resets are forwarded unchanged
+   * @param upstream the counter of bytes to the server
+   * @param downstream the counter of bytes to the client
    */
   record Setup(
       String proxy,
@@ -47,9 +47,9 @@ final class Connection {
   private boolean over;
 
   /**
-   * Joins two connected sockets; nothing flows before {@link #start()}.
+   * Joins two connected sockets. No data flows before {@link #start()}.
    *
-   * @param whenOver told once, when both links are over
+   * @param whenOver called once, when both links have ended
    */
   Connection(
       Resources resources, Setup setup, Peer client, Peer server, Consumer<Connection> whenOver) {
@@ -86,20 +86,20 @@ final class Connection {
     link(toxic.stream()).remove(toxic.name());
   }
 
-  /** Closes both sockets at once; what is under way is lost. */
+  /** Closes both sockets immediately, discarding buffered data. */
   void close() {
     ended("closed by the proxy");
     upstream.abort(End.CLOSED);
     downstream.abort(End.CLOSED);
   }
 
-  /** Resets both sockets at once (RST); what is under way is lost. */
+  /** Resets both sockets immediately (RST), discarding buffered data. */
   void reset() {
     ended("reset by the proxy");
     resetBoth();
   }
 
-  /** What it is now, or was in the end. */
+  /** Returns a snapshot of the current or final state. */
   ConnectionView view() {
     return new ConnectionView(
         setup.id(),

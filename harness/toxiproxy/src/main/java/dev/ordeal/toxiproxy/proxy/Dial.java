@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to reach an upstream: its name is looked up, its addresses are tried in turn, and
- * after the dial timeout it is over. Nothing waits for it.
+ * A non-blocking attempt to connect to an upstream. It resolves the host name and tries each
+ * address in turn, until one accepts or the dial timeout expires.
  */
 final class Dial implements ReadyHandler {
   private final EventLoop loop;
@@ -38,10 +38,10 @@ final class Dial implements ReadyHandler {
   }
 
   /**
-   * Begins to dial; the outcome is told later, never before this returns.
+   * Starts the attempt. The callbacks are never called before this method returns.
    *
-   * @param connected gets the socket, which it must start
-   * @param failed gets the reason
+   * @param connected receives the socket, and must start it
+   * @param failed receives the reason for the failure
    */
   static Dial start(
       Resources resources, String target, Consumer<Peer> connected, Consumer<String> failed) {
@@ -57,7 +57,7 @@ final class Dial implements ReadyHandler {
     return dial;
   }
 
-  /** Gives up without a word. */
+  /** Abandons the attempt without calling either callback. */
   void cancel() {
     over = true;
     timer.cancel();
@@ -122,11 +122,10 @@ final class Dial implements ReadyHandler {
 
   private void succeed(SocketChannel open, SelectionKey key) throws IOException {
     if (open.getLocalAddress().equals(open.getRemoteAddress())) {
-      // A dial to a free port of this machine can meet itself; the port is as good as refused.
+      // A connection to a free local port can connect to itself. Treat that as refused.
       throw new IOException("Connection refused");
     }
-    // A connected socket can always be written: left on, this interest would wake the loop for
-    // ever.
+    // A connected socket is always writable, so leaving this interest set would spin the loop.
     key.interestOps(0);
     over = true;
     timer.cancel();

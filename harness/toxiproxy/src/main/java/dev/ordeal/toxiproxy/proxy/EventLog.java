@@ -9,11 +9,11 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The last {@value #CAPACITY} things that happened, with the times of the one clock of the loop: it
- * is set by the wall clock once and never jumps afterwards. Touched by the loop only.
+ * The last {@value #CAPACITY} events of a server. Their times come from the event loop's monotonic
+ * clock, which is aligned with the wall clock once. Use it only on the loop's thread.
  */
 public final class EventLog {
-  /** How many events are kept. */
+  /** The maximum number of events that are kept. */
   public static final int CAPACITY = 8_192;
 
   private final Deque<Event> events = new ArrayDeque<>();
@@ -21,13 +21,13 @@ public final class EventLog {
   private final Instant origin;
   private long seq;
 
-  /** An empty log; the time begins now. */
+  /** Creates an empty log, and aligns the loop's clock with the wall clock. */
   public EventLog(EventLoop loop) {
     this.loop = loop;
     this.origin = Instant.now().minusNanos(loop.now());
   }
 
-  /** The time of the loop's clock. */
+  /** Returns the current time on the loop's clock. */
   Instant now() {
     return at(loop.now());
   }
@@ -43,7 +43,7 @@ public final class EventLog {
     events.add(new Event(++seq, now(), what, proxy, detail));
   }
 
-  /** The events after that one, oldest first; 0 for all that are kept. */
+  /** Returns the events with a sequence number greater than {@code after}, oldest first. */
   public List<Event> since(long after) {
     return events.stream().filter(event -> event.seq() > after).toList();
   }

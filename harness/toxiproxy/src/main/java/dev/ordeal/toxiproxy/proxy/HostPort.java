@@ -8,8 +8,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A host and a port as Go writes them: {@code a:1}, {@code 10.0.0.1:1}, {@code [::1]:1}, {@code
- * :1}.
+ * A host and a port in Go's syntax: {@code a:1}, {@code 10.0.0.1:1}, {@code [::1]:1} or {@code :1}.
  */
 record HostPort(String host, int port) {
   private static final Pattern LITERAL = Pattern.compile("[0-9.]+|.*:.*");
@@ -17,9 +16,9 @@ record HostPort(String host, int port) {
   private static final Pattern LONGEST_ZEROES = Pattern.compile("(^|:)0(:0)+(:|$)");
 
   /**
-   * Splits such a text; the empty one means any port on any address.
+   * Parses an address. The empty string means any port on any address.
    *
-   * @throws IOException with Go's words when it cannot be split
+   * @throws IOException with Go's error text if the address is malformed
    */
   static HostPort parse(String text) throws IOException {
     if (text.isEmpty()) {
@@ -51,22 +50,22 @@ record HostPort(String host, int port) {
         return port;
       }
     } catch (NumberFormatException e) {
-      // Falls through: same words, same cure.
+      // Reported below, like a port that is out of range.
     }
     throw new IOException("address " + text + ": invalid port");
   }
 
-  /** Whether finding the address of the host asks nobody. */
+  /** Returns whether the host is an IP literal, which needs no DNS lookup. */
   static boolean isLiteral(String host) {
     return LITERAL.matcher(host).matches();
   }
 
-  /** Whether the host stands for every address of the machine. */
+  /** Returns whether the host is the wildcard address. */
   boolean isWildcard() {
     return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::");
   }
 
-  /** Writes an address with its port, IPv6 in brackets and shortened. */
+  /** Formats an address with its port. An IPv6 address is shortened and bracketed. */
   static String format(InetSocketAddress address) {
     InetAddress ip = address.getAddress();
     if (ip == null) {

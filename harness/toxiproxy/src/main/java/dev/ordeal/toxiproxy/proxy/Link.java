@@ -16,16 +16,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a connection: reads a socket, sends what it read through its chain of toxics,
- * writes the other socket. What it holds is bounded: it stops reading when the chain has no room.
- * Without toxics a read is written at once, from the buffer it was read into; what the socket does
- * not take stays in that buffer, and the loop reads into another one.
+ * One direction of a connection. It reads from one socket, passes the data through its chain of
+ * toxics, and writes to the other socket. Its buffering is bounded: it stops reading when the chain
+ * is full. Without toxics, data is written directly from the read buffer. If the socket does not
+ * accept all of it, the link keeps that buffer and the loop reads into another one.
  */
 final class Link {
   /** Reads per turn, so that one fast sender does not starve the others. */
   private static final int READS_PER_TURN = 4;
 
-  /** The size of the original's chunks, which loss, slices and queues are counted in. */
+  /** Toxiproxy's chunk size, the unit of packet loss, slicing and queue lengths. */
   private static final int CHUNK_BYTES = 32 << 10;
 
   private final EventLoop loop;
@@ -43,10 +43,10 @@ final class Link {
   private boolean inputEnded;
 
   /**
-   * A link without toxics.
+   * Creates a link without toxics.
    *
-   * @param keepEnds whether a reset of a peer counts as a reset; otherwise it is an end like others
-   * @param whenOver told once, when the last byte is written or lost
+   * @param keepEnds whether a peer's reset is forwarded as a reset rather than as a normal close
+   * @param whenOver called once, when the last byte has been written or discarded
    */
   Link(
       Resources resources,
@@ -81,7 +81,7 @@ final class Link {
     pump();
   }
 
-  /** The source has something to read, or has ended. */
+  /** Called when the source has data or has reached the end of its stream. */
   void readable() {
     for (int i = 0; i < READS_PER_TURN && !inputEnded; i++) {
       ByteBuffer buffer = loop.readBuffer().clear();
@@ -101,7 +101,7 @@ final class Link {
     }
   }
 
-  /** An error is an end, too: what was read before it is still delivered. */
+  /** Treats a read error as the end of the input. Data read before it is still delivered. */
   private int read(ByteBuffer buffer) {
     try {
       int count = source.read(buffer);
@@ -148,7 +148,7 @@ final class Link {
     }
   }
 
-  /** Nothing more comes from the source; what is under way is still delivered. */
+  /** Marks the end of the input. Buffered data is still delivered. */
   void endInput(End how) {
     if (!inputEnded) {
       inputEnded = true;
@@ -157,12 +157,12 @@ final class Link {
     }
   }
 
-  /** Ends at once; what is under way is lost. */
+  /** Ends the link immediately, discarding buffered data. */
   void abort(End how) {
     finish(how);
   }
 
-  /** Moves everything that can move now, and arranges to be called when more can. */
+  /** Moves all data that can move now, and schedules the next call. */
   void pump() {
     if (ending != null) {
       return;
@@ -191,7 +191,7 @@ final class Link {
     sink.wantWrite(leftover != null || !outbox.isEmpty());
   }
 
-  /** Writes what the socket takes; false when it is broken. */
+  /** Writes as much as the socket accepts. Returns false if the write failed. */
   private boolean flush() {
     try {
       if (!flushLeftover()) {
@@ -212,7 +212,7 @@ final class Link {
     }
   }
 
-  /** Whether nothing of what was read before is in the way of the outbox. */
+  /** Writes the rest of the borrowed read buffer, and returns whether it is now empty. */
   private boolean flushLeftover() throws IOException {
     if (leftover == null) {
       return true;
@@ -268,12 +268,12 @@ final class Link {
     return ending != null;
   }
 
-  /** How it ended; null while it goes on. */
+  /** Returns how the link ended, or null if it is still open. */
   @Nullable End ending() {
     return ending;
   }
 
-  /** The bytes read and not yet written. */
+  /** Returns the number of bytes read but not yet written. */
   long held() {
     return holdings.bytes();
   }

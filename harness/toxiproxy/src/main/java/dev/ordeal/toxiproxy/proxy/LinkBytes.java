@@ -1,8 +1,8 @@
 package dev.ordeal.toxiproxy.proxy;
 
 /**
- * How many bytes one link has read and written, told to the metrics of its proxy as well, and when
- * it last read any.
+ * Counts the bytes that one link has read and written, adds them to the metrics of its proxy, and
+ * records the time of the last read.
  */
 final class LinkBytes {
   private final Traffic.Totals totals;

@@ -7,20 +7,23 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 
 /**
- * Where a proxy listens or is to listen.
+ * The actual or requested listen address of a proxy.
  *
- * @param text how the API shows it
- * @param socket the address, where the text could be resolved
- * @param problem why it could not, in Go's words
+ * @param text the address as the API shows it
+ * @param socket the resolved address; empty if it could not be resolved
+ * @param problem Go's error text if it could not be resolved
  */
 public record ListenAddress(
     String text, Optional<InetSocketAddress> socket, Optional<String> problem) {
 
-  /** Resolves the text; may ask a name server, so never from the loop. Never fails. */
+  /**
+   * Resolves an address, recording a failure in {@link #problem} instead of throwing. This may
+   * query DNS, so it must not be called on the event loop.
+   */
   public static ListenAddress resolve(String text) {
     try {
       HostPort hostPort = HostPort.parse(text);
-      // The wildcard of this constructor takes IPv6 and IPv4 alike.
+      // This constructor's wildcard address accepts both IPv6 and IPv4.
       InetSocketAddress socket =
           hostPort.isWildcard()
               ? new InetSocketAddress(hostPort.port())
@@ -38,15 +41,15 @@ public record ListenAddress(
     return new ListenAddress(text, Optional.empty(), Optional.of(problem));
   }
 
-  /** The address a listener really has. */
+  /** Returns the address to which a listener is actually bound. */
   static ListenAddress bound(InetSocketAddress socket) {
     String text = isWildcard(socket) ? "[::]:" + socket.getPort() : HostPort.format(socket);
     return new ListenAddress(text, Optional.of(socket), Optional.empty());
   }
 
   /**
-   * Whether a proxy that has this address would stay where it is when asked to listen there. Port 0
-   * always asks for a new one; all spellings of the wildcard are one.
+   * Returns whether a proxy at this address already satisfies a request for the other. Port 0
+   * always requests a new port, and all spellings of the wildcard address are equivalent.
    */
   boolean same(ListenAddress other) {
     if (socket.isEmpty() || other.socket.isEmpty()) {

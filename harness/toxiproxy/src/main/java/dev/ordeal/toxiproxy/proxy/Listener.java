@@ -35,9 +35,9 @@ final class Listener implements ReadyHandler {
   }
 
   /**
-   * Listens.
+   * Binds the address and starts accepting connections.
    *
-   * @throws IOException with Go's words when the address cannot be had
+   * @throws IOException with Go's error text if the address cannot be bound
    */
   static Listener open(EventLoop loop, InetSocketAddress address, Consumer<SocketChannel> accepted)
       throws IOException {
@@ -55,7 +55,7 @@ final class Listener implements ReadyHandler {
     }
   }
 
-  /** Java tells the kernel's words with a capital, at times with a remark in brackets. */
+  /** Converts Java's form of an OS error, capitalised and at times with a remark, to Go's form. */
   private static String goWords(String message) {
     String words = message.replaceFirst(" \\(.*\\)$", "");
     return words.substring(0, 1).toLowerCase(Locale.ROOT) + words.substring(1);
@@ -89,7 +89,7 @@ final class Listener implements ReadyHandler {
     }
   }
 
-  /** Without file descriptors every accept fails at once: try again when some may be free. */
+  /** Pauses accepting. Without free file descriptors, every accept would fail immediately. */
   private void rest(IOException cause) {
     if (key.isValid()) {
       LOG.log(Level.WARNING, "cannot accept on {0}: {1}", address(), cause.getMessage());
@@ -109,7 +109,7 @@ final class Listener implements ReadyHandler {
     LOG.log(Level.ERROR, "the listener on " + address() + " failed", cause);
   }
 
-  /** Stops listening; the port is free when this returns. */
+  /** Stops listening. The port is free when this method returns. */
   void close() {
     EventLoop.closeQuietly(channel);
     loop.flushCloses();

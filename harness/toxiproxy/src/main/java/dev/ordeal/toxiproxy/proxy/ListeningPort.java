@@ -15,19 +15,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port of an enabled proxy. Open, it lets clients in. Refusing, the port is bound but not
- * listened on, so that the kernel refuses and gives it to nobody who asks for a free port. Deaf, it
- * is listened on with the shortest backlog, and that is full of connections of our own: Linux then
- * drops whatever asks to connect, and the caller hangs.
+ * The port of an enabled proxy, in one of three states. When open, it accepts connections. When
+ * refusing, it is bound but not listening, so the kernel refuses connections and does not give the
+ * port to another socket. When hanging, it listens with a minimal backlog that is filled with the
+ * proxy's own connections, so Linux drops further attempts and clients hang.
  */
 final class ListeningPort {
-  private static final int DEAF_BACKLOG = 1;
+  private static final int HANGING_BACKLOG = 1;
   private static final int MAX_FILLERS = 8;
 
   private enum Shape {
     OPEN,
     REFUSING,
-    DEAF
+    HANGING
   }
 
   private final EventLoop loop;
@@ -45,9 +45,9 @@ final class ListeningPort {
   }
 
   /**
-   * Takes a port and lets clients in.
+   * Binds a port and starts accepting connections.
    *
-   * @throws IOException with Go's words when the address cannot be had
+   * @throws IOException with Go's error text if the address cannot be bound
    */
   static ListeningPort open(
       EventLoop loop, InetSocketAddress address, Consumer<SocketChannel> accepted)
@@ -55,28 +55,28 @@ final class ListeningPort {
     return new ListeningPort(loop, Listener.open(loop, address, accepted), accepted);
   }
 
-  /** The address it has, with the port that was chosen. */
+  /** Returns the bound address, with the actual port. */
   InetSocketAddress address() {
     return address;
   }
 
   /**
-   * Treats those who connect from now on in another way.
+   * Changes how new connection attempts are treated.
    *
-   * @throws IOException when the port was lost on the way; the port is closed then
+   * @throws IOException if the port could not be bound again; it is then closed
    */
   void become(ConnectFault.Kind kind) throws IOException {
     Shape wanted =
         switch (kind) {
           case REFUSE -> Shape.REFUSING;
-          case HANG -> Shape.DEAF;
+          case HANG -> Shape.HANGING;
           case NONE, SLOW, RESET -> Shape.OPEN;
         };
     if (wanted == shape) {
       return;
     }
     if (shape == Shape.REFUSING && wanted == Shape.OPEN) {
-      // The guard is not listening, so both can have the port for this moment.
+      // The guard socket is not listening, so both sockets can be bound to the port for a moment.
       listener = Listener.open(loop, address, accepted);
       closeGuards();
     } else {
@@ -90,8 +90,8 @@ final class ListeningPort {
     switch (wanted) {
       case OPEN -> listener = Listener.open(loop, address, accepted);
       case REFUSING -> guards.add(bound(SocketChannel.open(), 0));
-      case DEAF -> {
-        guards.add(bound(ServerSocketChannel.open(), DEAF_BACKLOG));
+      case HANGING -> {
+        guards.add(bound(ServerSocketChannel.open(), HANGING_BACKLOG));
         fill();
       }
     }
@@ -110,7 +110,7 @@ final class ListeningPort {
     }
   }
 
-  /** Connects to the deaf port until the kernel answers no more. */
+  /** Fills the backlog by connecting to the port until the kernel stops responding. */
   private void fill() throws IOException {
     boolean answered = true;
     for (int i = 0; i < MAX_FILLERS && answered; i++) {
@@ -127,7 +127,7 @@ final class ListeningPort {
         : address;
   }
 
-  /** Gives the port up; it is free when this returns. */
+  /** Releases the port. It is free when this method returns. */
   void close() {
     if (listener != null) {
       listener.close();

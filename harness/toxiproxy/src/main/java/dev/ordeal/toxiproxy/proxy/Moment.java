@@ -3,7 +3,7 @@ package dev.ordeal.toxiproxy.proxy;
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import java.util.OptionalLong;
 
-/** When something last happened, by the loop's clock. */
+/** The time of the latest occurrence of an event, on the event loop's clock. */
 final class Moment {
   private static final long NEVER = -1;
 

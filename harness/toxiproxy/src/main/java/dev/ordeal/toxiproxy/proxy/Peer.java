@@ -13,11 +13,11 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/** A connected socket and its place in the selector. */
+/** A connected socket and its selection key. */
 final class Peer {
   private static final Logger LOG = System.getLogger(Peer.class.getName());
 
-  /** Where throughput was best, of 64 KiB to 1 MiB; the kernel doubles it. */
+  /** The buffer size with the best throughput from 64 KiB to 1 MiB. The kernel doubles it. */
   private static final int LOOPBACK_BYTES = 192 << 10;
 
   private static final ReadyHandler NONE =
@@ -37,17 +37,17 @@ final class Peer {
     this.key = key;
   }
 
-  /** Gives a channel its place in the selector; nothing happens before {@link #start}. */
+  /** Registers a channel with the selector. It gets no events before {@link #start}. */
   static Peer of(EventLoop loop, SocketChannel channel) throws IOException {
     return new Peer(channel, loop.register(channel, 0, NONE));
   }
 
   /**
-   * Small messages must not wait for Nagle; dead peers must be noticed. Both are off by default. On
-   * loopback there is no round trip to bridge, and what lies in long queues has left the
-   * processor's caches before it is read: short ones carry a third more bytes a second.
+   * Disables Nagle's algorithm and enables keep-alive. On loopback it also shrinks the socket
+   * buffers: there is no round trip to cover, and data in large buffers leaves the CPU caches
+   * before it is read. Small buffers raise the throughput by a third.
    *
-   * @param other where the other side is, or will be
+   * @param other the address of the peer
    */
   static void configure(SocketChannel channel, @Nullable InetAddress other) throws IOException {
     channel.configureBlocking(false);
@@ -59,7 +59,7 @@ final class Peer {
     }
   }
 
-  /** Begins to read, for a handler that replaces the one before. */
+  /** Replaces the handler and starts reading. */
   void start(ReadyHandler handler) {
     key.attach(handler);
     wantRead(true);
@@ -91,7 +91,7 @@ final class Peer {
     }
   }
 
-  /** Tells the other side that nothing more comes; it may still send. */
+  /** Half-closes the connection. The peer may still send. */
   void finishOutput() {
     try {
       channel.shutdownOutput();
@@ -100,7 +100,7 @@ final class Peer {
     }
   }
 
-  /** Closes with RST: the other side's next read or write fails. */
+  /** Closes the connection with RST, so that the peer's next read or write fails. */
   void reset() {
     try {
       channel.setOption(StandardSocketOptions.SO_LINGER, 0);
@@ -110,7 +110,7 @@ final class Peer {
     close();
   }
 
-  /** The address of the other side. */
+  /** Returns the address of the peer. */
   String remote() {
     try {
       return channel.getRemoteAddress() instanceof InetSocketAddress address

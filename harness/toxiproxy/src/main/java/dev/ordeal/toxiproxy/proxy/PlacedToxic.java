@@ -2,7 +2,5 @@ package dev.ordeal.toxiproxy.proxy;
 
 import dev.ordeal.toxiproxy.toxic.Toxic;
 
-/**
- * A toxic of a proxy, with the ordinal its randomness derives from: it was the n-th one created.
- */
+/** A toxic with its creation number within its proxy, from which its random seed is derived. */
 record PlacedToxic(Toxic toxic, long ordinal) {}

@@ -19,43 +19,48 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * All proxies of a server, by name: what the API does to them. Touched by the loop only. Every
- * change is done whole or refused whole, and none waits for data to flow.
+ * All proxies of a server, by name, with the operations of the API. Use it only on the event loop's
+ * thread. Each change is applied or rejected as a whole, and none waits for data to flow.
  */
 public final class Proxies {
   private final Resources resources;
   private final Map<String, Proxy> proxies = new TreeMap<>();
 
-  /** No proxies yet. */
+  /** Creates an empty set of proxies. */
   public Proxies(Resources resources) {
     this.resources = resources;
   }
 
-  /** All of them, sorted by name. */
+  /** Returns all proxies, sorted by name. */
   public List<ProxyView> list() {
     return proxies.values().stream().map(Proxy::view).toList();
   }
 
   /**
-   * One of them.
+   * Returns the proxy with the given name.
    *
-   * @throws Refusal 404
+   * @throws Refusal with status 404 if there is no such proxy
    */
   public ProxyView get(String name) {
     return proxy(name).view();
   }
 
   /**
-   * Creates a proxy, listening if {@code enable}.
+   * Creates a proxy, which starts listening if {@code enable} is true.
    *
-   * @throws Refusal 400 for a name that cannot be addressed, 409 for one that is taken, 500 when
-   *     the address cannot be had; then there is no such proxy
+   * @throws Refusal with status 400 if the name is invalid, 409 if it is taken, or 500 if the
+   *     address cannot be bound; no proxy is created
    */
   public ProxyView create(String name, ListenAddress listen, String upstream, boolean enable) {
     return create(name, listen, upstream, enable, List.of());
   }
 
-  /** The same with toxics, which are in force before it listens. */
+  /**
+   * Creates a proxy with toxics, which are active before it starts listening.
+   *
+   * @throws Refusal with status 400 if the name is invalid, 409 if it is taken, or 500 if the
+   *     address cannot be bound; no proxy is created
+   */
   public ProxyView create(
       String name, ListenAddress listen, String upstream, boolean enable, List<Toxic> toxics) {
     Names.addressable(name);
@@ -78,9 +83,10 @@ public final class Proxies {
   }
 
   /**
-   * Changes what is given.
+   * Updates the settings of a proxy that are present in the arguments.
    *
-   * @throws Refusal 404, or 500 when the new address cannot be had; then nothing has changed
+   * @throws Refusal with status 404 if there is no such proxy, or 500 if the new address cannot be
+   *     bound; nothing is changed
    */
   public ProxyView update(
       String name,
@@ -93,16 +99,22 @@ public final class Proxies {
   }
 
   /**
-   * Creates a proxy, or replaces one of that name by a new one without toxics; one that has this
-   * address and upstream stays exactly as it is.
+   * Creates a proxy, or replaces the one with that name by a new one without toxics. A proxy that
+   * already has this address and upstream is left unchanged.
    *
-   * @throws Refusal 500 when the address cannot be had; a proxy to be replaced stays, stopped
+   * @throws Refusal with status 500 if the address cannot be bound; the proxy to be replaced
+   *     remains, but is stopped
    */
   public ProxyView populate(String name, ListenAddress listen, String upstream, boolean enable) {
     return populate(name, listen, upstream, enable, List.of());
   }
 
-  /** The same with toxics, if any: then one that stays has these from now on, and no others. */
+  /**
+   * Creates or replaces a proxy with the given toxics. A proxy that already has this address and
+   * upstream is kept, and its toxics are replaced unless the list is empty.
+   *
+   * @throws Refusal with status 500 if the address cannot be bound
+   */
   public ProxyView populate(
       String name, ListenAddress listen, String upstream, boolean enable, List<Toxic> toxics) {
     Proxy existing = proxies.get(name);
@@ -125,9 +137,9 @@ public final class Proxies {
   }
 
   /**
-   * Stops and forgets a proxy.
+   * Stops and deletes a proxy.
    *
-   * @throws Refusal 404
+   * @throws Refusal with status 404 if there is no such proxy
    */
   public void delete(String name) {
     Proxy proxy = proxy(name);
@@ -136,7 +148,7 @@ public final class Proxies {
     tell("proxy_deleted", proxy);
   }
 
-  /** Stops and forgets a proxy, if it is there. */
+  /** Stops and deletes a proxy if it exists. */
   public void deleteIfThere(String name) {
     if (proxies.containsKey(name)) {
       delete(name);
@@ -144,27 +156,28 @@ public final class Proxies {
   }
 
   /**
-   * The toxics of a proxy, upstream ones first.
+   * Returns the toxics of a proxy, upstream ones first.
    *
-   * @throws Refusal 404
+   * @throws Refusal with status 404 if there is no such proxy
    */
   public List<ToxicView> toxics(String proxy) {
     return proxy(proxy).toxics().views();
   }
 
   /**
-   * One toxic.
+   * Returns one toxic of a proxy.
    *
-   * @throws Refusal 404
+   * @throws Refusal with status 404 if there is no such proxy or toxic
    */
   public ToxicView toxic(String proxy, String toxic) {
     return proxy(proxy).toxics().get(toxic).view();
   }
 
   /**
-   * Adds a toxic behind all others of its direction.
+   * Adds a toxic at the end of the chain for its direction.
    *
-   * @throws Refusal 404 without such a proxy, 400 for wrong settings, 409 for a name that is taken
+   * @throws Refusal with status 404 if there is no such proxy, 400 if a setting is invalid, or 409
+   *     if the name is taken
    */
   public ToxicView addToxic(String proxy, ToxicSpec spec) {
     Toxics toxics = proxy(proxy).toxics();
@@ -174,9 +187,10 @@ public final class Proxies {
   }
 
   /**
-   * Changes the settings that are given.
+   * Updates the settings of a toxic that are present in {@code spec}.
    *
-   * @throws Refusal 404, or 400 for wrong settings; then nothing has changed
+   * @throws Refusal with status 404 if there is no such proxy or toxic, or 400 if a setting is
+   *     invalid; nothing is changed
    */
   public ToxicView updateToxic(String proxy, String toxic, ToxicSpec spec) {
     Toxics toxics = proxy(proxy).toxics();
@@ -188,16 +202,17 @@ public final class Proxies {
   /**
    * Removes a toxic.
    *
-   * @throws Refusal 404
+   * @throws Refusal with status 404 if there is no such proxy or toxic
    */
   public void removeToxic(String proxy, String toxic) {
     proxy(proxy).toxics().remove(toxic);
   }
 
   /**
-   * Enables a proxy if it is not, removes its toxics and its connect fault; connections stay.
+   * Enables a proxy and removes its toxics and its connect fault. Open connections are kept.
    *
-   * @throws Refusal 404, or 500 when the address cannot be had
+   * @throws Refusal with status 404 if there is no such proxy, or 500 if the address cannot be
+   *     bound
    */
   public void reset(String name, ListenAddress listen) {
     Proxy proxy = proxy(name);
@@ -207,64 +222,61 @@ public final class Proxies {
   }
 
   /**
-   * Brings several proxies to what is wanted, all of them or none; no byte is read in between.
+   * Changes several proxies atomically. No data is read between the changes.
    *
-   * @throws Refusal 404, 400 or 409 for what is wrong with one of them, 500 when an address cannot
-   *     be had; then nothing has changed
+   * @throws Refusal with status 400, 404 or 409 if a change is invalid, or 500 if an address cannot
+   *     be bound; nothing is changed
    */
   public List<FullProxyView> change(List<ProxyChange> changes) {
     return new AtomicChange(resources, proxies)
         .apply(changes).stream().map(Proxy::fullView).toList();
   }
 
-  /** All of them, with what the original does not have, sorted by name. */
+  /** Returns all proxies including Ordeal's extensions, sorted by name. */
   public List<FullProxyView> listFully() {
     return proxies.values().stream().map(Proxy::fullView).toList();
   }
 
-  /** All connections there are now, by proxy and age. */
+  /** Returns all open connections, sorted by proxy name and then oldest first. */
   public List<ConnectionView> connections() {
     return proxies.values().stream().flatMap(proxy -> proxy.connections().stream()).toList();
   }
 
   /**
-   * The connections of one proxy, oldest first.
+   * Returns the open connections of one proxy, oldest first.
    *
-   * @throws Refusal 404
+   * @throws Refusal with status 404 if there is no such proxy
    */
   public List<ConnectionView> connections(String name) {
     return proxy(name).connections();
   }
 
   /**
-   * Resets every connection of a proxy now (RST on both sides).
+   * Resets every connection of a proxy immediately (RST on both sides).
    *
-   * @return how many
-   * @throws Refusal 404
+   * @return the number of connections that were reset
+   * @throws Refusal with status 404 if there is no such proxy
    */
   public int resetConnections(String name) {
     return proxy(name).resetNow();
   }
 
-  /**
-   * When each of them was last used, sorted by name; those who connect from the ports of probes do
-   * not use it.
-   */
+  /** Returns when each proxy was last used, sorted by name. Connections of probes do not count. */
   public List<LastUse> lastUses() {
     return proxies.values().stream().map(Proxy::lastUse).toList();
   }
 
-  /** From now on, clients that connect from these ports are probes, and no others. */
+  /** Sets the source ports that identify probes, replacing the previous ones. */
   public void probesComeFrom(Set<Integer> ports) {
     resources.traffic().probesComeFrom(ports);
   }
 
-  /** The time by which all is told. */
+  /** Returns the current time on the clock that all reported times use. */
   public Instant now() {
     return resources.events().now();
   }
 
-  /** The events after that one that are still kept. */
+  /** Returns the retained events with a sequence number greater than {@code seq}. */
   public List<Event> eventsSince(long seq) {
     return resources.events().since(seq);
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One proxy: where it listens and dials, its toxics, its clients. Touched by the loop only. */
+/** One proxy: its listen address, upstream, toxics and clients. Use it only on the event loop. */
 final class Proxy {
   private static final Logger LOG = System.getLogger(Proxy.class.getName());
 
@@ -28,7 +28,7 @@ final class Proxy {
   private ConnectFault fault = ConnectFault.NONE;
   private @Nullable ListeningPort port;
 
-  /** A proxy that does not listen yet. */
+  /** Creates a proxy that is not listening yet. */
   Proxy(Resources resources, String name, ListenAddress listen, String upstream) {
     this.resources = resources;
     this.name = name;
@@ -76,10 +76,10 @@ final class Proxy {
   }
 
   /**
-   * Changes all that is given, or nothing: another address or upstream drops the connections, and
-   * so does disabling; toxics stay.
+   * Applies all given settings, or none. Changing the address or upstream, or disabling the proxy,
+   * closes its connections. Toxics are kept.
    *
-   * @throws Refusal 500 when the new address cannot be had
+   * @throws Refusal with status 500 if the new address cannot be bound
    */
   void update(Optional<ListenAddress> newListen, Optional<String> newUpstream, boolean enable) {
     ListenAddress target = newListen.filter(wanted -> !listen.same(wanted)).orElse(listen);
@@ -106,12 +106,12 @@ final class Proxy {
     resources.events().add(what, name, listen.text() + " to " + upstream);
   }
 
-  /** Whether a request for this address and upstream would find nothing to change. */
+  /** Returns whether the proxy already has this address and upstream. */
   boolean same(ListenAddress otherListen, String otherUpstream) {
     return listen.same(otherListen) && upstream.equals(otherUpstream);
   }
 
-  /** Whether a request to listen there would find nothing to change. */
+  /** Returns whether the proxy already has this listen address. */
   boolean listensLike(ListenAddress other) {
     return listen.same(other);
   }
@@ -122,11 +122,7 @@ final class Proxy {
     clients.drop();
   }
 
-  /**
-   * Resets every connection (RST).
-   *
-   * @return how many
-   */
+  /** Resets every connection (RST), and returns their number. */
   int resetNow() {
     int count = clients.resetNow();
     resources.events().add("reset_now", name, count + " connections");
@@ -134,9 +130,9 @@ final class Proxy {
   }
 
   /**
-   * Treats those who connect from now on in another way.
+   * Sets the connect fault.
    *
-   * @throws Refusal 500 when the port was lost on the way
+   * @throws Refusal with status 500 if the port could not be bound again
    */
   void become(ConnectFault wanted) {
     if (wanted.equals(fault)) {
@@ -147,19 +143,20 @@ final class Proxy {
         port.become(wanted.kind());
       } catch (IOException e) {
         closePort();
-        throw new Refusal(500, "the port of " + name + " was lost: " + e.getMessage());
+        throw new Refusal(
+            500, "the port of " + name + " could not be bound again: " + e.getMessage());
       }
     }
     fault = wanted;
     resources.events().add("connect_fault", name, wanted.kind().word());
   }
 
-  /** Whether connections made from now on keep half-closes and resets as what they are. */
+  /** Sets whether new connections forward half-closes and resets unchanged. */
   void keepEnds(boolean keep) {
     keepEnds = keep;
   }
 
-  /** Listens there instead of where it does now; when that fails it is back where it was. */
+  /** Moves the listener to another address, or back to the old one if that fails. */
   private ListenAddress listenOn(ListenAddress target) {
     ListeningPort before = port;
     closePort();
@@ -192,7 +189,10 @@ final class Proxy {
     try {
       port = open(address);
     } catch (IOException e) {
-      LOG.log(Level.ERROR, "proxy " + name + " is disabled: its own address was taken", e);
+      LOG.log(
+          Level.ERROR,
+          "proxy " + name + " is disabled: another socket took its previous address",
+          e);
       clients.drop();
     }
   }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one proxy is to become, as part of a change of several; absent: as it is.
+ * The change to one proxy within an atomic change. Empty fields leave their setting unchanged.
  *
- * @param name of a proxy that is there, or of one to be created, which needs an upstream
- * @param listen where a new proxy listens; a proxy that is there cannot be moved
- * @param toxics all its toxics from now on
- * @param connect what happens to those who connect
- * @param keepEnds whether new connections keep half-closes and resets as what they are
+ * @param name the name of an existing proxy, or of a new one, which needs an upstream
+ * @param listen the address of a new proxy; that of an existing proxy cannot be changed
+ * @param toxics the complete new list of toxics
+ * @param connect the fault for new connection attempts
+ * @param keepEnds whether new connections forward half-closes and resets unchanged
  */
 public record ProxyChange(
     String name,
@@ -22,12 +22,12 @@ public record ProxyChange(
     Optional<List<ToxicSpec>> toxics,
     Optional<ConnectFault> connect,
     Optional<Boolean> keepEnds) {
-  /** Copies the list. */
+  /** Creates a change with a copy of the list of toxics. */
   public ProxyChange {
     toxics = toxics.map(List::copyOf);
   }
 
-  /** A change that leaves a proxy as it is; to be told what to change. */
+  /** Returns an empty change to the named proxy. Add settings with the {@code with} methods. */
   public static ProxyChange of(String name) {
     return new ProxyChange(
         name,
@@ -39,36 +39,39 @@ public record ProxyChange(
         Optional.empty());
   }
 
-  /** A change that enables a proxy and takes every toxic and connect fault away. */
+  /** Returns a change that enables a proxy and removes all its toxics and its connect fault. */
   public static ProxyChange healed(String name) {
     return of(name).withEnabled(true).withToxics(List.of()).withConnect(ConnectFault.NONE);
   }
 
-  /** Where a new proxy listens and dials. */
+  /** Returns a copy of this change with the listen address and upstream for a new proxy. */
   public ProxyChange withRoute(ListenAddress newListen, String newUpstream) {
     return new ProxyChange(
         name, Optional.of(newListen), Optional.of(newUpstream), enabled, toxics, connect, keepEnds);
   }
 
-  /** Whether it listens. */
+  /** Returns a copy of this change that enables or disables the proxy. */
   public ProxyChange withEnabled(boolean newEnabled) {
     return new ProxyChange(
         name, listen, upstream, Optional.of(newEnabled), toxics, connect, keepEnds);
   }
 
-  /** All its toxics. */
+  /** Returns a copy of this change that replaces all toxics of the proxy. */
   public ProxyChange withToxics(List<ToxicSpec> newToxics) {
     return new ProxyChange(
         name, listen, upstream, enabled, Optional.of(newToxics), connect, keepEnds);
   }
 
-  /** What happens to those who connect. */
+  /** Returns a copy of this change that sets the fault for new connection attempts. */
   public ProxyChange withConnect(ConnectFault newConnect) {
     return new ProxyChange(
         name, listen, upstream, enabled, toxics, Optional.of(newConnect), keepEnds);
   }
 
-  /** Whether new connections keep half-closes and resets as what they are. */
+  /**
+   * Returns a copy of this change that sets whether new connections forward half-closes and resets
+   * unchanged.
+   */
   public ProxyChange withKeepEnds(boolean newKeepEnds) {
     return new ProxyChange(
         name, listen, upstream, enabled, toxics, connect, Optional.of(newKeepEnds));

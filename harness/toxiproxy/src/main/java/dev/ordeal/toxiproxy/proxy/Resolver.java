@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Looks host names up afresh for every dial, on threads of its own, since a look-up can hang. Who
- * asks for a name that is just being looked up waits for that answer: so a name that hangs takes
- * one thread, however often it is dialled, and does not keep others from being found.
+ * Resolves a host name anew for each connection attempt, on separate threads because a lookup can
+ * hang. Concurrent lookups of one name are merged, so a name that hangs occupies only one thread
+ * and does not block other names.
  */
 public final class Resolver implements AutoCloseable {
   private static final int THREADS = 8;
@@ -26,15 +26,15 @@ public final class Resolver implements AutoCloseable {
   private final ExecutorService executor;
   private final Function<String, List<InetAddress>> lookUp;
 
-  /** Who waits for which name. */
+  /** The callbacks that are waiting for each name. */
   private final Map<String, List<Consumer<List<InetAddress>>>> waiting = new HashMap<>();
 
-  /** A resolver without threads: they come with the first name and go when idle. */
+  /** Creates a resolver. Its threads start on demand and end when idle. */
   public Resolver() {
     this(Resolver::lookUp);
   }
 
-  /** Looks names up like this. */
+  /** Creates a resolver that uses the given lookup function. */
   Resolver(Function<String, List<InetAddress>> lookUp) {
     this.lookUp = lookUp;
     ThreadPoolExecutor pool =
@@ -54,8 +54,8 @@ public final class Resolver implements AutoCloseable {
   }
 
   /**
-   * Tells every address of the host, none where it has none; on a thread of the resolver or this
-   * one.
+   * Passes the addresses of a host, or an empty list if it is unknown, to the callback. The
+   * callback runs on a resolver thread or on the calling thread.
    */
   void resolve(String host, Consumer<List<InetAddress>> then) {
     if (HostPort.isLiteral(host)) {

@@ -5,11 +5,11 @@ import dev.ordeal.toxiproxy.toxic.Holdings;
 import java.time.Duration;
 
 /**
- * What all proxies of one server share.
+ * The resources that all proxies of one server share.
  *
- * @param events where everything that happens is told
- * @param traffic where every byte is counted
- * @param settings what holds for all of them
+ * @param events the event log
+ * @param traffic the byte counters
+ * @param settings the server-wide settings
  */
 public record Resources(
     EventLoop loop,
@@ -19,11 +19,11 @@ public record Resources(
     Traffic traffic,
     Settings settings) {
   /**
-   * What is settled when a server starts.
+   * The settings that are fixed when a server starts.
    *
-   * @param seed what every draw of every link derives from
-   * @param dialTimeout how long looking up and connecting to an upstream may take together
-   * @param keepEnds whether a new proxy passes on a half-close and a reset as what they are
+   * @param seed the seed for all random choices of all links
+   * @param dialTimeout the time limit for resolving and connecting to an upstream
+   * @param keepEnds whether new proxies forward half-closes and resets unchanged
    */
   public record Settings(long seed, Duration dialTimeout, boolean keepEnds) {}
 

@@ -3,10 +3,9 @@ package dev.ordeal.toxiproxy.proxy;
 import java.util.SplittableRandom;
 
 /**
- * Derives the seed of a part from the seed of the whole, by the finalizer of SplitMix64 (Steele,
- * Lea, Flood: Fast Splittable Pseudorandom Number Generators, OOPSLA 2014). What a link draws
- * depends on the server's seed, the proxy's name and the ordinals of connection and toxic, and on
- * nothing else.
+ * Derives child seeds with the SplitMix64 finaliser (Steele, Lea, Flood: Fast Splittable
+ * Pseudorandom Number Generators, OOPSLA 2014). The random choices of a link depend only on the
+ * server's seed, the proxy's name, the direction, and the ordinals of the connection and the toxic.
  */
 final class Seeds {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The toxics of one proxy, in force on every connection of it. */
+/** The toxics of one proxy, which apply to all of its connections. */
 final class Toxics {
   private final EventLog events;
   private final String proxy;
@@ -24,12 +24,12 @@ final class Toxics {
     this.clients = clients;
   }
 
-  /** All of them, in the order of their creation. */
+  /** Returns all toxics in order of creation. */
   Collection<PlacedToxic> placed() {
     return toxics.values();
   }
 
-  /** All upstream toxics in the order of their creation, then all downstream ones. */
+  /** Returns the upstream toxics and then the downstream ones, each in order of creation. */
   List<ToxicView> views() {
     List<ToxicView> views = new ArrayList<>();
     for (Stream stream : Stream.values()) {
@@ -47,9 +47,9 @@ final class Toxics {
   }
 
   /**
-   * One toxic.
+   * Returns the toxic with the given name.
    *
-   * @throws Refusal 404
+   * @throws Refusal with status 404 if there is none
    */
   Toxic get(String name) {
     PlacedToxic placed = toxics.get(name);
@@ -59,7 +59,7 @@ final class Toxics {
     return placed.toxic();
   }
 
-  /** Adds a toxic, whose name is free, to every connection. */
+  /** Adds a toxic to every connection. Its name must not be in use. */
   void add(Toxic toxic) {
     PlacedToxic placed = new PlacedToxic(toxic, created++);
     toxics.put(toxic.name(), placed);
@@ -67,7 +67,7 @@ final class Toxics {
     tell("toxic_added", toxic);
   }
 
-  /** Gives a toxic that is there its new settings, on every connection. */
+  /** Updates the settings of an existing toxic on every connection. */
   void update(Toxic toxic) {
     toxics.computeIfPresent(
         toxic.name(), (name, placed) -> new PlacedToxic(toxic, placed.ordinal()));
@@ -78,7 +78,7 @@ final class Toxics {
   /**
    * Removes a toxic from every connection.
    *
-   * @throws Refusal 404
+   * @throws Refusal with status 404 if there is no such toxic
    */
   void remove(String name) {
     Toxic toxic = get(name);
@@ -92,8 +92,8 @@ final class Toxics {
   }
 
   /**
-   * Makes these the toxics: those that are there as they should be are left alone, those with other
-   * settings are updated, the rest is removed and added, new ones last.
+   * Replaces the toxics with minimal changes. Identical ones are kept, those with other settings
+   * are updated, the rest are removed, and new ones are appended.
    */
   void become(List<Toxic> wanted) {
     Map<String, Toxic> left = new LinkedHashMap<>();

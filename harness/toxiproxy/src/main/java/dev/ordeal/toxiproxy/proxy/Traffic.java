@@ -7,27 +7,27 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * The bytes that have ever passed, by direction, proxy, listener and upstream. They count as they
- * flow, not only when a connection ends as the original's do, and outlive the proxy. Whose
- * connections are no use of a proxy, but probes of it, is known here too.
+ * Cumulative byte counters by direction, proxy, listener and upstream. They outlive their proxy,
+ * and are updated as data flows, whereas Toxiproxy counts only when a connection ends. This class
+ * also holds the source ports that identify probes.
  */
 public final class Traffic {
-  /** What the bytes are counted by. */
+  /** The labels of a byte counter. */
   public record Labels(Stream direction, String proxy, String listener, String upstream) {}
 
-  /** Bytes read from one side and written to the other. */
+  /** The byte counters for one set of labels. */
   public static final class Totals {
     long received;
     long sent;
 
     private Totals() {}
 
-    /** Bytes read. */
+    /** Returns the number of bytes read from the sender. */
     public long received() {
       return received;
     }
 
-    /** Bytes written. */
+    /** Returns the number of bytes written to the receiver. */
     public long sent() {
       return sent;
     }
@@ -37,7 +37,11 @@ public final class Traffic {
   private final boolean kept;
   private Set<Integer> probes = Set.of();
 
-  /** No bytes yet; where they are not kept, nobody will ask, and nothing grows. */
+  /**
+   * Creates empty counters.
+   *
+   * @param kept whether counters are retained; if false, they use no memory and none are reported
+   */
   public Traffic(boolean kept) {
     this.kept = kept;
   }
@@ -46,7 +50,7 @@ public final class Traffic {
     return kept ? totals.computeIfAbsent(labels, any -> new Totals()) : new Totals();
   }
 
-  /** From now on, clients that connect from these ports are probes, and no others. */
+  /** Sets the source ports that identify probes, replacing the previous ones. */
   void probesComeFrom(Set<Integer> ports) {
     probes = Set.copyOf(ports);
   }
@@ -55,7 +59,7 @@ public final class Traffic {
     return probes.contains(port);
   }
 
-  /** Tells all totals, the oldest first. */
+  /** Passes each counter to the reader, oldest first. */
   public void forEach(BiConsumer<Labels, Totals> reader) {
     totals.forEach(reader);
   }

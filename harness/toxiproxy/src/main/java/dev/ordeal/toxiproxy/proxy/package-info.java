@@ -1,4 +1,4 @@
-/** Proxies: listeners, dials, connections, and the two links of each connection. */
+/** The proxies: listeners, upstream connection attempts, connections and their two links. */
 @NullMarked
 package dev.ordeal.toxiproxy.proxy;
 

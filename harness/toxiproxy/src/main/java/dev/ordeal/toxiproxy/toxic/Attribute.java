@@ -1,10 +1,10 @@
 package dev.ordeal.toxiproxy.toxic;
 
 /**
- * One setting of a type of toxic.
+ * One setting of a toxic type.
  *
- * @param name as the API writes it
- * @param fraction whether it may have decimals; otherwise it is a whole number of 64 bits
+ * @param name the name in the API
+ * @param fraction whether the value may have a fraction; otherwise it is a 64-bit integer
  */
 public record Attribute(String name, boolean fraction) {
   static Attribute whole(String name) {

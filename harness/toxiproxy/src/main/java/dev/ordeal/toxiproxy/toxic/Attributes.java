@@ -7,22 +7,30 @@ import java.util.concurrent.TimeUnit;
 
 /** The settings of a toxic: a number for every attribute of its type. */
 public record Attributes(Map<String, Number> values) {
-  /** Copies the map, in its order. */
+  /** Creates attributes from an order-preserving copy of the map. */
   public Attributes {
     values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
   }
 
-  /** A whole number. */
+  /**
+   * Returns an integer attribute.
+   *
+   * @throws IllegalArgumentException if there is no such attribute
+   */
   public long whole(String name) {
     return value(name).longValue();
   }
 
-  /** A number with decimals. */
+  /**
+   * Returns a floating-point attribute.
+   *
+   * @throws IllegalArgumentException if there is no such attribute
+   */
   public double fraction(String name) {
     return value(name).doubleValue();
   }
 
-  /** An attribute of milliseconds, in nanoseconds; for ever where that is too many. */
+  /** Converts an attribute from milliseconds to nanoseconds, saturating on overflow. */
   public long millisToNanos(String name) {
     return TimeUnit.MILLISECONDS.toNanos(whole(name));
   }

@@ -3,10 +3,10 @@ package dev.ordeal.toxiproxy.toxic;
 import dev.ordeal.toxiproxy.model.Refusal;
 
 /**
- * Passes {@code rate} kilobytes (1,000 bytes) a second, for each connection by itself. A chunk
- * leaves when its bytes have been paid for: first wait, then send. One of more than 100 ms worth
- * leaves in pieces of 100 ms. A wait that took too long is made up for by the next. A rate of 0
- * lets nothing pass until the toxic is changed or removed.
+ * The {@code bandwidth} toxic: limits each connection to {@code rate} kilobytes (1,000 bytes) per
+ * second. A chunk is sent after its transmission time has elapsed. A chunk that needs more than 100
+ * ms is sent in pieces of 100 ms. If a wait overruns, the next one is shortened. A rate of 0 blocks
+ * all data until the toxic is changed or removed.
  */
 final class Bandwidth implements Behaviour {
   static final ToxicType TYPE =
@@ -20,7 +20,7 @@ final class Bandwidth implements Behaviour {
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long PIECE_NANOS = PIECE_MILLIS * NANOS_PER_MILLI;
 
-  /** More than any machine moves, and far from where a product runs over. */
+  /** A cap that is above any real throughput and keeps the arithmetic from overflowing. */
   private static final long MAX_RATE = 1L << 40;
 
   private long rate;
@@ -60,7 +60,7 @@ final class Bandwidth implements Behaviour {
       paid = false;
       headCharged = !wholeHead;
       if (blocked) {
-        // Time spent on a full queue is no credit for the next piece.
+        // Time spent blocked on a full queue does not shorten the next wait.
         waitingSince = now;
         blocked = false;
       }
@@ -77,7 +77,9 @@ final class Bandwidth implements Behaviour {
     }
   }
 
-  /** Whether the wait for the next piece is over; what it took too long is then a credit. */
+  /**
+   * Returns whether the wait for the next piece is over. Any overrun is credited to the next wait.
+   */
   private boolean pay(boolean wholeHead, long now) {
     long waited = now - waitingSince;
     if (waited < (wholeHead ? debt : PIECE_NANOS)) {

@@ -3,25 +3,28 @@ package dev.ordeal.toxiproxy.toxic;
 import java.util.Optional;
 
 /**
- * What one toxic does on one link. It holds no bytes of its own: what it keeps back stays in the
- * queue in front of it, so that removing it loses nothing.
+ * The behaviour of one toxic on one link. It buffers no bytes itself: delayed data stays in its
+ * input queue, so removing the toxic loses nothing.
  */
 public interface Behaviour {
-  /** The answer of {@link #run} when only new data or new room is worth another run. */
+  /** The result of {@link #run} if it needs to run again only for new data or new space. */
   long NEVER = Long.MAX_VALUE;
 
   /**
-   * Moves what may move now.
+   * Moves the data that is due from the input queue to the output queue.
    *
-   * @param now nanoseconds of the loop
-   * @return when to run again at the latest even if nothing changes, or {@link #NEVER}
+   * @param now the event loop's time, in nanoseconds
+   * @return the latest time at which to run again even if nothing changes, or {@link #NEVER}
    */
   long run(ChunkQueue in, ChunkQueue out, long now);
 
-  /** Takes new settings, and lets go at once what it is in the middle of keeping back. */
+  /** Applies new settings, and immediately releases the chunk that is being delayed. */
   void update(Attributes attributes, ChunkQueue in, ChunkQueue out, long now);
 
-  /** How the stream must end when this is removed, since bytes are missing; empty: it goes on. */
+  /**
+   * Returns how the stream must end when this toxic is removed, because it has discarded data.
+   * Empty means that the stream continues.
+   */
   default Optional<End> endWhenRemoved() {
     return Optional.empty();
   }

@@ -5,26 +5,26 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The toxics of one link in order, each with its queue, ending in the queue of the socket. Stages
- * come and go while bytes are under way: none is lost, none overtakes another.
+ * The ordered toxics of one link, each with its input queue, followed by the socket's queue. Toxics
+ * can be added and removed while data is in flight, without losing or reordering bytes.
  */
 public final class Chain {
   private final Holdings holdings;
   private final ChunkQueue outbox;
   private final List<Stage> stages = new ArrayList<>();
 
-  /** An empty chain in front of a socket's queue. */
+  /** Creates an empty chain in front of a socket's queue. */
   public Chain(Holdings holdings, ChunkQueue outbox) {
     this.holdings = holdings;
     this.outbox = outbox;
   }
 
-  /** Whether bytes go straight to the socket. */
+  /** Returns whether the chain has no toxics, so that data goes straight to the socket. */
   public boolean isEmpty() {
     return stages.isEmpty();
   }
 
-  /** The queue that takes what was read. */
+  /** Returns the queue that receives newly read data. */
   public ChunkQueue inlet() {
     return inlet(0);
   }
@@ -34,9 +34,9 @@ public final class Chain {
   }
 
   /**
-   * Lets every stage move what it may.
+   * Runs every toxic once.
    *
-   * @return when to do it again at the latest, or {@link Behaviour#NEVER}
+   * @return the latest time at which to run again, or {@link Behaviour#NEVER}
    */
   public long sweep(long now) {
     long wake = Behaviour.NEVER;
@@ -46,30 +46,30 @@ public final class Chain {
     return wake;
   }
 
-  /** Adds a toxic behind all others. */
+  /** Appends a toxic to the chain. */
   public void add(Toxic toxic, SplittableRandom random, long now) {
     Stage stage = new Stage(toxic, holdings, random, now);
     End past = outbox.end();
     if (past != null) {
-      // What ended before the toxic came is none of its business.
+      // If the stream has already ended, the new toxic sees it as ended too.
       stage.in().end(past);
     }
     stages.add(stage);
   }
 
-  /** Gives a running toxic new settings. */
+  /** Updates the settings of a toxic in the chain. */
   public void update(Toxic toxic, long now) {
     int i = indexOf(toxic.name());
     stages.get(i).update(toxic, inlet(i + 1), now);
   }
 
-  /** Takes a toxic out; what waits in front of it goes on. */
+  /** Removes a toxic, and forwards the data in its input queue. */
   public void remove(String toxic) {
     int i = indexOf(toxic);
     stages.remove(i).remove(inlet(i));
   }
 
-  /** Discards everything: the link is over. */
+  /** Discards all queued data when the link has ended. */
   public void clear() {
     stages.forEach(stage -> stage.in().clear());
     outbox.clear();

@@ -3,18 +3,18 @@ package dev.ordeal.toxiproxy.toxic;
 import java.nio.ByteBuffer;
 
 /**
- * Bytes on their way through a link.
+ * A piece of data in transit through a link.
  *
- * @param bytes what is left of them; read by one owner at a time
- * @param time when they were read, moved on by every delay served since; nanoseconds of the loop
+ * @param bytes the remaining bytes, which have one owner at a time
+ * @param time the time of the read plus all delays applied since, in nanoseconds of the event loop
  */
 public record Chunk(ByteBuffer bytes, long time) {
-  /** How many bytes are left. */
+  /** Returns the number of remaining bytes. */
   public int size() {
     return bytes.remaining();
   }
 
-  /** Cuts the first bytes off into a chunk of their own. */
+  /** Removes the first {@code count} bytes and returns them as a new chunk. */
   Chunk split(int count) {
     int start = bytes.position();
     Chunk first = new Chunk(bytes.slice(start, count), time);
@@ -22,7 +22,7 @@ public record Chunk(ByteBuffer bytes, long time) {
     return first;
   }
 
-  /** The same bytes at another time. */
+  /** Returns a chunk with the same bytes and the given time. */
   public Chunk at(long newTime) {
     return new Chunk(bytes, newTime);
   }

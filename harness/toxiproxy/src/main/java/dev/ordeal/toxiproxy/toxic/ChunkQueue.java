@@ -5,8 +5,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue in front of a stage, or of the socket at the end of a link: chunks, then perhaps the
- * end.
+ * The input queue of a toxic or of a link's socket. It holds chunks, optionally followed by an
+ * end-of-stream marker.
  */
 public final class ChunkQueue {
   private final Deque<Chunk> chunks = new ArrayDeque<>();
@@ -14,13 +14,16 @@ public final class ChunkQueue {
   private final int capacity;
   private @Nullable End end;
 
-  /** A queue that takes {@code capacity} chunks before it pushes back. */
+  /** Creates a queue that applies back pressure when it holds {@code capacity} chunks. */
   public ChunkQueue(Holdings holdings, int capacity) {
     this.holdings = holdings;
     this.capacity = capacity;
   }
 
-  /** Appends, even where there is no room: whoever can wait asks {@link #hasRoom()} first. */
+  /**
+   * Appends a chunk, even if the queue is full; callers that can wait check {@link #hasRoom()}
+   * first. The chunk is dropped if the stream has ended.
+   */
   public void add(Chunk chunk) {
     if (end == null) {
       chunks.add(chunk);
@@ -28,7 +31,7 @@ public final class ChunkQueue {
     }
   }
 
-  /** Nothing comes after what is queued now; the first end counts. */
+  /** Marks the end of the stream after the queued chunks. Only the first call has an effect. */
   public void end(End how) {
     if (end == null) {
       end = how;
@@ -36,14 +39,14 @@ public final class ChunkQueue {
     }
   }
 
-  /** Takes the head. The queue must not be empty. */
+  /** Removes and returns the first chunk. The queue must not be empty. */
   public Chunk poll() {
     Chunk head = chunks.remove();
     holdings.remove(head.size());
     return head;
   }
 
-  /** Takes that many bytes off the head, or all of it where it is no longer. */
+  /** Removes and returns up to {@code count} bytes of the first chunk. */
   public Chunk take(long count) {
     Chunk head = chunks.element();
     if (count >= head.size()) {
@@ -53,49 +56,49 @@ public final class ChunkQueue {
     return head.split((int) count);
   }
 
-  /** The head, left where it is; null when empty. */
+  /** Returns the first chunk without removing it, or null if the queue is empty. */
   public @Nullable Chunk peek() {
     return chunks.peek();
   }
 
-  /** Accounts for bytes of the head that its reader has consumed in place. */
+  /** Records that the reader has consumed bytes of the first chunk in place. */
   public void consumed(int count) {
     holdings.shrink(count);
   }
 
-  /** Discards what is queued. */
+  /** Discards all queued chunks. */
   public void clear() {
     while (!chunks.isEmpty()) {
       poll();
     }
   }
 
-  /** Whether there is no chunk. */
+  /** Returns whether the queue holds no chunks. */
   public boolean isEmpty() {
     return chunks.isEmpty();
   }
 
-  /** Whether another chunk is welcome. */
+  /** Returns whether the queue is below its capacity and the stream has not ended. */
   public boolean hasRoom() {
     return end == null && chunks.size() < capacity;
   }
 
-  /** Whether {@link #end(End)} was called. */
+  /** Returns whether {@link #end(End)} has been called. */
   public boolean ended() {
     return end != null;
   }
 
-  /** How it ends; null while it goes on. */
+  /** Returns how the stream ends, or null if it has not ended. */
   public @Nullable End end() {
     return end;
   }
 
-  /** Whether all chunks are gone and none will come. */
+  /** Returns whether the queue is empty and the stream has ended. */
   public boolean atEnd() {
     return end != null && chunks.isEmpty();
   }
 
-  /** Hands on what there is room for, and the end behind it. */
+  /** Forwards as many chunks as fit and, once this queue is empty, the end of the stream. */
   public void passTo(ChunkQueue next) {
     passChunksTo(next);
     if (end != null && chunks.isEmpty()) {
@@ -103,21 +106,21 @@ public final class ChunkQueue {
     }
   }
 
-  /** Hands on what there is room for, but not the end. */
+  /** Forwards as many chunks as fit, but not the end of the stream. */
   void passChunksTo(ChunkQueue next) {
     while (!chunks.isEmpty() && next.hasRoom()) {
       next.add(poll());
     }
   }
 
-  /** Hands on the head, room or not: for a stage that must not keep it back any longer. */
+  /** Forwards the first chunk even if the next queue is full. */
   void releaseHeadTo(ChunkQueue next) {
     if (!chunks.isEmpty()) {
       next.add(poll());
     }
   }
 
-  /** Hands on everything, room or not, and the end behind it: for a stage that goes away. */
+  /** Forwards all chunks and the end of the stream, even if the next queue is full. */
   public void flushTo(ChunkQueue next) {
     while (!chunks.isEmpty()) {
       next.add(poll());

@@ -2,10 +2,10 @@ package dev.ordeal.toxiproxy.toxic;
 
 /** How a stream of bytes ends. */
 public enum End {
-  /** The sender has nothing more to say (FIN). */
+  /** The sender has closed its output (FIN). */
   FINISHED,
-  /** The connection is to be closed as a whole, in order, behind what was passed on. */
+  /** The whole connection is closed in an orderly way, after the data already forwarded. */
   CLOSED,
-  /** The connection is to be reset (RST). */
+  /** The connection is reset (RST). */
   RESET
 }

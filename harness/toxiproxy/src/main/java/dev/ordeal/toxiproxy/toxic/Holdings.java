@@ -1,23 +1,22 @@
 package dev.ordeal.toxiproxy.toxic;
 
 /**
- * How many bytes are held: by one link, and by all links of a server. A link may hold no more than
- * a fixed amount, and all of them together no more than a share of the heap; beyond its first chunk
- * a link that would break the second rule stops reading. One stage that moves something shows here
- * too.
+ * Tracks the bytes buffered by one link and by all links of a server. One link may buffer 32 MiB,
+ * and all links together a share of the heap. A link stops reading at either limit, but may always
+ * buffer its first 64 KiB. A counter of queue changes shows whether a toxic made progress.
  */
 public final class Holdings {
-  /** What the queues of one link may hold: as much as 1,024 chunks of 32 KiB. */
+  /** The buffer limit of one link: 1,024 chunks of 32 KiB. */
   static final long LINK_BYTES = 32L << 20;
 
   private static final long FIRST_CHUNK = 64 << 10;
 
-  /** What all links of one server hold together. */
+  /** The bytes buffered by all links of one server. */
   public static final class Total {
     private final long limit;
     private long bytes;
 
-    /** A total with its limit in bytes. */
+    /** Creates a total with the given limit in bytes. */
     public Total(long limit) {
       this.limit = limit;
     }
@@ -27,12 +26,12 @@ public final class Holdings {
   private long bytes;
   private long moves;
 
-  /** The holdings of one link. */
+  /** Creates the counter of one link, which also adds to the server's total. */
   public Holdings(Total total) {
     this.total = total;
   }
 
-  /** Accounts for bytes that have come in. */
+  /** Records that bytes were added to a buffer. */
   public void add(int count) {
     bytes += count;
     total.bytes += count;
@@ -45,7 +44,7 @@ public final class Holdings {
     moves++;
   }
 
-  /** Bytes written in place: the chunk has become smaller, but no queue has. */
+  /** Records that bytes of a chunk were written in place. This does not count as a queue change. */
   public void shrink(int count) {
     bytes -= count;
     total.bytes -= count;
@@ -55,17 +54,19 @@ public final class Holdings {
     moves++;
   }
 
-  /** Grows with everything that enters, leaves or ends a queue of the link. */
+  /**
+   * Returns a counter that increases whenever a queue of the link gains or loses a chunk, or ends.
+   */
   public long moves() {
     return moves;
   }
 
-  /** The bytes held now. */
+  /** Returns the number of bytes that the link currently buffers. */
   public long bytes() {
     return bytes;
   }
 
-  /** Whether the link may read more from its source. */
+  /** Returns whether the link may read more from its source. */
   public boolean roomForMore() {
     return bytes < FIRST_CHUNK || (bytes < LINK_BYTES && total.bytes < total.limit);
   }

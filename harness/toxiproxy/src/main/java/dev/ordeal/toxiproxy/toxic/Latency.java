@@ -4,9 +4,10 @@ import dev.ordeal.toxiproxy.model.Refusal;
 import java.util.SplittableRandom;
 
 /**
- * Delays every chunk by {@code latency} plus a uniform part of {@code [-jitter, jitter)}, both in
- * milliseconds, measured from when it was read: delays overlap, so throughput is not cut. Order is
- * kept; two of them add up.
+ * The {@code latency} toxic: delays each chunk by {@code latency} plus a uniform random value in
+ * {@code [-jitter, jitter)}, both in milliseconds. The delay counts from when the chunk was read,
+ * so delays overlap and throughput is not reduced. Order is preserved, and two latency toxics add
+ * up.
  */
 final class Latency implements Behaviour {
   static final ToxicType TYPE =
@@ -18,7 +19,7 @@ final class Latency implements Behaviour {
           .withQueue(1024)
           .withCheck(Latency::check);
 
-  /** From here on the original dies of an overflow. */
+  /** From this value upwards, Toxiproxy crashes with an overflow. */
   private static final long JITTER_LIMIT = 1L << 62;
 
   private static final long UNDRAWN = -1;

@@ -1,8 +1,9 @@
 package dev.ordeal.toxiproxy.toxic;
 
 /**
- * Passes {@code bytes} bytes, counted from when it came to the link, and then closes the connection
- * at once. New settings keep the count. With 0 the first chunk closes; an idle connection stays.
+ * The {@code limit_data} toxic: forwards {@code bytes} bytes, counted from when it was added to the
+ * link, and then closes the connection. An update keeps the count. With a limit of 0, the first
+ * chunk closes the connection, and an idle connection stays open.
  */
 final class LimitData implements Behaviour {
   static final ToxicType TYPE =

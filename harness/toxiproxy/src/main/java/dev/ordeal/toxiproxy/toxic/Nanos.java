@@ -1,6 +1,6 @@
 package dev.ordeal.toxiproxy.toxic;
 
-/** Sums of nanoseconds that stop at the ends of their range instead of running over. */
+/** Saturating addition of nanosecond values. */
 final class Nanos {
   private Nanos() {}
 

@@ -1,6 +1,6 @@
 package dev.ordeal.toxiproxy.toxic;
 
-/** Passes everything on unchanged; has no settings. */
+/** The {@code noop} toxic: forwards everything unchanged, and has no settings. */
 final class Noop implements Behaviour {
   static final ToxicType TYPE = ToxicType.of("noop", (attributes, random, now) -> new Noop());
 

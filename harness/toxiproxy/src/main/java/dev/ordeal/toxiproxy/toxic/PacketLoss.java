@@ -3,10 +3,11 @@ package dev.ordeal.toxiproxy.toxic;
 import java.util.SplittableRandom;
 
 /**
- * Drops a chunk (one read of at most 32 KiB) with probability {@code loss_rate}, and the one after
- * a dropped one with {@code loss_rate + correlation}; both count as 0 below 0 and as 1 above 1. The
- * bytes are gone for good: the stream has a hole, which real TCP would have sent again. The model
- * of bursts is the two-state one of Gilbert (Capacity of a Burst-Noise Channel, 1960), simplified.
+ * The {@code packet_loss} toxic: drops a chunk (one read of at most 32 KiB) with probability {@code
+ * loss_rate}, or {@code loss_rate + correlation} if the previous chunk was dropped. Both are
+ * clamped to the range 0 to 1. Unlike real TCP, it does not retransmit, so the stream has a gap.
+ * Bursts follow a simplified form of Gilbert's two-state model (Capacity of a Burst-Noise Channel,
+ * 1960).
  */
 final class PacketLoss implements Behaviour {
   static final ToxicType TYPE =

@@ -3,10 +3,11 @@ package dev.ordeal.toxiproxy.toxic;
 import java.util.Optional;
 
 /**
- * Resets both sides of the connection (RST) {@code timeout} milliseconds after the first chunk or
- * the end of the stream has come; that chunk is lost, and nothing behind it is read. An idle
- * connection is left alone. Unlike the original, it resets connections that were open before it
- * came, and one that is removed while its time runs resets at once instead of holding up the API.
+ * The {@code reset_peer} toxic: resets both sides of the connection (RST) {@code timeout}
+ * milliseconds after the first chunk or the end of the stream arrives. That chunk is discarded, and
+ * nothing after it is read. An idle connection is unaffected. Unlike in Toxiproxy, it also resets
+ * connections that were opened before it was added, and removing it during the timeout resets the
+ * connection immediately instead of blocking the API.
  */
 final class ResetPeer implements Behaviour {
   static final ToxicType TYPE =

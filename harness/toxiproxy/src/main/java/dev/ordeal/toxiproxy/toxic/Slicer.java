@@ -6,10 +6,10 @@ import java.util.Deque;
 import java.util.SplittableRandom;
 
 /**
- * Cuts every chunk into pieces of about {@code average_size} bytes, and waits {@code delay}
- * microseconds after each piece. A chunk is halved until no piece is longer than average plus
- * {@code size_variation}; every middle is moved by a uniform part of {@code [-variation,
- * variation)}.
+ * The {@code slicer} toxic: splits each chunk into pieces of about {@code average_size} bytes, and
+ * waits {@code delay} microseconds after each piece. A chunk is halved until no piece is longer
+ * than {@code average_size + size_variation}. Each split point is shifted by a uniform random value
+ * in {@code [-size_variation, size_variation)}.
  */
 final class Slicer implements Behaviour {
   static final ToxicType TYPE =
@@ -73,7 +73,7 @@ final class Slicer implements Behaviour {
     return resumeAt;
   }
 
-  /** Halves on a stack of its own: the rest to the right waits while the left is cut further. */
+  /** Splits recursively, left part first, with an explicit stack. */
   private void cut(int size) {
     Deque<Integer> uncut = new ArrayDeque<>();
     uncut.push(size);

@@ -1,9 +1,9 @@
 package dev.ordeal.toxiproxy.toxic;
 
 /**
- * Passes the data on unchanged and the end of the stream {@code delay} milliseconds after it came.
- * A removal or a new setting while an end waits: the first lets it go at once, the second makes it
- * wait anew.
+ * The {@code slow_close} toxic: forwards data unchanged, but delays the end of the stream by {@code
+ * delay} milliseconds. Removing the toxic during the delay forwards the end immediately, and
+ * updating it restarts the delay.
  */
 final class SlowClose implements Behaviour {
   static final ToxicType TYPE =

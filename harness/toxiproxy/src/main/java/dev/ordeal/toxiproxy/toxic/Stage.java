@@ -2,7 +2,7 @@ package dev.ordeal.toxiproxy.toxic;
 
 import java.util.SplittableRandom;
 
-/** One toxic running on one link, with the queue in front of it. */
+/** One toxic on one link, with its input queue. */
 final class Stage {
   private final String name;
   private final ChunkQueue in;
@@ -13,7 +13,7 @@ final class Stage {
   Stage(Toxic toxic, Holdings holdings, SplittableRandom random, long now) {
     this.name = toxic.name();
     this.in = new ChunkQueue(holdings, toxic.type().queueChunks());
-    // Drawn once: the coin of a link stays as it fell, whatever happens to the toxics around.
+    // Sampled once per link, so that changes to other toxics cannot switch this one on or off.
     this.draw = random.nextDouble();
     this.on = draw < toxic.toxicity();
     this.behaviour = toxic.type().factory().start(toxic.attributes(), random, now);

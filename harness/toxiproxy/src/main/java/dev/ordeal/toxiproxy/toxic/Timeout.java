@@ -3,8 +3,9 @@ package dev.ordeal.toxiproxy.toxic;
 import java.util.Optional;
 
 /**
- * Discards every byte, and ends the stream once {@code timeout} milliseconds have passed since it
- * began or since the last chunk; with 0 or less the stream stays open until the toxic is removed.
+ * The {@code timeout} toxic: discards all data, and closes the connection {@code timeout}
+ * milliseconds after the toxic was added or the last chunk arrived. With a timeout of 0 or less,
+ * the connection stays open until the toxic is removed.
  */
 final class Timeout implements Behaviour {
   static final ToxicType TYPE =

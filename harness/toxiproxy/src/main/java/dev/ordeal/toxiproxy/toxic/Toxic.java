@@ -14,10 +14,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A toxic of a proxy: its name and its settings, the same for every link.
+ * A toxic of a proxy: its name and the settings that apply to every link.
  *
- * @param streamText the stream as the request spelt it, since that is how it is shown
- * @param toxicity the share of links it runs on: none from 0 down, all from 1 up
+ * @param streamText the direction as the request spelt it, which the API echoes
+ * @param toxicity the probability that the toxic applies to a link: never at 0 or less, always at 1
+ *     or more
  */
 public record Toxic(
     String name,
@@ -28,10 +29,12 @@ public record Toxic(
     Attributes attributes) {
 
   /**
-   * Makes a toxic from a request, with the defaults of the API.
+   * Creates a toxic from a request. The stream defaults to downstream, the toxicity to 1, and the
+   * name to {@code <type>_<stream>}.
    *
-   * @param taken whether there is a toxic of that name already
-   * @throws Refusal 409 when there is, 400 when stream, type, name or an attribute is wrong
+   * @param taken tests whether a name is already in use
+   * @throws Refusal with status 409 if the name is in use, or 400 if the stream, type, name or an
+   *     attribute is invalid
    */
   public static Toxic create(ToxicSpec spec, Predicate<String> taken) {
     String streamText = spec.stream().orElse("downstream");
@@ -47,9 +50,10 @@ public record Toxic(
   }
 
   /**
-   * Makes all toxics of a proxy, of which no two have the same name.
+   * Creates all toxics of a proxy.
    *
-   * @throws Refusal as {@link #create}
+   * @throws Refusal with status 409 if two have the same name, or 400 if one is invalid or has an
+   *     unknown attribute
    */
   public static List<Toxic> all(List<ToxicSpec> specs) {
     Set<String> names = new HashSet<>();
@@ -74,9 +78,10 @@ public record Toxic(
   }
 
   /**
-   * The same toxic with the settings a request gives; name, type and stream stay.
+   * Returns a copy of this toxic with the settings of a request. Its name, type and stream are
+   * kept.
    *
-   * @throws Refusal 400 when one is wrong; then none has changed
+   * @throws Refusal with status 400 if a setting is invalid
    */
   public Toxic with(Optional<Float> newToxicity, Fields newAttributes) {
     return new Toxic(
@@ -88,7 +93,7 @@ public record Toxic(
         type.read(newAttributes, attributes));
   }
 
-  /** The toxic as the API shows it. */
+  /** Returns this toxic as the API shows it. */
   public ToxicView view() {
     return new ToxicView(attributes.values(), name, type.name(), streamText, toxicity);
   }

@@ -8,40 +8,45 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * A kind of toxic.
+ * A type of toxic, such as {@code latency}.
  *
- * @param name the word for it in the API
- * @param attributes its settings, in the order they are shown
- * @param queueChunks how many chunks may wait in front of it before it pushes back
- * @param factory makes what runs on a link
- * @param check refuses settings that make no sense
+ * @param name the name in the API
+ * @param attributes its settings, in display order
+ * @param queueChunks the capacity of its input queue, in chunks
+ * @param factory creates the behaviour for a link
+ * @param check validates the settings
  */
 public record ToxicType(
     String name, List<Attribute> attributes, int queueChunks, Factory factory, Check check) {
   /** Starts a toxic on one link. */
   @FunctionalInterface
   public interface Factory {
-    /** {@code random} is this link's own; {@code now} is nanoseconds of the loop. */
+    /**
+     * Returns the behaviour of the toxic for one link.
+     *
+     * @param random the link's own source of randomness
+     * @param now the event loop's time, in nanoseconds
+     */
     Behaviour start(Attributes attributes, SplittableRandom random, long now);
   }
 
-  /** Looks at all settings together. */
+  /** Validates the settings of a toxic as a whole. */
   @FunctionalInterface
   public interface Check {
     /**
-     * Passes or throws.
+     * Validates the settings.
      *
-     * @throws Refusal 400 with what is wrong
+     * @throws Refusal with status 400 if they are invalid
      */
     void check(Attributes attributes);
   }
 
-  /** Copies the list. */
+  /** Creates a type with a copy of the list. */
   public ToxicType {
     attributes = List.copyOf(attributes);
   }
 
-  /** A type that takes a chunk at a time and every setting. */
+  /** Returns a type with a queue of one chunk that accepts any attribute values. */
   static ToxicType of(String name, Factory factory, Attribute... attributes) {
     return new ToxicType(name, List.of(attributes), 1, factory, any -> {});
   }
@@ -54,7 +59,7 @@ public record ToxicType(
     return new ToxicType(name, attributes, queueChunks, factory, newCheck);
   }
 
-  /** The settings a request gives, 0 where it gives none. */
+  /** Reads the settings of a request. Omitted ones are 0. */
   Attributes read(Fields given) {
     Map<String, Number> zeroes = new LinkedHashMap<>();
     attributes.forEach(attribute -> zeroes.put(attribute.name(), 0L));
@@ -62,9 +67,9 @@ public record ToxicType(
   }
 
   /**
-   * The settings a request gives, unchanged where it gives none.
+   * Reads the settings of a request. Omitted ones keep their current value.
    *
-   * @throws Refusal 400 when one is mistyped or they make no sense together
+   * @throws Refusal with status 400 if a value has the wrong type, or validation fails
    */
   Attributes read(Fields given, Attributes current) {
     Map<String, Number> values = new LinkedHashMap<>(current.values());

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The registry of toxic types: a new one is one class and one line here. */
+/** The registry of toxic types. To add a type, write its class and list it here. */
 final class ToxicTypes {
   private static final Map<String, ToxicType> BY_NAME =
       List.of(

@@ -1,4 +1,4 @@
-/** The toxics, their registry, and the chain of them that one direction of a connection runs. */
+/** The toxics, their registry, and the chain of toxics that each direction of a connection runs. */
 @NullMarked
 package dev.ordeal.toxiproxy.toxic;
 

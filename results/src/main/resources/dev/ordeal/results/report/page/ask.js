@@ -1,8 +1,8 @@
 const MOST_ROWS = 300;
 
-/** What a question asks of an operation: each word of it must fit. */
-function asks(question) {
-  const words = question.trim().split(/\s+/).filter((word) => word);
+/** Converts a query to a predicate. An operation must match every word of the query. */
+function asks(query) {
+  const words = query.trim().split(/\s+/).filter((word) => word);
   const tests = words.map((word) => {
     const [name, ...rest] = word.split(':');
     const value = rest.join(':');
@@ -21,22 +21,22 @@ function asks(question) {
   return (op) => tests.every((test) => test(op));
 }
 
-function ask(question) {
-  /** @type {!HTMLInputElement} */ (byId('query')).value = question;
+function ask(query) {
+  /** @type {!HTMLInputElement} */ (byId('query')).value = query;
   list();
 }
 
-/** The key that a question asks for, if it does. */
-function keyIn(question) {
-  const word = question.split(/\s+/).find((one) => one.startsWith('key:') && one.length > 4);
+/** Returns the key that a query filters by, or an empty string. */
+function keyIn(query) {
+  const word = query.split(/\s+/).find((one) => one.startsWith('key:') && one.length > 4);
   return word ? word.slice(4) : '';
 }
 
-/** Lists what fits, from what is shown on; what touched a key in the order in which it took effect. */
+/** Lists the matching operations from the visible range on; those of one key in order of effect. */
 function list() {
-  const question = /** @type {!HTMLInputElement} */ (byId('query')).value;
-  const key = keyIn(question);
-  const fitting = operations.filter(asks(question));
+  const query = /** @type {!HTMLInputElement} */ (byId('query')).value;
+  const key = keyIn(query);
+  const fitting = operations.filter(asks(query));
   if (key) fitting.sort((a, b) => a.turn - b.turn);
   const from = fitting.findIndex((op) => op.end >= view.from);
   const chosen = fitting.findIndex((op) => op.n === view.selected);
@@ -44,14 +44,14 @@ function list() {
   const shown = fitting.slice(start, start + MOST_ROWS);
   const isHeld = shown.some((op) => heldIn(op, key));
   byId('found').textContent = fitting.length + ' of ' + run.operations + ' operations'
-    + (operations.length < run.operations ? ' (' + operations.length + ' are on this page)' : '');
+    + (operations.length < run.operations ? ' (' + operations.length + ' are included in this report)' : '');
   byId('reckoned').textContent = key && isHeld
-    ? 'In the order in which they took effect, as far as the answers tell. ✗: this answer does not fit.' : '';
-  const heads = ['begins', 'took', 'client', 'asked', 'answer', ...(isHeld ? ['then there'] : [])];
+    ? 'Sorted by when they took effect, as inferred from their results. ✗ marks a result that is inconsistent with this order.' : '';
+  const heads = ['start', 'latency', 'client', 'request', 'result', ...(isHeld ? ['value after'] : [])];
   const isFocused = byId('operations').contains(document.activeElement);
   byId('operations').replaceChildren(
     html('tr', {}, ...heads.map((name) => html('th', {scope: 'col'}, name))),
-    ...shown.map((op) => rowOf(op, isHeld ? [heldIn(op, key) || (op.how === 'ok' ? 'not known' : '')] : [])));
+    ...shown.map((op) => rowOf(op, isHeld ? [heldIn(op, key) || (op.how === 'ok' ? 'unknown' : '')] : [])));
   const rows = byId('operations').querySelectorAll('tr[tabindex]');
   const current = /** @type {?HTMLElement} */ (byId('operations').querySelector('[aria-selected="true"]') ?? rows[0]);
   if (!current) return;
@@ -59,7 +59,7 @@ function list() {
   if (isFocused) current.focus();
 }
 
-/** What a key held after an operation, or the only object there is. */
+/** Returns the value of a key, or of the only object, after an operation. */
 function heldIn(op, key) {
   const held = op.held[key ? op.keys.indexOf(key) : op.keys.length ? -1 : 0] ?? '';
   return held && !op.fits ? '✗ ' + held : held;
@@ -89,24 +89,24 @@ function rowOf(op, more) {
   return row;
 }
 
-/** The chosen operation, and what the nodes' logs said then. */
+/** Shows the selected operation with the faults and the log lines at that time. */
 function detail() {
   const op = operations[view.selected];
   if (!op) {
-    byId('detail').replaceChildren(html('p', {}, 'Choose an operation to see what the nodes said then.'));
+    byId('detail').replaceChildren(html('p', {}, 'Select an operation to see the node logs at that time.'));
     return;
   }
   const end = Math.min(op.end, run.end);
-  const asked = (text, question) => {
+  const asked = (text, query) => {
     const button = html('button', {type: 'button'}, text);
-    on(button, 'click', () => ask(question));
+    on(button, 'click', () => ask(query));
     return button;
   };
   byId('detail').replaceChildren(
     html('h3', {}, words(op)),
     html('p', {}, `${who(op.process)}, ${seconds(op.begin)}, ${took(op.end - op.begin)}`),
-    html('p', {}, asked('all of this client', 'client:' + op.process), ' ',
-      ...op.keys.flatMap((key) => [asked('all that touched ' + key, 'key:' + key), ' '])),
+    html('p', {}, asked('filter by this client', 'client:' + op.process), ' ',
+      ...op.keys.flatMap((key) => [asked('filter by key ' + key, 'key:' + key), ' '])),
     ...faultsThen(op.begin, end),
     ...linesThen(op.begin - NEAR, end + NEAR));
 }
@@ -115,10 +115,10 @@ function faultsThen(from, to) {
   return run.faults
     .filter((fault) => fault.from <= to && (fault.to ?? Infinity) >= from)
     .map((fault) => html('p', {}, 'fault: ' + fault.f + ' ' + fault.text + ', ' + seconds(fault.from)
-      + (fault.to === null ? ' on' : ' to ' + seconds(fault.to))));
+      + (fault.to === null ? ' onwards' : ' to ' + seconds(fault.to))));
 }
 
-/** What the nodes' logs said in a part of the run, by time. */
+/** Returns the log lines of all nodes in a time range, sorted by time. */
 function linesIn(from, to) {
   return Object.keys(run.logs)
     .flatMap((node) => run.logs[node].map(([time, text]) => ({node, time, text})))
@@ -130,5 +130,5 @@ function linesThen(from, to) {
   const lines = linesIn(from, to).slice(0, MOST_ROWS);
   return lines.length
     ? lines.map((line) => html('p', {}, `${seconds(line.time)} ${line.node} ${line.text}`))
-    : [html('p', {}, 'No node said anything within 0.1 s of it.')];
+    : [html('p', {}, 'No node logged anything within 0.1 s of this operation.')];
 }

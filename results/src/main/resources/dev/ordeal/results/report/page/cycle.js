@@ -1,6 +1,6 @@
 /**
- * Draws transactions that have no order: each stands above the one that it must come before, with
- * the reason at the arrow, and from the last one an arrow leads back to the first.
+ * Draws a dependency cycle. Each transaction is above the one that it must precede, each arrow
+ * gives the reason, and the last arrow leads back to the first transaction.
  * @param {!Anomaly} anomaly
  */
 function drawCycle(anomaly) {
@@ -9,11 +9,11 @@ function drawCycle(anomaly) {
   const box = byId('cycle');
   box.toggleAttribute('hidden', !steps.length);
   box.replaceChildren(
-    html('h3', {}, 'Why these have no order'),
+    html('h3', {}, 'Dependency cycle: no serial order exists'),
     html('ol', {}, ...steps.map((step, i) => html('li', {},
       transaction(step, bars[i]),
       html('p', {class: 'why'}, i + 1 < steps.length ? '↓ ' : '↩ ', html('b', {}, step.reason), ' — ' + step.because,
-        i + 1 < steps.length ? '' : ', so it comes before the first again')))));
+        i + 1 < steps.length ? '' : ', which closes the cycle')))));
 }
 
 /**

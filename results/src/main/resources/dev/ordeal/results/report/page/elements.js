@@ -7,7 +7,7 @@ function byId(id) {
 }
 
 /**
- * Gives an element attributes and children; texts become text and nothing else.
+ * Sets an element's attributes and appends its children. Strings become text nodes, never markup.
  * @template T
  * @param {T} element
  * @param {!Object} attributes
@@ -43,7 +43,7 @@ function svg(tag, attributes, ...children) {
 }
 
 /**
- * Fills a list of terms.
+ * Fills a description list with pairs of label and text, skipping empty texts.
  * @param {string} id
  * @param {!Array<!Array<string>>} pairs
  */
@@ -52,11 +52,11 @@ function describe(id, pairs) {
     ...pairs.filter((pair) => pair[1]).flatMap((pair) => [html('dt', {}, pair[0]), html('dd', {}, pair[1])]));
 }
 
-/** The colours of the style sheet, as they were when something was last drawn. */
+/** A cache of the style sheet's colours, which is cleared whenever the timeline is drawn. */
 const colours = new Map();
 
 /**
- * A colour of the style sheet.
+ * Returns a colour of the style sheet.
  * @param {string} name
  * @return {string}
  */
@@ -68,7 +68,7 @@ function colour(name) {
 }
 
 /**
- * Listens to events of a kind that the caller names.
+ * Adds an event listener whose event type the caller declares.
  * @param {!EventTarget} target
  * @param {string} type
  * @param {function(?): *} listener

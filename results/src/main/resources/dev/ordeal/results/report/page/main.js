@@ -1,30 +1,30 @@
-/** Offers a text as a file. */
+/** Returns a link that downloads a text as a file. */
 function file(name, text) {
   const link = html('a', {download: name, href: URL.createObjectURL(new Blob([text], {type: 'text/plain'}))}, name);
   return link;
 }
 
-function takeAlong() {
+function listDownloads() {
   const parts = [];
-  if (run.about['again']) parts.push(html('dt', {}, 'run it again'), html('dd', {}, html('code', {}, run.about['again'])));
-  parts.push(html('dt', {}, 'this view'), html('dd', {}, 'the address of this page: it names the time and the operation shown'));
+  if (run.about['reproduce']) parts.push(html('dt', {}, 'reproduce'), html('dd', {}, html('code', {}, run.about['reproduce'])));
+  parts.push(html('dt', {}, 'link'), html('dd', {}, 'the URL of this page includes the visible time range and the selected operation'));
   run.anomalies.slice(0, 1).forEach((anomaly) => {
-    parts.push(html('dt', {}, 'the failing part'), html('dd', {}, file(anomaly.name + '.txt', anomaly.notation)));
+    parts.push(html('dt', {}, 'witness'), html('dd', {}, file(anomaly.name + '.txt', anomaly.notation)));
   });
-  if (run.test) parts.push(html('dt', {}, 'as a test'), html('dd', {}, file(run.test.name, run.test.text)));
+  if (run.test) parts.push(html('dt', {}, 'JUnit test'), html('dd', {}, file(run.test.name, run.test.text)));
   byId('take').replaceChildren(html('dl', {}, ...parts));
 }
 
 function legend() {
   const sign = (kind, text) => [html('i', {class: kind}), text];
   byId('legend').replaceChildren(
-    ...sign('ok', 'ok'), ...sign('fail', 'failed: did not happen'), ...sign('info', 'info: nobody knows'),
-    ...sign('band', 'a fault in force'),
-    ...(Object.values(run.roles).some((changes) => changes.length) ? sign('role', 'a node leads, or has another role') : []),
-    ' — drag to move, wheel or + and - to zoom, 0 for all, click for details');
+    ...sign('ok', 'ok: succeeded'), ...sign('fail', 'fail: had no effect'), ...sign('info', 'info: indeterminate'),
+    ...sign('band', 'active fault'),
+    ...(Object.values(run.roles).some((changes) => changes.length) ? sign('role', 'node is leader or has another role') : []),
+    ' — drag to pan, wheel or + and - to zoom, 0 to reset, click for details');
 }
 
-/** What is listed comes once the view rests: while it moves nobody reads it. */
+/** Updates the table only after panning and zooming have stopped. */
 const rest = (() => {
   let shown = '';
   let selected = -1;
@@ -45,7 +45,7 @@ function settle() {
   offerPart();
 }
 
-/** Who serves the page has all operations: those of the part that is shown are one click away. */
+/** If a server delivered an excerpt of a long run, links to all operations in the visible range. */
 function offerPart() {
   if (!run.served || operations.length >= run.operations) return;
   const part = 'from=' + Math.floor(view.from) + '&to=' + Math.ceil(view.to);
@@ -73,7 +73,7 @@ function main() {
     showAnomaly(0);
   }
   legend();
-  takeAlong();
+  listDownloads();
   on(byId('ask'), 'submit', (event) => event.preventDefault());
   on(byId('query'), 'input', list);
   recall();

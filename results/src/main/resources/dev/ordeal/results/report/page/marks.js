@@ -1,7 +1,7 @@
-/** The greatest count of a step, by which the others are shaded. */
+/** The highest operation count of any time step, which sets the scale of the shading. */
 const densest = run.density ? Math.max(1, ...run.density.lanes.map((counts) => Math.max(...counts))) : 1;
 
-/** How much there was in each step, a point each: the darker, the more. */
+/** An image with one pixel per time step and lane. Darker means more operations. */
 const density = (() => {
   const picture = /** @type {!HTMLCanvasElement} */ (document.createElement('canvas'));
   let shade = '';
@@ -21,7 +21,7 @@ const density = (() => {
   };
 })();
 
-/** Of a long run: how much there was where operations are not shown one by one. */
+/** Draws the density of operations for a long run, whose operations are not all included. */
 function drawDensity() {
   if (!run.density) return;
   const {step, lanes: counted} = run.density;
@@ -36,9 +36,9 @@ function drawDensity() {
   });
 }
 
-const guilty = new Set(run.anomalies.flatMap((anomaly) => anomaly.bars.map((bar) => bar.at)));
+const inWitness = new Set(run.anomalies.flatMap((anomaly) => anomaly.bars.map((bar) => bar.at)));
 
-/** Each operation as a bar; of those that would hide each other the first. */
+/** Draws each operation as a bar, skipping bars that an earlier one would cover. */
 function drawOperations() {
   const shades = {ok: colour('ok'), fail: colour('fail'), info: colour('info')};
   const drawn = {ok: [], fail: [], info: []};
@@ -46,10 +46,10 @@ function drawOperations() {
   for (const op of operations) {
     if (op.begin > view.to) break;
     if (op.end < view.from) continue;
-    // No further than the eye sees: a dashed bar is drawn dash by dash, however long it is.
+    // Clip to the visible area: the browser draws every dash of a bar, even off screen.
     const x = Math.max(NAMES - 5, xOf(op.begin));
     const length = Math.max(1, Math.min(xOf(Math.min(op.end, run.end)), canvasWidth + 5) - x);
-    if (guilty.has(op.at) || op.n === view.selected) marked.push({op, x, length});
+    if (inWitness.has(op.at) || op.n === view.selected) marked.push({op, x, length});
     if (x + length < (drawn[op.how][op.lane] ?? -1) + 0.5) continue;
     drawn[op.how][op.lane] = x + length;
     drawBar(op, x, length, shades[op.how]);
@@ -63,7 +63,7 @@ function drawOperations() {
   });
 }
 
-/** Full if it is ok, else an outline; what nobody knows is dashed. */
+/** Draws a filled bar for ok, an outline for fail, and a dashed outline for info. */
 function drawBar(op, x, length, shade) {
   const row = rowOfLane.get(op.lane);
   if (op.how === 'ok' || length < 3) {

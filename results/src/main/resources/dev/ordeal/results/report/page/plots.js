@@ -1,11 +1,11 @@
-/** Throughput, latency and open operations, on the time axis of the timeline. */
+/** Throughput, latency and in-flight operations, on the time axis of the timeline. */
 const plots = (() => {
   /** @type {!Array<!uPlot>} */
   const made = [];
   const shades = ['ok', 'fail', 'info', 'text'];
 
   /**
-   * When faults were in force, behind the curves.
+   * Shades the fault windows behind the curves.
    * @param {!uPlot} plot
    */
   const bands = (plot) => {
@@ -21,11 +21,11 @@ const plots = (() => {
   };
 
   /**
-   * Where the system had come back from a fault, and how long that took: of those that are too close
-   * to be told apart, the slowest.
+   * Marks each recovery from a fault with its duration. If marks would overlap, only the slowest
+   * recovery is drawn.
    * @param {string} what
    */
-  const comebacks = (what) => /** @param {!uPlot} plot */ (plot) => {
+  const recoveries = (what) => /** @param {!uPlot} plot */ (plot) => {
     const {ctx, bbox} = plot;
     const scale = window.devicePixelRatio || 1;
     const room = 52 * scale;
@@ -49,7 +49,7 @@ const plots = (() => {
   };
 
   /**
-   * Each operation as a point by its latency, one for all that share a place.
+   * Draws the latency of each successful operation as a point, at most one per pixel.
    * @param {!uPlot} plot
    */
   const points = (plot) => {
@@ -75,7 +75,7 @@ const plots = (() => {
   };
 
   /**
-   * A curve no further than the eye sees: dashes are drawn one by one, however long the line is.
+   * Clips a curve to the visible area: the browser draws every dash, even off screen.
    * @param {!uPlot} plot
    * @param {number} series
    * @param {number} first
@@ -100,6 +100,13 @@ const plots = (() => {
   };
 
   /**
+   * Returns a formatter that appends a unit to the tick labels of an axis.
+   * @param {string} unit
+   */
+  const withUnit = (unit) => (_, ticks) =>
+    ticks.map((tick) => tick === null ? null : (Number(tick.toPrecision(10)) + ' ' + unit).trim());
+
+  /**
    * @param {string} title
    * @param {string} unit
    * @param {!Array<string>} curves
@@ -114,18 +121,21 @@ const plots = (() => {
       padding: [8, 0, 0, 0],
       cursor: {sync: {key: 'run'}, drag: {x: true, y: false, setScale: false}},
       scales: {x: {time: false, range: () => [view.from / 1e6, view.to / 1e6]}, y: more.scale ?? {}},
-      axes: [axis, {...axis, size: NAMES + 1, ...(more.scale ? {grid: {show: false}} : {})}],
+      axes: [
+        {...axis, values: withUnit('s')},
+        {...axis, size: NAMES + 1, values: withUnit(unit), ...(more.scale ? {grid: {show: false}} : {})},
+      ],
       series: [
         {label: 'time', value: (_, time) => time === null ? '' : time.toFixed(2) + ' s'},
         ...curves.map((curve, i) => ({
-          label: curve, stroke: () => colour(shades[more.shade ?? i]), width: 1.5, dash: i ? [6, 3 * i] : [],
+          label: curve === 'open' ? 'in flight' : curve, stroke: () => colour(shades[more.shade ?? i]), width: 1.5, dash: i ? [6, 3 * i] : [],
           points: {show: false}, paths: inSight,
           value: (_, number) => number === null ? '' : number + ' ' + unit,
         })),
       ],
       hooks: {
         drawClear: [bands],
-        draw: [...(more.points ? [points] : []), ...(more.back ? [comebacks(more.back)] : [])],
+        draw: [...(more.points ? [points] : []), ...(more.back ? [recoveries(more.back)] : [])],
         setSelect: [/** @param {!uPlot} plot */ (plot) => {
           if (plot.select.width < 4) return;
           const from = plot.posToVal(plot.select.left, 'x') * 1e6;
@@ -143,11 +153,11 @@ const plots = (() => {
     make() {
       if (run.plots.time.length < 2) return;
       const isBack = run.recovery.length > 0;
-      add('operations a second, by how they ended' + (isBack ? '; green: 90 % of the calm again, so long after a fault' : ''),
+      add('Throughput (operations/s) by result' + (isBack ? '; green: time from heal to 90 % of baseline' : ''),
         '/s', ['ok', 'fail', 'info'], {back: 'throughput'});
-      add('latency of those that were ok' + (isBack ? '; green: the first one after a fault' : ''),
+      add('Latency (ms) of successful operations' + (isBack ? '; green: time from heal to first success' : ''),
         'ms', ['p50', 'p99'], {scale: {distr: 3}, points: true, back: 'ok'});
-      add('open at once', '', ['open'], {shade: 3});
+      add('Operations in flight', '', ['open'], {shade: 3});
       const fit = () => made.forEach((plot) => plot.setSize({width: byId('plots').clientWidth, height: 150}));
       new ResizeObserver(fit).observe(byId('plots'));
       on(window.matchMedia('print'), 'change', fit);

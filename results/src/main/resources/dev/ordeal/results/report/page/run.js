@@ -1,6 +1,6 @@
 /**
- * An operation of a client; times are microseconds since the run began. By turn they took effect;
- * held says what each of its keys held then, or the only object there is, if that is known.
+ * A client operation. Times are microseconds since the run began. `turn` is its position in the
+ * order of effect. `held` is the value of each of its keys (or of the only object) afterwards, if known.
  * @typedef {{n: number, at: number, begin: number, end: number, process: number, lane: number,
  *   f: string, how: string, input: string, output: string, keys: !Array<string>,
  *   held: !Array<string>, fits: boolean, turn: number}}
@@ -8,21 +8,21 @@
 let Operation;
 
 /**
- * A fault, from when it was asked for until it was healed.
+ * A fault, from the invocation of its injection until it was healed.
  * @typedef {{f: string, text: string, seen: string, from: number, to: ?number, bit: boolean,
  *   nodes: !Array<string>}}
  */
 let Fault;
 
 /**
- * An operation that proves an anomaly, as far as it is known.
+ * An operation of a witness. The completion fields are absent if the witness lacks its completion.
  * @typedef {{at: number, process: number, f: string, from: number, to: (number|undefined),
  *   end: (string|undefined), input: string, output: (string|undefined), breaks: (boolean|undefined)}}
  */
 let Bar;
 
 /**
- * From a transaction to the next one of a cycle, which it must come before.
+ * An edge of a dependency cycle, from a transaction to the one that it must precede.
  * @typedef {{at: number, reason: string, because: string}}
  */
 let CycleStep;
@@ -35,7 +35,7 @@ let CycleStep;
 let Anomaly;
 
 /**
- * All that Java reckoned of the run (PageData); operations and plots are in columns.
+ * The data that PageData computed for the run. Operations and plots are stored in columns.
  * @typedef {{trial: string, outcome: string, reason: string, promise: string, about: !Object<string, string>,
  *   facts: !Array<!Array<string>>, text: string, end: number, nodes: !Array<string>, clientsAt: !Array<string>,
  *   lanes: number, operations: number, anomalies: !Array<!Anomaly>, faults: !Array<!Fault>,
@@ -83,7 +83,7 @@ const operations = (() => {
 })();
 
 /**
- * The node that a client was given.
+ * Returns the node that a client was assigned to.
  * @param {number} process
  * @return {string}
  */
@@ -92,7 +92,7 @@ function nodeOf(process) {
 }
 
 /**
- * A client, and the node that it was given.
+ * Formats a client and its node.
  * @param {number} process
  * @return {string}
  */
@@ -101,7 +101,7 @@ function who(process) {
 }
 
 /**
- * A time in words.
+ * Formats a point in time.
  * @param {number} micros
  * @return {string}
  */
@@ -110,17 +110,17 @@ function seconds(micros) {
 }
 
 /**
- * A length of time in words.
+ * Formats a duration.
  * @param {number} micros
  * @return {string}
  */
 function took(micros) {
-  if (micros === Infinity) return 'never ended';
+  if (micros === Infinity) return 'never completed';
   return micros < 999500 ? (micros / 1000).toFixed(micros < 9950 ? 1 : 0) + ' ms' : seconds(micros);
 }
 
 /**
- * What an operation was asked, and what came of it.
+ * Formats the request and the result of an operation.
  * @param {{f: string, input: string, output: string, how: string}} op
  * @return {string}
  */

@@ -4,7 +4,7 @@
  */
 let RunSummary;
 
-/** The oldest first. */
+/** All runs, oldest first. */
 const runs = /** @type {!Array<!RunSummary>} */ (JSON.parse(byId('run').textContent));
 const MOST_RUNS = 1000;
 const STRIP = 40;
@@ -25,7 +25,7 @@ function fits(run) {
   return query.split(/\s+/).every((word) => text.includes(word));
 }
 
-/** How the outcome of each trial changed over time. */
+/** Lists each trial with the outcomes of its runs over time. */
 function listTrials(shown) {
   const trials = new Map();
   shown.forEach((run) => trials.set(run.trial, [...(trials.get(run.trial) ?? []), run]));
@@ -38,12 +38,12 @@ function listTrials(shown) {
 }
 
 function listRuns(shown) {
-  const heads = ['', 'trial', 'time', 'seed', 'outcome', 'operations', 'faults', 'took'];
+  const heads = ['', 'trial', 'time', 'seed', 'outcome', 'operations', 'faults', 'duration'];
   byId('runs').replaceChildren(
     html('tr', {}, ...heads.map((head) => html('th', {scope: 'col'}, head))),
     ...shown.slice(-MOST_RUNS).reverse().map((run) => {
       const box = /** @type {!HTMLInputElement} */ (
-        html('input', {type: 'checkbox', 'aria-label': 'side by side: ' + run.trial + ' ' + run.time}));
+        html('input', {type: 'checkbox', 'aria-label': 'select for comparison: ' + run.trial + ' ' + run.time}));
       box.checked = chosen.includes(run);
       on(box, 'change', () => choose(run, box.checked));
       return html('tr', {},

@@ -5,10 +5,10 @@ const NODE_ROW = 18;
 const canvas = /** @type {!HTMLCanvasElement} */ (byId('timeline'));
 const pen = /** @type {!CanvasRenderingContext2D} */ (canvas.getContext('2d'));
 
-/** Where the pointer is; the cross-hair of all pictures. */
+/** The position of the pointer, at which the crosshair is drawn. */
 const pointer = {x: -1, y: -1};
 
-/** Faults of links, each in the first row that is free then. */
+/** The network faults, each placed in the first row that is free at its time. */
 const linkRows = (() => {
   const rows = [];
   run.faults.filter((fault) => !fault.nodes.length).forEach((fault) => {
@@ -18,7 +18,7 @@ const linkRows = (() => {
   return rows;
 })();
 
-/** The clients, those of one node together. */
+/** The client lanes, grouped by node. */
 const lanes = Array.from({length: run.lanes}, (_, i) => i).sort((a, b) => {
   const nodes = Math.max(1, run.clientsAt.length);
   return a % nodes - b % nodes || a - b;
@@ -44,7 +44,7 @@ const rows = [
 }
 const rowOfLane = new Map(rows.filter((row) => row.kind === 'client').map((row) => [row.lane, row]));
 
-/** As it was when it was drawn last: to ask the browser for each mark would take long. */
+/** The width at the last draw, cached because querying the browser for each mark is slow. */
 let canvasWidth = canvas.clientWidth;
 
 /** @return {number} */
@@ -52,12 +52,12 @@ function plotWidth() {
   return canvasWidth - NAMES;
 }
 
-/** Where a time stands on the canvas. */
+/** Converts a time to an x coordinate. */
 function xOf(time) {
   return NAMES + (time - view.from) / (view.to - view.from) * plotWidth();
 }
 
-/** Which time stands there. */
+/** Converts an x coordinate to a time. */
 function timeAt(x) {
   return view.from + (x - NAMES) / plotWidth() * (view.to - view.from);
 }
@@ -89,7 +89,7 @@ function drawTimeline() {
   drawAxis();
 }
 
-/** Behind everything: when any fault was in force. */
+/** Shades the fault windows in the background. */
 function drawBands(height) {
   pen.fillStyle = colour('fault');
   run.faults.filter((fault) => fault.bit).forEach((fault) => {
@@ -98,7 +98,7 @@ function drawBands(height) {
   });
 }
 
-/** What each node was, beneath its faults, from each change to the next one. */
+/** Draws the roles of each node over time, beneath its faults. */
 function drawRoles() {
   for (const row of rows.filter((one) => one.kind === 'node')) {
     const changes = run.roles[row.name] ?? [];
@@ -181,7 +181,7 @@ function drawAxis() {
   }
 }
 
-/** The operation that is drawn there, the shortest if there are several. */
+/** Returns the operation at a position, or the shortest if there are several. */
 function operationAt(x, y) {
   const time = timeAt(x);
   const slack = (view.to - view.from) / plotWidth() * 3;
@@ -204,7 +204,7 @@ function titleAt(x, y) {
   return op ? 'p' + op.process + ' ' + words(op) + ' (' + took(op.end - op.begin) + ')' : '';
 }
 
-/** Mouse, wheel, touch and keys. */
+/** Handles mouse, wheel, touch and keyboard input. */
 function listenToTimeline() {
   const fingers = new Map();
   let moved = false;

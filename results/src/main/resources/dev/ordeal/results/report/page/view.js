@@ -1,4 +1,4 @@
-/** The part of the run that timeline and plots show, and the operation that is looked at. */
+/** The time range that the timeline and the plots show, and the selected operation. */
 const view = {
   from: 0,
   to: Math.max(run.end, 1),
@@ -7,10 +7,10 @@ const view = {
   watchers: [],
 };
 
-/** The shortest time that can fill the page. */
+/** The shortest visible time range, in microseconds. */
 const SHORTEST = 20;
 
-/** Tells all pictures, once the browser is about to draw. */
+/** Notifies all watchers once, in the next animation frame. */
 const redraw = (() => {
   let due = false;
   return () => {
@@ -24,7 +24,7 @@ const redraw = (() => {
 })();
 
 /**
- * Shows a part of the run, within its bounds.
+ * Shows a time range, clamped to the duration of the run.
  * @param {number} from
  * @param {number} to
  */
@@ -38,7 +38,7 @@ function show(from, to) {
 }
 
 /**
- * Shows so much more or less, and keeps a moment where it is.
+ * Scales the visible time range by a factor, keeping one moment at the same position.
  * @param {number} factor
  * @param {number} moment
  */
@@ -58,7 +58,7 @@ function select(n) {
   redraw();
 }
 
-/** Keeps the view in the page's address, so that a link shows the same. */
+/** Stores the view in the URL fragment, so that a link opens the same view. */
 function remember() {
   const op = operations[view.selected];
   const parts = ['from=' + Math.round(view.from), 'to=' + Math.round(view.to)];
@@ -66,15 +66,15 @@ function remember() {
   try {
     history.replaceState(null, '', '#' + parts.join('&'));
   } catch (refused) {
-    // Some browsers forbid that for files; the page works without.
+    // Some browsers forbid this for file URLs. The report works without it.
   }
 }
 
-/** Shows what the page's address says; else the operation at which the promise breaks. */
+/** Restores the view from the URL fragment. By default, selects the violating operation. */
 function recall() {
   const asked = new URLSearchParams(location.hash.slice(1));
-  const guilty = run.anomalies.flatMap((anomaly) => anomaly.bars).find((bar) => bar.breaks);
-  const at = Number(asked.get('op') ?? (guilty ? guilty.at : -1));
+  const violating = run.anomalies.flatMap((anomaly) => anomaly.bars).find((bar) => bar.breaks);
+  const at = Number(asked.get('op') ?? (violating ? violating.at : -1));
   view.selected = operations.findIndex((op) => op.at === at);
   const from = Number(asked.get('from'));
   const to = Number(asked.get('to'));

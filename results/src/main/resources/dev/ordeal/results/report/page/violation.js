@@ -9,8 +9,8 @@ const MOST_SAID = 5;
 const NEAR = 100000;
 
 /**
- * Draws the operations that prove an anomaly. Time goes on from left to right, but only from one
- * event to the next: what took milliseconds among seconds can be seen as well.
+ * Draws the witness of an anomaly. Events are ordered from left to right but not drawn to scale,
+ * so that operations of milliseconds stay visible next to those of seconds.
  * @param {!Anomaly} anomaly
  */
 function drawViolation(anomaly) {
@@ -29,7 +29,7 @@ function drawViolation(anomaly) {
   faults.forEach((fault) => picture.append(...band(fault, place, first, last, width, height)));
   if (all.length > faults.length) {
     names.append(svg('text', {x: 8, y: 13, class: 'soft'}, `+ ${all.length - faults.length} faults`,
-      svg('title', {}, 'Between these operations there were more faults: the timeline shows them.')));
+      svg('title', {}, 'More faults occurred between these operations; see the timeline.')));
   }
   lanes.forEach((process, i) => {
     names.append(...lane(who(process), i, width));
@@ -41,16 +41,16 @@ function drawViolation(anomaly) {
   const box = byId('picture');
   box.setAttribute('aria-label', anomaly.because);
   box.replaceChildren(names, picture);
-  const guilty = bars.find((bar) => bar.breaks);
-  // All of its label if there is room, but the bar itself in any case.
-  box.scrollLeft = guilty
-    ? Math.min(place(guilty.from) - NAMED - 24,
-      place(guilty.from) + label(guilty).length * LETTER - box.clientWidth)
+  const violating = bars.find((bar) => bar.breaks);
+  // Scroll to the violating bar, and show its whole label if there is room.
+  box.scrollLeft = violating
+    ? Math.min(place(violating.from) - NAMED - 24,
+      place(violating.from) + label(violating).length * LETTER - box.clientWidth)
     : 0;
 }
 
 /**
- * The faults that matter most: the blamed ones, and the last ones of the others.
+ * Returns the most relevant faults: the suspected ones, and the latest of the others.
  * @param {!Array<!Fault>} faults
  * @param {!Anomaly} anomaly
  */
@@ -61,7 +61,7 @@ function nearest(faults, anomaly) {
 }
 
 /**
- * Returns the faults that may have lost the data, and those that met an operation.
+ * Returns the faults that may have lost the data, and those that overlapped an operation.
  * @param {!Anomaly} anomaly
  */
 function blamed(anomaly) {
@@ -76,8 +76,8 @@ function metBy(bars) {
 }
 
 /**
- * The few lines of the nodes' logs that were said during these operations, nearest to where it
- * breaks; figures of the nodes' work only if there is nothing else.
+ * Returns the few log lines during these operations that are nearest to the violation. Lines with
+ * phase timings and metrics are used only if there are no others.
  * @param {!Array<!Bar>} bars
  */
 function said(bars) {
@@ -92,7 +92,7 @@ function said(bars) {
 }
 
 /**
- * The moments that have a place of their own.
+ * Returns the times that get their own x coordinate.
  * @param {!Array<!Bar>} bars
  * @param {!Array<!Fault>} faults
  * @param {number} first
@@ -105,7 +105,7 @@ function eventTimes(bars, faults, first, last) {
 }
 
 /**
- * Where each moment stands: far enough from the one before that all texts have room.
+ * Assigns an x coordinate to each time, leaving enough room for the labels.
  * @param {!Array<number>} times
  * @param {!Array<!Bar>} bars
  */
@@ -162,7 +162,7 @@ function barOf(bar, i, place, width, anomaly) {
   const end = bar.to === undefined ? width - 8 : place(bar.to);
   const kind = 'bar ' + (bar.end ?? 'info') + (bar.breaks ? ' breaks' : '');
   const group = svg('g', {'data-process': bar.process, tabindex: 0, role: 'button',
-    'aria-label': `${who(bar.process)}, ${seconds(bar.from)}: ${label(bar)}` + (bar.breaks ? ', here it breaks' : '')},
+    'aria-label': `${who(bar.process)}, ${seconds(bar.from)}: ${label(bar)}` + (bar.breaks ? ', violating operation' : '')},
     svg('rect', {x, y, width: Math.max(6, end - x - 3), height: 12, rx: 2, class: kind}),
     svg('text', {x, y: y - 5, class: bar.breaks ? 'bad' : ''}, label(bar)),
     svg('title', {}, label(bar) + (bar.breaks ? '\n' + anomaly.name + ': ' + anomaly.because : '')));
@@ -175,7 +175,7 @@ function barOf(bar, i, place, width, anomaly) {
 }
 
 /**
- * Lights the operations of those whom a sentence names.
+ * Highlights the operations of the processes that a sentence names, while it is hovered.
  * @param {!Element} sentence
  */
 function lights(sentence) {
@@ -188,7 +188,7 @@ function lights(sentence) {
 }
 
 /**
- * Shows one anomaly: its picture, its argument, and what such a thing means.
+ * Shows one anomaly: its diagram, its step-by-step argument and its meaning.
  * @param {number} i
  */
 function showAnomaly(i) {
@@ -198,9 +198,9 @@ function showAnomaly(i) {
   byId('reason').textContent = anomaly.because;
   byId('argument').replaceChildren(...anomaly.argument.map((step) => lights(html('li', {}, step))));
   const faults = blamed(anomaly).map((fault) => fault.f + ' ' + fault.text + ', from ' + seconds(fault.from)
-    + (fault.to === null ? ' on' : ' to ' + seconds(fault.to)));
-  describe('meaning', [['promised', run.promise], ['meaning', anomaly.meaning], ['usually', anomaly.causes],
-    ['faults then', faults.join('\n')], ['the logs then', said(anomaly.bars).join('\n')]]);
+    + (fault.to === null ? ' onwards' : ' to ' + seconds(fault.to)));
+  describe('meaning', [['guarantee', run.promise], ['meaning', anomaly.meaning], ['usual cause', anomaly.causes],
+    ['faults then', faults.join('\n')], ['node logs', said(anomaly.bars).join('\n')]]);
   document.querySelectorAll('#anomalies button').forEach((button, k) =>
     button.setAttribute('aria-pressed', String(k === i)));
 }

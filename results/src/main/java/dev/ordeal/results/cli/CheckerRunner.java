@@ -9,24 +9,24 @@ import java.time.Duration;
 import java.util.Objects;
 import picocli.CommandLine.Option;
 
-/** Asks a checker, for as long as anybody would wait, and tells one that breaks from a verdict. */
-final class Judging {
+/** Runs a checker with a time limit, and distinguishes a checker failure from a verdict. */
+final class CheckerRunner {
   @Option(
       names = "--within",
       paramLabel = "TIME",
       converter = DurationConverter.class,
-      description = "Judge for so long at most, such as 90s or 5m; default: 1m.")
+      description = "The time limit for checking, such as 90s or 5m (default: 1m).")
   private Duration within = Deadlines.STANDARD;
 
   /**
-   * The verdict of a checker, or what it has of one when the time is over.
+   * Returns the checker's verdict, or its partial verdict if the time limit expires.
    *
-   * @throws BrokenChecker if there is none, for whatever reason
+   * @throws BrokenChecker if the checker throws or returns null
    */
   Verdict by(Checker checker, History history) {
     try {
       Verdict verdict = Deadlines.in(within).judge(checker, history);
-      return Objects.requireNonNull(verdict, "it answered null, and no verdict");
+      return Objects.requireNonNull(verdict, "the checker returned null instead of a verdict");
     } catch (Exception | Error broken) {
       throw new BrokenChecker(broken);
     }

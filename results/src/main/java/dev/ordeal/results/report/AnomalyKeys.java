@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The keys that the anomalies of a long run are about, and all that was done to them. What they
- * held can be told whatever happened to others, as long as each operation has one key.
+ * The keys involved in the anomalies of a long run, and all operations on them. If each operation
+ * touches one key, the values of these keys can be reconstructed without the rest of the history.
  */
-final class GuiltyKeys {
+final class AnomalyKeys {
   private final History history;
   private final OpValues values;
   private final Set<Object> keys = new HashSet<>();
 
-  GuiltyKeys(History history, OpValues values, List<Anomaly> anomalies) {
+  AnomalyKeys(History history, OpValues values, List<Anomaly> anomalies) {
     this.history = history;
     this.values = values;
     for (Anomaly anomaly : anomalies) {
@@ -29,14 +29,14 @@ final class GuiltyKeys {
     }
   }
 
-  /** The positions of the invocations, from the first on, at most so many. */
+  /** Returns the positions of the first {@code most} invocations on these keys. */
   List<Integer> invocations(int most) {
     return keys.isEmpty()
         ? List.of()
-        : history.invocations().filter(this::isGuilty).limit(most).boxed().toList();
+        : history.invocations().filter(this::isOnAnomalyKey).limit(most).boxed().toList();
   }
 
-  private boolean isGuilty(int at) {
+  private boolean isOnAnomalyKey(int at) {
     Set<Object> touched = TouchedKeys.of(values.at(at));
     return touched.size() == 1 && keys.containsAll(touched);
   }

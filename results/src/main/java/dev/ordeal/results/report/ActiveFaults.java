@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which faults were in force when something went wrong, as the nemesis ops of a history tell.
+ * Selects the faults that were active during an anomaly, from the nemesis ops of the history.
  *
- * <p>Of many, those matter most that were in force while an operation of the witness was under way,
- * and those that were never seen to bite matter least. But what is lost was lost by the first fault
- * that took a node's memory or disk, rather than by what was there when somebody missed it.
+ * <p>Faults that overlapped an operation of the witness rank highest, and faults that were not
+ * confirmed rank lowest. For a data loss, the first fault that destroyed a node's memory or disk
+ * outranks those that were active when the loss was observed.
  */
-final class FaultsInForce {
+final class ActiveFaults {
   private static final String HEAL_ALL = "heal";
 
   private static final int SHOWN = 3;
@@ -42,7 +42,7 @@ final class FaultsInForce {
   /** The time of the last op of the witness. */
   private final long until;
 
-  private FaultsInForce(FaultTimeline timeline, long until) {
+  private ActiveFaults(FaultTimeline timeline, long until) {
     this.history = timeline.history();
     this.kinds = timeline.kinds();
     this.until = until;
@@ -65,17 +65,19 @@ final class FaultsInForce {
             : " (" + since + " to " + OpLines.seconds(fault.healed().time()) + ")");
   }
 
-  /** Whether an op begins or ends a fault of a known kind: {@link #ops} says which are shown. */
+  /**
+   * Returns whether an op injects or heals a known fault kind. {@link #ops} selects among these.
+   */
   boolean knows(Op op) {
     return op.isNemesis() && (kinds.containsKey(op.f()) || kinds.containsValue(op.f()));
   }
 
   /** Selects the faults between the first and the last op of a witness. */
-  static FaultsInForce of(FaultTimeline timeline, Anomaly anomaly) {
+  static ActiveFaults of(FaultTimeline timeline, Anomaly anomaly) {
     List<Op> witness = anomaly.witness();
     Op first = witness.get(0);
     Op last = witness.get(witness.size() - 1);
-    var found = new FaultsInForce(timeline, last.time());
+    var found = new ActiveFaults(timeline, last.time());
     List<long[]> underWay = underWay(witness);
     List<AppliedFault> all = timeline.faults();
     found.suspects = LossSuspects.of(timeline.history(), anomaly, all);
@@ -90,7 +92,7 @@ final class FaultsInForce {
     return found;
   }
 
-  /** From when to when each operation of the witness ran; for ever, if nobody saw it end. */
+  /** Returns the time span of each operation of the witness; unbounded if it has no completion. */
   private static List<long[]> underWay(List<Op> witness) {
     var spans = new ArrayList<long[]>();
     var open = new HashMap<Integer, long[]>();
@@ -128,7 +130,7 @@ final class FaultsInForce {
     return suspects.ops();
   }
 
-  /** The few nemesis ops that stand in a witness: those that began and ended what matters most. */
+  /** Returns the few nemesis ops to show in a witness: those of the most relevant faults. */
   List<Op> ops(int last) {
     List<AppliedFault> most = most();
     var ops = new ArrayList<Op>();
@@ -148,7 +150,7 @@ final class FaultsInForce {
     return ops;
   }
 
-  /** Those that matter most come last. */
+  /** Returns the relevant faults, the most relevant last. */
   private List<AppliedFault> most() {
     var most = new ArrayList<>(!during.isEmpty() ? during : !between.isEmpty() ? between : unseen);
     if (during.stream().noneMatch(AppliedFault::isCrash)) {
@@ -166,7 +168,7 @@ final class FaultsInForce {
     return most;
   }
 
-  /** Those that matter most with their times, and how many others there were; may be empty. */
+  /** Formats the most relevant faults with their times, and counts the others. May be empty. */
   String text() {
     List<AppliedFault> most = most();
     List<AppliedFault> shown = most.subList(Math.max(0, most.size() - SHOWN), most.size());
@@ -185,7 +187,7 @@ final class FaultsInForce {
       return named;
     }
     return named
-        + "; besides "
+        + "; others: "
         + counts.entrySet().stream()
             .map(one -> one.getValue() + " x " + ValueText.escape(one.getKey(), WORDS))
             .collect(Collectors.joining(", "));

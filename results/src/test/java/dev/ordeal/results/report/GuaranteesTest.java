@@ -5,24 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /** A page says no more than was promised. */
-class PromisesTest {
+class GuaranteesTest {
 
   @Test
   void transactions_without_a_level_happen_one_after_the_other() {
-    assertThat(Promises.of("list-append"))
+    assertThat(Guarantees.of("list-append"))
         .isEqualTo("transactions happen one after the other, each as a whole");
   }
 
   @Test
   void a_level_that_was_asked_for_is_all_that_was_promised() {
-    assertThat(Promises.of("list-append-read-committed"))
+    assertThat(Guarantees.of("list-append-read-committed"))
         .isEqualTo("transactions keep the isolation level read-committed, and no commit is lost");
-    assertThat(Promises.of("multi-register-snapshot-isolation-without-durability"))
+    assertThat(Guarantees.of("multi-register-snapshot-isolation-without-durability"))
         .isEqualTo("transactions keep the isolation level snapshot-isolation");
   }
 
   @Test
   void of_an_unknown_checker_nothing_is_said() {
-    assertThat(Promises.of("my-own")).isEmpty();
+    assertThat(Guarantees.of("my-own")).isEmpty();
   }
 }
