@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * etcd 3.4.23. Its lock is held for as long as a lease, and so by two when one of them is cut off:
- * no such lock can do better, as etcd's documentation has said since. Besides, it is granted to who
- * waited for longer than its lease lasted, which later versions refuse. Keys are linearizable. All
- * of this was found in 3.4.3 (<a href="https://jepsen.io/blog/2020-01-30-etcd-3.4.3">Jepsen,
- * 2020</a>).
+ * Trials of etcd 3.4.23. Its lock depends on a lease, so it has two holders when one of them is
+ * partitioned away; etcd's documentation now states that no such lock can do better. This version
+ * also grants the lock to a client whose lease expired while it waited, which later versions
+ * reject. Its keys are linearizable. All of this was first found in 3.4.3 (<a
+ * href="https://jepsen.io/blog/2020-01-30-etcd-3.4.3">Jepsen, 2020</a>).
  */
 @Tag("real")
 @Requires(program = "etcd", debian = "etcd-server")
@@ -58,7 +58,7 @@ class EtcdTrial {
     return trial.on(CLUSTER).workload(workload).faults(cuts).time(ofSeconds(30));
   }
 
-  /** A lease of 1 s, the shortest that there is, is renewed as long as the client lives. */
+  /** Returns a lock client that keeps renewing a lease of 1 s, the shortest that etcd allows. */
   private static Client lock(HttpSession etcd) {
     var lease = new AtomicReference<Object>("0");
     return Clients.lock(

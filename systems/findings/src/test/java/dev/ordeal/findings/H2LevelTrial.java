@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * H2 keeps snapshot isolation at serializable, in all versions so far.
+ * Shows that H2's serializable level provides only snapshot isolation, in all versions so far.
  *
- * @see <a href="https://github.com/h2database/h2database/issues/2167">Its issue 2167</a>
+ * @see <a href="https://github.com/h2database/h2database/issues/2167">H2 issue 2167</a>
  */
 @Tag("real")
 class H2LevelTrial {

@@ -29,17 +29,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Hazelcast 3.8.3: in a partition both sides go on, and what one of them did is thrown away when
- * they meet again. So a lock has two holders, ids come twice, a queue and a map lose what was
- * acknowledged (<a href="https://jepsen.io/analyses/hazelcast-3-8-3">Jepsen, 2017</a>). Its makers
- * call that <a href="https://hazelcast.com/blog/jepsen-analysis-hazelcast-3-8-3/">its contract</a>,
- * which prefers availability; since 3.12 there is a CP subsystem with locks and atomic numbers that
- * prefer consistency.
+ * Trials of Hazelcast 3.8.3. In a network partition both sides keep serving, and the changes of one
+ * side are discarded when they merge. As a result a lock has two holders, ids are duplicated, and a
+ * queue and a map lose acknowledged writes (<a
+ * href="https://jepsen.io/analyses/hazelcast-3-8-3">Jepsen, 2017</a>). The maintainers describe
+ * this as <a href="https://hazelcast.com/blog/jepsen-analysis-hazelcast-3-8-3/">its contract</a>,
+ * which favours availability. Since 3.12, a CP subsystem offers locks and atomic numbers that
+ * favour consistency.
  */
 @Tag("real")
 @ExtendWith(OrdealExtension.class)
 class HazelcastTrial {
-  /** Who was not heard for 5 s is taken for dead; if nobody says, that takes 5 minutes. */
+  /** A member is declared dead after 5 s without a heartbeat; the default is 5 minutes. */
   private static final String MEMBER =
       """
       <hazelcast xmlns="http://www.hazelcast.com/schema/config">
@@ -112,7 +113,7 @@ class HazelcastTrial {
     Seeds.configured(1).assertAnomaly(found.time(ofSeconds(30)), anomaly, 0.8);
   }
 
-  /** Each entry has a backup at another member. */
+  /** Each entry has a backup on another member. */
   @Test
   void a_sequence_survives_the_crash_of_a_member(Trial trial) {
     var crashes = kill(one()).every(ofSeconds(12)).lasting(ofSeconds(2));

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * HSQLDB keeps serializable transactions apart by locks; with {@code hsqldb.tx=mvcc} each reads a
- * snapshot instead, as its manual says.
+ * Trials of HSQLDB. It isolates serializable transactions with locks. With {@code hsqldb.tx=mvcc},
+ * each transaction reads a snapshot instead, as its manual documents.
  */
 class HsqldbTrial {
   @RegisterExtension final OrdealExtension ordeal = OrdealExtension.on(RunningBackend.inThisJvm());

@@ -18,10 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The replicated map of jgroups-raft 1.0.10 reads what its own member holds, which may be old;
- * since 1.0.11 it asks the leader.
+ * Trials of the replicated map of jgroups-raft. In 1.0.10, a read returns the local member's state,
+ * which may be stale. Since 1.0.11, reads go to the leader.
  *
- * @see <a href="https://github.com/belaban/jgroups-raft/issues/208">Its issue 208, 2023</a>
+ * @see <a href="https://github.com/belaban/jgroups-raft/issues/208">jgroups-raft issue 208,
+ *     2023</a>
  */
 @ExtendWith(OrdealExtension.class)
 class JGroupsRaftTrial {
@@ -49,7 +50,7 @@ class JGroupsRaftTrial {
   private static final JavaCommand PROGRAM =
       JavaCommand.of(JGroupsRaftTrial.class).archived(false).arguments("${address}");
 
-  /** Three members with the map that they share; each client asks one of them. */
+  /** Runs three members that share a map. Each client sends its requests to one of them. */
   public static void main(String[] address) throws Exception {
     var maps = new ArrayList<ReplicatedStateMachine<Long, Long>>();
     for (String member : MEMBERS) {

@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Kafka 3.8.0 with ZooKeeper: a leader that others do not keep up with acknowledges alone, and who
- * is elected when it crashes does not know of that (<a
- * href="https://aphyr.com/posts/293-jepsen-kafka">Jepsen, 2013</a>). It takes two settings: {@code
- * min.insync.replicas=1}, which is the default, and unclean elections, which are not. With two
- * replicas in sync and clean elections nothing is lost.
+ * Trials of Kafka 3.8.0 with ZooKeeper. A leader whose followers fall behind acknowledges records
+ * alone, and the broker that is elected after it crashes lacks those records (<a
+ * href="https://aphyr.com/posts/293-jepsen-kafka">Jepsen, 2013</a>). The loss needs two settings:
+ * {@code min.insync.replicas=1}, which is the default, and unclean leader election, which is not.
+ * With two in-sync replicas and clean elections, nothing is lost.
  */
 @Tag("real")
 @ExtendWith(OrdealExtension.class)
@@ -59,7 +59,7 @@ class KafkaTrial {
   private static final String ZOOKEEPER =
       "clientPort=${port}\ndataDir=${data}\ntickTime=500\nadmin.enableServer=false\n";
 
-  /** It waits for all replicas in sync, if nobody says otherwise. */
+  /** Returns a client whose producer waits for all in-sync replicas, which is the default. */
   private static Client client(Node node) {
     var kafka = Map.<String, Object>of("bootstrap.servers", "" + node.hostPort());
     var producer = new KafkaProducer<>(kafka, new LongSerializer(), new LongSerializer());
@@ -84,9 +84,9 @@ class KafkaTrial {
   }
 
   /**
-   * Three brokers, and ZooKeeper as n4. The log is made by who asks for it first, which takes a
-   * while. While the network is parted, whoever leads crashes at some time, and stays away till the
-   * end: a broker that does not reach ZooKeeper cannot start.
+   * Runs three brokers, with ZooKeeper as n4. The first request creates the topic, which takes a
+   * while. During the partition the leader is killed, and it stays down until the end, because a
+   * broker cannot start without ZooKeeper.
    */
   private static Trial under(Trial trial, String settings) {
     var broker = JavaCommand.of("kafka.Kafka").archived(false).flags("-Xmx300m");

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * MariaDB reads from a snapshot at repeatable read, its default, but writes past it: an update is
- * lost. With {@code innodb_snapshot_isolation}, which is on by default since 11.6.2, it keeps
- * snapshots.
+ * Trials of MariaDB. At repeatable read, its default level, a transaction reads from a snapshot but
+ * writes to the latest version, so updates are lost. With {@code innodb_snapshot_isolation}, the
+ * default since 11.6.2, it provides snapshot isolation.
  *
  * @see <a href="https://jepsen.io/analyses/mysql-8.0.34">Jepsen's analysis of MySQL, 2023</a>
  */
@@ -30,7 +30,7 @@ class MariaDbTrial {
   static final Database DATABASE =
       Database.at("jdbc:mariadb://{node}/test?user=root").isolation(TRANSACTION_REPEATABLE_READ);
 
-  /** It makes its tables first, at a node's first start. */
+  /** Creates the system tables at a node's first start, and then runs the server. */
   static final String START =
       """
       [ -d data/mysql ] || mariadb-install-db --no-defaults --user=root --datadir="$PWD/data"

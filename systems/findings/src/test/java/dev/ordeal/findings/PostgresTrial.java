@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * PostgreSQL 12.3 promises serializable transactions, which miss each other where a row does not
- * exist yet; mended in 12.4.
+ * Trials of PostgreSQL's isolation levels. In 12.3, serializable transactions can miss each other's
+ * inserts of new rows; 12.4 fixed this.
  *
  * @see <a href="https://jepsen.io/analyses/postgresql-12.3">Jepsen's analysis</a>
  */
@@ -36,9 +36,10 @@ class PostgresTrial {
   static final Database DATABASE = Database.at("jdbc:postgresql://{node}/postgres?user=postgres");
 
   /**
-   * The build puts its archives into {@code target/postgres}. It refuses to run as root; setpriv
-   * becomes the server, as a node's command must. Locks are looked after soon, or transactions that
-   * wait for each other do so for a second; and who is killed loses nothing that was not synced.
+   * Starts PostgreSQL from an archive that the build puts into {@code target/postgres}. PostgreSQL
+   * does not run as root, and setpriv replaces itself with the server, as a node's command must.
+   * The short deadlock timeout keeps deadlocked transactions from waiting for a second. fsync is
+   * off, because a kill does not lose unsynced writes.
    */
   private static final String START =
       """
@@ -53,7 +54,7 @@ class PostgresTrial {
 
   @Test
   void transactions_miss_each_others_new_rows(Trial trial) {
-    // New rows are missed once in a few seconds.
+    // The bug shows only once every few seconds.
     Seeds.configured(1)
         .assertAnomaly(on(trial, "12.3.0", moving()).time(ofSeconds(15)), "write-skew", 0.8);
   }
@@ -64,7 +65,7 @@ class PostgresTrial {
     Seeds.configured(1).assertValid(on(trial, "12.3.0", staying));
   }
 
-  /** As its manual says. */
+  /** PostgreSQL's manual documents this. */
   @Test
   void repeatable_read_is_snapshot_isolation(Trial trial) {
     var repeatable = Appends.of(DATABASE.isolation(TRANSACTION_REPEATABLE_READ));

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Programs of this machine, and the condition behind {@link Requires}. */
+/** Finds installed programs, and implements the condition behind {@link Requires}. */
 final class Programs implements ExecutionCondition {
 
-  /** Where a program is: on the PATH, or where Debian keeps servers that a user does not start. */
+  /** Finds a program on the PATH or in /usr/sbin, where Debian installs servers. */
   static Optional<Path> find(String name) {
     return Stream.concat(
             Stream.of(System.getenv("PATH").split(File.pathSeparator)), Stream.of("/usr/sbin"))

@@ -24,12 +24,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * RabbitMQ 3.10.8: a partition takes jobs from a mirrored queue that were acknowledged (<a
- * href="https://aphyr.com/posts/315-call-me-maybe-rabbitmq">Jepsen, 2014</a>). With {@code
- * autoheal}, one side throws away what it took alone; <a
- * href="https://www.rabbitmq.com/docs/partitions">the manual</a> has this mode for those who care
- * more for service than for data. Quorum queues keep their jobs, and <a
- * href="https://www.rabbitmq.com/ha.html">4.0</a> has no mirrored ones.
+ * Trials of RabbitMQ 3.10.8. A mirrored queue loses acknowledged messages in a network partition
+ * (<a href="https://aphyr.com/posts/315-call-me-maybe-rabbitmq">Jepsen, 2014</a>). With {@code
+ * autoheal}, the losing side discards the messages that only it accepted; <a
+ * href="https://www.rabbitmq.com/docs/partitions">the manual</a> offers this mode to users who
+ * value availability over consistency. Quorum queues lose nothing, and <a
+ * href="https://www.rabbitmq.com/ha.html">4.0</a> has removed mirrored queues.
  */
 @Tag("real")
 @Requires(program = "rabbitmq-server", debian = "rabbitmq-server")
@@ -56,8 +56,8 @@ class RabbitTrial {
       """;
 
   /**
-   * Erlang would start its port mapper as a daemon, which outlives the server. Who joins n1 waits
-   * until that is there: servers that start together wait for each other.
+   * Starts the port mapper as a child, because Erlang would start it as a daemon that outlives the
+   * server. The other nodes wait for n1, because servers that start together block each other.
    */
   private static final String START =
       """

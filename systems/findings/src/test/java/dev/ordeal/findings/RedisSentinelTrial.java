@@ -26,18 +26,18 @@ import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Redis 7.0.15 with Sentinel: a master that is cut off acknowledges writes until it hears that
- * another one has taken over, and then forgets them (<a
- * href="https://aphyr.com/posts/283-jepsen-redis">Jepsen, 2013</a>). That is no bug. Replication is
- * asynchronous, and the manual of Sentinel <a
- * href="https://github.com/redis/redis-doc/blob/HEAD/docs/management/sentinel.md">says so</a>, with
- * a setting that bounds the loss. A server that syncs each write before it answers keeps all.
+ * Trials of Redis 7.0.15 with Sentinel. A partitioned master acknowledges writes until it learns of
+ * the failover, and then discards them (<a href="https://aphyr.com/posts/283-jepsen-redis">Jepsen,
+ * 2013</a>). This is not a bug: replication is asynchronous, as <a
+ * href="https://github.com/redis/redis-doc/blob/HEAD/docs/management/sentinel.md">Sentinel's
+ * manual</a> documents, along with a setting that bounds the loss. A single server that syncs each
+ * write before it responds loses nothing.
  */
 @Tag("real")
 @Requires(program = "redis-server", debian = "redis-server")
 @ExtendWith(OrdealExtension.class)
 class RedisSentinelTrial {
-  /** Three servers, of which n1 is the master at first, and three sentinels. */
+  /** Starts three servers, with n1 as the initial master, and three sentinels. */
   private static final String MEMBER =
       """
       at="--bind ${host} --port ${port} --protected-mode no"
@@ -58,14 +58,15 @@ class RedisSentinelTrial {
             .probe(Question.redis())
             .role("sentinel", "n4", "n5", "n6")
             .clientsAt("sentinel");
-    // Sentinels ask the master for its replicas every 10 s, and promote none that they do not know.
+    // Sentinels query the master for its replicas every 10 s, and promote only replicas that they
+    // know.
     var cuts = partition(RANDOM_HALVES).every(ofSeconds(9)).lasting(ofSeconds(6));
     var set = Sets.durable(node -> client(master(address(node))));
     var loses = trial.on(servers).workload(set).faults(cuts.after(ofSeconds(11)));
     Seeds.configured(1).assertAnomaly(loses.time(ofSeconds(55)), "lost-element", 0.8);
   }
 
-  /** Asks this sentinel who is the master, and is told when it is another one. */
+  /** Returns a client that gets the master from this sentinel, and follows failovers. */
   private static UnifiedJedis master(HostAndPort sentinel) {
     return RedisSentinelClient.builder().masterName("main").sentinels(Set.of(sentinel)).build();
   }
@@ -75,7 +76,7 @@ class RedisSentinelTrial {
     Seeds.configured(1).assertValid(withoutPower(trial, "always"));
   }
 
-  /** As its manual says. */
+  /** Redis's manual documents this. */
   @Test
   void one_that_syncs_each_second_loses_the_last_one(Trial trial) {
     Seeds.configured(1).assertAnomaly(withoutPower(trial, "everysec"), "lost-element", 0.8);

@@ -7,16 +7,16 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A trial of a program that is installed on this machine: where it is not, the trial is skipped and
- * says why; under {@code -Dordeal.programs=required} it runs, and fails.
+ * Marks a trial that needs an installed program. If the program is missing, the trial is skipped
+ * with a message; with {@code -Dordeal.programs=required} it runs, and fails.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @ExtendWith(Programs.class)
 @interface Requires {
-  /** Its file name. */
+  /** The program's file name. */
   String program();
 
-  /** Debian's package that has it. */
+  /** The Debian package that provides the program. */
   String debian();
 }

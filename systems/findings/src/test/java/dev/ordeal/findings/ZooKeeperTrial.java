@@ -28,10 +28,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * ZooKeeper 3.8.4 with the lock of Curator 5.7.0. A program that is paused for longer than its
- * session lasts still holds the lock when it wakes up, and so does another one; Curator documents
- * that (<a href="https://cwiki.apache.org/confluence/display/CURATOR/TN10">Tech Note 10</a>), and
- * its sessions last 60 s unless one says otherwise.
+ * Trials of ZooKeeper 3.8.4 with the lock of Curator 5.7.0. A process that is paused for longer
+ * than its session timeout still believes that it holds the lock when it resumes, while another
+ * process holds it too. Curator documents this (<a
+ * href="https://cwiki.apache.org/confluence/display/CURATOR/TN10">Tech Note 10</a>); its default
+ * session timeout is 60 s.
  */
 @Tag("real")
 @ExtendWith(OrdealExtension.class)
@@ -51,10 +52,13 @@ class ZooKeeperTrial {
       admin.enableServer=false
       """;
 
-  /** If one gave up, its program would hold the lock for nobody. */
+  /** The timeout is long, because after a timeout the program would hold the lock for no client. */
   private static final Client.Connector PATIENT = ClientProgram.connector(ofMinutes(1));
 
-  /** A program that uses the lock: its address, those of ZooKeeper, and the session in ms. */
+  /**
+   * Runs a program that uses the lock. The arguments are its address, ZooKeeper's addresses, and
+   * the session timeout in milliseconds.
+   */
   public static void main(String[] arguments) throws Exception {
     int session = Integer.parseInt(arguments[2]);
     var forever = new RetryForever(100);
