@@ -13,33 +13,37 @@ import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
 /**
- * Lists in different places, to which transactions append and which they read, as Jepsen's
- * list-append does: what is read of a list tells in which order it grew. Immutable.
+ * A transactional list-append workload, like Jepsen's: transactions append to lists and read them.
+ * Each read of a list reveals the order of the appends to it. Instances are immutable.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code txn}</td>
- *     <td>{@code [[f, key, value], ...]}, where f is {@code r} or {@code append}</td>
- *     <td>the same, with the lists that were read</td><td>it was aborted</td></tr>
- * <tr><td>{@code doubts}, if the system {@linkplain #doubts has any}</td><td></td>
- *     <td>{@code {txns: [id, ...]}}, those that the node knows no decision of</td><td></td></tr>
+ * <td>{@code [[f, key, value], ...]}, where f is {@code r} or {@code append}</td>
+ * <td>the input, with the lists that were read filled in</td><td>the transaction was
+ * aborted</td></tr>
+ * <tr><td>{@code doubts}, only with {@link #doubts}</td><td></td>
+ * <td>{@code {txns: [id, ...]}}: the transactions whose outcome the node does not
+ * know</td><td></td></tr>
  * </table>
  *
- * <p>A list that nobody appended to is null. No element is appended twice. The promise: all
- * transactions have one order, in which each happens at once, between its beginning and its end;
- * when all faults are healed, every transaction is decided, and every client reads.
+ * <p>A list that was never appended to reads as null. The workload never appends the same element
+ * twice. Choose the guarantee with {@link #strictlySerializable} or {@link #promising}. In
+ * addition, after the final heal no transaction may remain in doubt, and every client must be able
+ * to read.
  *
- * <p>A few lists are in use at a time. They come and go, since a list that does not exist yet is
- * where some databases err: what a transaction found missing cannot be locked.
+ * <p>Only a few lists are in use at a time, and new lists keep replacing old ones. This tests reads
+ * of lists that do not exist yet, which some databases handle incorrectly because there is no row
+ * to lock.
  */
 public final class Appends {
   private static final int KEYS = 12;
   private static final int FEW_KEYS = 5;
 
-  /** What one transaction reads in the end. */
+  /** The number of lists that one transaction reads in the final phase. */
   private static final int AT_ONCE = 4;
 
   private static final int MOST_STEPS = 4;
@@ -54,26 +58,34 @@ public final class Appends {
   }
 
   /**
-   * Lists that these clients append to and read: 2,000 transactions a second, if the system can, on
-   * 5 lists, of which 100 a second are new.
+   * Returns a list-append builder for the given clients. By default, it starts up to 2,000
+   * transactions per second, uses 5 lists at a time, and introduces 100 new lists per second.
    */
   public static Appends of(Client.Connector connector) {
     return new Appends(new TransactionLoad(connector, FAST, FEW_KEYS, KEYS_PER_SECOND, false));
   }
 
-  /** Two hundred transactions a second on 12 lists that stay, of a system that has doubts. */
+  /**
+   * Returns a workload that checks strict serializability with 200 transactions per second on 12
+   * fixed lists. Clients must implement the {@link #doubts} operation.
+   */
   public static Workload lists(Client.Connector connector) {
     return of(connector).keys(KEYS, 0).doubts().strictlySerializable();
   }
 
-  /** How many transactions begin in a second at most. */
+  /**
+   * Returns a copy that starts at most the given number of transactions per second. The default is
+   * 2,000.
+   */
   public Appends pace(double opsPerSecond) {
     return new Appends(load.withPace(opsPerSecond));
   }
 
   /**
-   * How many lists are in use at a time, and how many are new in a second; 0 if they stay. Lists
-   * that stay grow, and so does each read of them: 200 transactions a second then, unless said.
+   * Returns a copy that uses {@code atOnce} lists at a time (default 5) and introduces {@code
+   * newPerSecond} new lists per second (default 100). If {@code newPerSecond} is 0, the lists are
+   * fixed. Fixed lists keep growing and make reads expensive, so the default rate then drops to 200
+   * transactions per second.
    */
   public Appends keys(int atOnce, double newPerSecond) {
     boolean isTooFast = newPerSecond == 0 && load.pace().equals(FAST);
@@ -81,25 +93,35 @@ public final class Appends {
     return new Appends(slower.withKeys(atOnce, newPerSecond));
   }
 
-  /** Whose nodes say which transactions they know no decision of ({@code doubts}). */
+  /**
+   * Returns a copy that also sends {@code doubts} requests in the final phase, to check that no
+   * node still has an in-doubt transaction. This is off by default.
+   */
   public Appends doubts() {
     return new Appends(load.withDoubts());
   }
 
   /**
-   * Returns a copy that checks the isolation level alone. By default, the final reads must also
-   * show every committed transaction. A level that forbids stale reads detects a loss either way.
+   * Returns a copy that checks only the isolation level. By default, the final reads must also show
+   * every committed transaction. A level that forbids stale reads detects lost transactions either
+   * way.
    */
   public Appends withoutDurability() {
     return new Appends(load.withoutDurability());
   }
 
-  /** All transactions have one order, in which each happens between its beginning and its end. */
+  /**
+   * Returns a workload that checks strict serializability: the transactions appear to execute one
+   * at a time, each at some instant between its invocation and its completion.
+   */
   public Workload strictlySerializable() {
     return promising(Isolation.STRICT_SERIALIZABLE);
   }
 
-  /** Transactions keep this level; {@link Isolation#named} knows what products call theirs. */
+  /**
+   * Returns a workload that checks the given isolation level. Use {@link Isolation#named} to look
+   * up a level by the name that a database product gives it.
+   */
   public Workload promising(Isolation level) {
     MovingKeys keys = load.moving(load.keys());
     return load.workload(

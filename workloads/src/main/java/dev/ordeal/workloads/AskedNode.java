@@ -11,10 +11,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients whose completions say which node was asked, as {@code from}: also those that failed, of
- * which nobody would know it otherwise.
+ * Wraps clients so that each completion names the contacted node in its {@code from} field. This
+ * includes failed operations, for which the node would otherwise be unknown.
  *
- * @param connector of clients that throw nothing
+ * @param connector a connector whose clients do not throw
  */
 record AskedNode(Client.Connector connector) implements Client.Connector {
 

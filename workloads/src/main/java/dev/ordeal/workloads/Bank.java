@@ -23,29 +23,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A bank whose accounts lie in different places: clients move money, and read all accounts at once.
- * Immutable.
+ * A bank workload: clients transfer money between accounts, which may be stored on different nodes,
+ * and read all accounts in one transaction. Instances are immutable.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code open}</td><td>{@code {account: balance, ...}}</td><td></td><td></td></tr>
  * <tr><td>{@code transfer}</td><td>{@code {from, to, amount}}</td><td></td>
- *     <td>there is too little on the account, or the transaction was aborted</td></tr>
+ * <td>the balance is insufficient, or the transaction was aborted</td></tr>
  * <tr><td>{@code read}</td><td>{@code [account, ...]}</td>
- *     <td>{@code {account: balance, ...}}</td><td></td></tr>
- * <tr><td>{@code doubts}, if the system {@linkplain #doubts has any}</td><td></td>
- *     <td>{@code {txns: [id, ...]}}, those that the node knows no decision of</td><td></td></tr>
+ * <td>{@code {account: balance, ...}}</td><td></td></tr>
+ * <tr><td>{@code doubts}, only with {@link #doubts}</td><td></td>
+ * <td>{@code {txns: [id, ...]}}: the transactions whose outcome the node does not
+ * know</td><td></td></tr>
  * </table>
  *
- * <p>The promise: the total never changes and no account goes below zero; all reads and transfers
- * have one order, in which each happens at once, between its beginning and its end; when all faults
- * are healed, every transaction is decided and every client reads.
+ * <p>The total must never change, and no balance may be negative. Choose the isolation level with
+ * {@link #strictlySerializable} or {@link #promising}. In addition, after the final heal no
+ * transaction may remain in doubt, and every client must be able to read.
  */
 public final class Bank {
-  /** The accounts. */
+  /** The names of the accounts. Each is opened with a balance of 100. */
   public static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e", "f");
 
   private static final long BALANCE = 100;
@@ -62,52 +63,63 @@ public final class Bank {
   }
 
   /**
-   * Transfers of these clients among {@link #ACCOUNTS}, and now and then a read of all: 200 in a
-   * second.
+   * Returns a bank builder for the given clients. By default, it starts 200 operations per second:
+   * three quarters are transfers between {@link #ACCOUNTS}, and the rest read all accounts.
    */
   public static Bank of(Client.Connector connector) {
     return new Bank(new TransactionLoad(connector, PACE, ACCOUNTS.size(), 0, false));
   }
 
-  /** The same, of a system that has doubts. */
+  /**
+   * Returns a bank workload that checks strict serializability at the default rate. Clients must
+   * implement the {@link #doubts} operation.
+   */
   public static Workload transfers(Client.Connector connector) {
     return of(connector).doubts().strictlySerializable();
   }
 
-  /** How many operations begin in a second at most. */
+  /**
+   * Returns a copy that starts at most the given number of operations per second. The default is
+   * 200.
+   */
   public Bank pace(double opsPerSecond) {
     return new Bank(load.withPace(opsPerSecond));
   }
 
-  /** Whose nodes say which transactions they know no decision of ({@code doubts}). */
+  /**
+   * Returns a copy that also sends {@code doubts} requests in the final phase, to check that no
+   * node still has an in-doubt transaction. This is off by default.
+   */
   public Bank doubts() {
     return new Bank(load.withDoubts());
   }
 
   /**
-   * Returns a copy that checks the isolation level alone. By default, the final reads must also
-   * show every committed transaction. A level that forbids stale reads detects a loss either way.
+   * Returns a copy that checks only the isolation level. By default, the final reads must also show
+   * every committed transaction. A level that forbids stale reads detects lost transactions either
+   * way.
    */
   public Bank withoutDurability() {
     return new Bank(load.withoutDurability());
   }
 
   /**
-   * The total never changes, no account goes below zero, and all transfers and reads have one
-   * order, in which each happens between its beginning and its end.
+   * Returns a workload that checks that the total never changes, that no balance is negative, and
+   * that transfers and reads are strictly serializable.
    */
   public Workload strictlySerializable() {
     return promising(Isolation.STRICT_SERIALIZABLE);
   }
 
   /**
-   * Whoever reads all accounts finds their total, and none below zero, as this level promises.
+   * Returns a workload that checks the bank's invariants under the given isolation level: every
+   * read of all accounts returns the initial total and no negative balance.
    *
-   * @throws IllegalArgumentException if it promises less than {@link Isolation#PARALLEL_SNAPSHOT}:
-   *     updates may be lost then, and money with them
+   * @throws IllegalArgumentException if the level is weaker than {@link
+   *     Isolation#PARALLEL_SNAPSHOT}. Such a level permits lost updates, which change the total
    */
   public Workload promising(Isolation level) {
-    // One at a time: money that is put in twice would be twice as much.
+    // Only one open is in flight at a time: a duplicate could double the total.
     Generator open = invoke("open", OPENING).synchronize().repeat().stagger(RETRY).untilOk();
     Generator work = mix(weighted(3, fromSeed(Bank::transfer)), weighted(1, read().repeat()));
     return load.workload(

@@ -16,20 +16,20 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Caches in front of a store. Clients write to the store and read through the cache, a few keys
- * much more often than others.
+ * A workload for a cache in front of a store. Clients write to the store and read through the
+ * cache. A few hot keys are used much more often than the others.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code write}</td><td>{@code [key value]}</td><td></td><td></td></tr>
  * <tr><td>{@code read}</td><td>{@code [key nil]}</td>
- *     <td>{@code [key value]}; a value of nil if there is none</td><td></td></tr>
+ * <td>{@code [key value]}; the value is nil if the key is absent</td><td></td></tr>
  * </table>
  *
- * <p>Keys and values are whole numbers; no value is written twice.
+ * <p>Keys and values are integers. The workload never writes the same value twice.
  */
 public final class Caches {
   private static final double WRITES = 0.2;
@@ -38,7 +38,10 @@ public final class Caches {
 
   private Caches() {}
 
-  /** No value is read for longer than this after it was replaced. */
+  /**
+   * Returns a workload that checks bounded staleness: no read returns a value that was overwritten
+   * more than {@code most} before the read began.
+   */
   public static Workload staleFor(Client.Connector connector, Duration most) {
     Checker checker = ServiceCheckers.staleFor(most);
     return new Workload(
@@ -50,7 +53,7 @@ public final class Caches {
         checker);
   }
 
-  /** The cache's own limit has passed by then, so the first response must be current already. */
+  /** The staleness bound has passed before these reads, so the first response must be current. */
   private static List<FinalRead> finalReads(Written written) {
     return KEYS.all(written.time())
         .filter(written::mayHold)

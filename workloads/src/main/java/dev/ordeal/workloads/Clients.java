@@ -21,36 +21,37 @@ import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients of what programs share by a Java library, where that is behind an interface of the JDK,
- * as in Hazelcast, Redisson or Infinispan; and of whatever reads and writes by two methods. They
- * speak the words of the workloads:
+ * Ready-made clients for the standard workloads. They adapt distributed objects that implement a
+ * JDK interface, as in Hazelcast, Redisson or Infinispan, or any pair of read and write methods:
  *
  * <pre>{@code
  * Locks.exclusive(node -> Clients.lock(redisson(node).getLock("lock")))
  * }</pre>
  *
- * <p>What their methods throw is {@linkplain dev.ordeal.harness.client.Outcomes unknown} unless the
- * connector says otherwise. {@link Handlers#closing} adds what is to be closed with a client.
+ * <p>If an adapted method throws, the operation is recorded as {@linkplain
+ * dev.ordeal.harness.client.Outcomes indeterminate}, unless the connector classifies the exception
+ * differently. Use {@link Handlers#closing} to close a resource together with the client.
  */
 public final class Clients {
   private static final int LEADER_ATTEMPTS = 3;
 
   private Clients() {}
 
-  /** Takes a lock if it is free, for {@link Locks#exclusive}. */
+  /** Returns a client for {@link Locks#exclusive} that acquires with {@link Lock#tryLock()}. */
   public static Handlers lock(Lock lock) {
     return Client.on("acquire", op -> lock.tryLock() ? op.ok() : op.fail("held"))
-        .on("release", op -> isReleased(lock) ? op.ok() : op.fail("not mine"));
+        .on("release", op -> isReleased(lock) ? op.ok() : op.fail("not the holder"));
   }
 
   /**
-   * Takes a lock whose holder has something to show for it, such as a key or a token, for {@link
-   * Locks#exclusive}.
+   * Returns a client for {@link Locks#exclusive}, for a lock that gives its holder a key or a
+   * token.
    *
-   * @param taking answers that once the lock is held; null or false if somebody else holds it
+   * @param taking tries to acquire the lock; returns the key, or null or false if another process
+   *     holds the lock
    * @param releasing releases the lock; if it throws, the key is kept for the next attempt. It is
-   *     never called without a key or after it has returned. After an indeterminate release it is
-   *     called again, unless the key is {@code true}, which identifies no holder
+   *     never called without a key, or again after it has returned normally. After an indeterminate
+   *     release it is called again, unless the key is {@code true}, which identifies no holder
    */
   public static <K> Handlers lock(Callable<? extends @Nullable K> taking, Releasing<K> releasing) {
     var held = new AtomicReference<@Nullable K>();
@@ -69,7 +70,7 @@ public final class Clients {
             op -> {
               var key = held.get();
               if (key == null || (key instanceof Boolean && LockClient.isCleanup(op))) {
-                return op.fail("not mine");
+                return op.fail("not the holder");
               }
               releasing.release(key);
               held.set(null);
@@ -77,10 +78,13 @@ public final class Clients {
             });
   }
 
-  /** Gives a lock back. */
+  /** A function that releases a lock. */
   @FunctionalInterface
   public interface Releasing<K> {
-    /** Returns when the lock is free, or somebody else's. */
+    /**
+     * Releases the lock that was acquired with the given key. Returns when the caller no longer
+     * holds the lock.
+     */
     void release(K key) throws Exception;
   }
 
@@ -108,9 +112,10 @@ public final class Clients {
   }
 
   /**
-   * Asks a node who leads, for {@link Elections}.
+   * Returns a client for {@link Elections} that queries a node for the current leader.
    *
-   * @param leader answers a name of a node; null if nobody leads, or this one does not know
+   * @param leader returns the name of the leader, or null if there is none or the node does not
+   *     know it
    */
   public static Handlers leader(Node node, Callable<? extends @Nullable String> leader) {
     return Client.on("leader", op -> op.ok(view(node, leader.call())));
@@ -175,7 +180,10 @@ public final class Clients {
     return view;
   }
 
-  /** Puts jobs into a queue and takes them out for good, for {@link Jobs}. */
+  /**
+   * Returns a client for {@link Jobs} that uses the given queue. A dequeue removes the job
+   * permanently, so an acknowledgement does nothing.
+   */
   public static Handlers jobs(Queue<Long> queue) {
     return Client.on("enqueue", op -> queue.offer(number(op)) ? op.ok() : op.fail("full"))
         .on("dequeue", op -> op.ok(queue.poll()))
@@ -183,9 +191,10 @@ public final class Clients {
   }
 
   /**
-   * Puts jobs somewhere, takes them and says that they are done, for {@link Jobs}.
+   * Returns a client for {@link Jobs} that enqueues, dequeues and acknowledges jobs with the given
+   * functions.
    *
-   * @param taking answers a job; null if there is none
+   * @param taking returns the next job, or null if there is none
    */
   public static Handlers jobs(
       Accepting putting, Callable<? extends @Nullable Long> taking, Accepting done) {
@@ -194,7 +203,10 @@ public final class Clients {
         .does("ack", op -> done.accept(number(op)));
   }
 
-  /** Adds to a set and reads all of it, for {@link Sets}; what a retry finds there is added. */
+  /**
+   * Returns a client for {@link Sets} that uses the given collection. An add succeeds even if the
+   * element is already present, as it may be after a retry.
+   */
   public static Handlers set(Collection<Long> set) {
     return set(set::add, () -> set);
   }
@@ -217,35 +229,35 @@ public final class Clients {
     return found == null ? List.of() : new ArrayList<>(found);
   }
 
-  /** Does something with a number. */
+  /** An action that takes a number and may throw a checked exception. */
   @FunctionalInterface
   public interface Accepting {
-    /** Returns when it is done. */
+    /** Performs the action, and returns when it has completed. */
     void accept(long number) throws Exception;
   }
 
-  /** Reads and writes a map, for {@link Stores}. */
+  /** Returns a client for {@link Stores} that reads and writes the given map. */
   public static Handlers store(Map<Long, Long> map) {
     return store(map::get, map::put);
   }
 
-  /** Reads and writes the values of keys, for {@link Stores}. */
+  /** Returns a client for {@link Stores} that reads and writes keys with the given functions. */
   public static Handlers store(Reading reading, Writing writing) {
     return Client.on("read", op -> op.ok(Arrays.asList(pair(op).get(0), reading.read(part(op, 0)))))
         .does("write", op -> writing.write(part(op, 0), part(op, 1)));
   }
 
-  /** Reads the value of a key. */
+  /** A function that reads the value of a key. */
   @FunctionalInterface
   public interface Reading {
-    /** The value; null if there is none. */
+    /** Returns the value of the key, or null if the key is absent. */
     @Nullable Long read(long key) throws Exception;
   }
 
-  /** Writes the value of a key. */
+  /** A function that writes the value of a key. */
   @FunctionalInterface
   public interface Writing {
-    /** Returns when it is written. */
+    /** Writes the value of the key, and returns when the write has been acknowledged. */
     void write(long key, long value) throws Exception;
   }
 
@@ -253,14 +265,16 @@ public final class Clients {
     if (op.value() instanceof Long number) {
       return number;
     }
-    throw new IllegalArgumentException(op.f() + " takes a number, not " + op.value());
+    throw new IllegalArgumentException(
+        op.f() + " requires an integer input, but was " + op.value());
   }
 
   private static List<?> pair(Op op) {
     if (op.value() instanceof List<?> pair && pair.size() == 2) {
       return pair;
     }
-    throw new IllegalArgumentException(op.f() + " takes a key and a value, not " + op.value());
+    throw new IllegalArgumentException(
+        op.f() + " requires a [key value] input, but was " + op.value());
   }
 
   private static long part(Op op, int index) {

@@ -21,35 +21,38 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counters: likes, stock, visits. Clients count up, now and then down, and read. Immutable.
+ * A workload for counters, such as likes, stock levels or visits. Clients increment, occasionally
+ * decrement, and read. Instances are immutable.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code increment}</td><td></td><td></td><td></td></tr>
- * <tr><td>{@code decrement}</td><td></td><td></td><td>it would go below zero</td></tr>
- * <tr><td>{@code read}</td><td></td><td>the count, 0 at first</td><td></td></tr>
+ * <tr><td>{@code decrement}</td><td></td><td></td><td>the count would become negative</td></tr>
+ * <tr><td>{@code read}</td><td></td><td>the count, initially 0</td><td></td></tr>
  * </table>
  *
- * <p>With {@link #named}, there are many counters: {@code increment [name 1]}, {@code decrement
- * [name 1]}, and {@code read [name nil]}, which answers {@code [name count]}.
+ * <p>With {@link #named}, there are many counters, and the operations are {@code increment [name
+ * 1]}, {@code decrement [name 1]} and {@code read [name nil]}, which returns {@code [name count]}.
  *
- * <p>There are two promises to choose from. {@link #exact}: no increment is lost and none counts
- * twice, so each read lies within what was certainly and what was possibly counted by then. {@link
- * #durable}: the same of what is read once all faults are healed, which copies that lag behind can
- * keep, too.
+ * <p>There are two guarantees to choose from. {@link #exact} requires that no update is lost or
+ * applied twice: each read must lie between the bounds given by the updates that definitely and
+ * that possibly took effect by then. {@link #durable} applies these bounds only to the final reads,
+ * after all faults are healed, so a system with lagging replicas can satisfy it.
  */
 public final class Counters {
   private static final Duration PACE = Duration.ofMillis(5);
 
-  /** One in so many operations reads, and one in so many updates counts down. */
+  /**
+   * One in {@code READS} operations is a read; one in {@code DECREMENTS} updates is a decrement.
+   */
   private static final int READS = 4;
 
   private static final int DECREMENTS = 5;
 
-  /** A new counter each second; each is used for three. */
+  /** One new counter per second, each used for three seconds. */
   private static final MovingKeys NAMES = new MovingKeys(1, 3);
 
   private final Client.Connector connector;
@@ -62,30 +65,37 @@ public final class Counters {
     this.isNamed = isNamed;
   }
 
-  /** One counter that these clients change and read. */
+  /**
+   * Returns a counter builder for the given clients. By default, they increment, decrement and read
+   * a single counter.
+   */
   public static Counters of(Client.Connector connector) {
     return new Counters(connector, false, false);
   }
 
-  /** The same without decrements. */
+  /** Returns a copy that never decrements. */
   public Counters growing() {
     return new Counters(connector, true, isNamed);
   }
 
   /**
-   * Many counters, named by whole numbers; each second there is another one. What nobody saw end
-   * then excuses a wrong count of its own counter only, so under faults this shows more.
+   * Returns a copy that uses many counters, named by integers, and adds one per second. An
+   * indeterminate update then widens the allowed range of only its own counter, so the check
+   * detects more violations under faults.
    */
   public Counters named() {
     return new Counters(connector, isGrowing, true);
   }
 
-  /** No increment is lost, none counts twice, and every read says so. */
+  /** Returns a workload that checks, at every read, that no update was lost or applied twice. */
   public Workload exact() {
     return workload("counter-exact", ServiceCheckers.exactCounter());
   }
 
-  /** The same of what is read in the end. */
+  /**
+   * Returns a workload that checks, at the final reads only, that no update was lost or applied
+   * twice.
+   */
   public Workload durable() {
     return workload("counter-durable", ServiceCheckers.durableCounter());
   }

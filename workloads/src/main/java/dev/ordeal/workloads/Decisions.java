@@ -11,35 +11,38 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What several must agree on, once and for all: who leads a term, which configuration is next,
- * whether a transaction commits. There are many such slots; a client proposes a value for one, and
- * learns which value was decided.
+ * A workload for consensus on single values, such as the leader of a term, the next configuration,
+ * or the outcome of a transaction. There are many independent slots. A client proposes a value for
+ * a slot and learns the value that was decided.
  *
- * <p>The vocabulary:
+ * <p>A client must implement this operation:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code decide}</td><td>{@code [slot proposal]}</td>
- *     <td>{@code [slot decision]}, whoever proposed it</td>
- *     <td>the proposal was not and will not be decided</td></tr>
+ * <td>{@code [slot decision]}; the decision may be another client's proposal</td>
+ * <td>the proposal was not and will never be decided</td></tr>
  * </table>
  *
- * <p>Most proposals are for slots that are new, so that several clients propose at a time; the
- * others ask again for one that was decided before. In the end, when all faults are healed, every
- * node is polled for every slot.
+ * <p>Most proposals are for new slots, so that several clients propose concurrently. The others
+ * revisit a slot that was decided earlier. After the final heal, every node is polled for every
+ * slot.
  */
 public final class Decisions {
   private static final double PER_SECOND = 200;
 
-  /** A slot is new for 120 ms, in which some 16 proposals are made for it. */
+  /** Each slot is hot for 120 ms, and receives about 16 proposals in that time. */
   private static final MovingKeys SLOTS = MovingKeys.allHot(25, 3);
 
   private static final double ASKED_AGAIN = 0.3;
 
   private Decisions() {}
 
-  /** All learn the same decision of a slot, and one that somebody proposed. */
+  /**
+   * Returns a workload that checks agreement and validity: all clients learn the same decision for
+   * a slot, and that decision was proposed by a client.
+   */
   public static Workload of(Client.Connector connector) {
     return new Workload(
         "decisions",

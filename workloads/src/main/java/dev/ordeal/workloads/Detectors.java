@@ -11,37 +11,38 @@ import dev.ordeal.harness.generator.Generator;
 import java.time.Duration;
 
 /**
- * Failure detectors. Clients ask every node again and again whom it suspects to be dead.
+ * A workload for failure detectors. Clients poll every node for the nodes that it suspects to have
+ * failed.
  *
- * <p>The vocabulary:
+ * <p>A client must implement this operation:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
- * <tr><td>{@code suspects}</td><td></td><td>{@code {node, suspects}}: who answers, and a list of
- *     those whom it takes for dead; all are the names that the cluster gives its nodes</td>
- *     <td></td></tr>
+ * <tr><td>{@code suspects}</td><td></td><td>{@code {node, suspects}}: the responding node, and the
+ * list of nodes that it suspects; both use the cluster's node names</td>
+ * <td></td></tr>
  * </table>
  *
- * <p>No detector can be sure: who is silent may be dead, or slow. So the promise has a time in it:
- * whoever is dead for so long is suspected by all others, and so long after the last fault nobody
- * goes on suspecting a node that lives. How fast a detector is, and how often it errs meanwhile, is
- * told in figures.
+ * <p>No detector can distinguish a crashed node from a slow one, so the guarantee has a time bound.
+ * A node that has been down for that long must be suspected by all other nodes (completeness). That
+ * long after the last fault, no node may keep suspecting a live node (accuracy). Detection time and
+ * false suspicions are reported as metrics.
  *
- * <p>Some faults must kill nodes, for longer than that time.
+ * <p>The fault plan must kill nodes for longer than the time bound.
  */
 public final class Detectors {
   private static final Duration POLL = Duration.ofMillis(50);
 
-  /** So long every node is asked after all nodes respond again and their time is over. */
+  /** How long polling continues after all nodes respond again and the time bound has passed. */
   private static final Duration AFTER = Duration.ofSeconds(1);
 
   private Detectors() {}
 
   /**
-   * The dead are suspected, and the living are not.
+   * Returns a workload that checks that crashed nodes are suspected and live nodes are not.
    *
-   * @param within after how long at the latest
+   * @param within the time that the detector may take to notice a crash or a recovery
    */
   public static Workload within(Client.Connector connector, Duration within) {
     Generator poll = eachProcess(invoke("suspects").repeat().stagger(POLL));

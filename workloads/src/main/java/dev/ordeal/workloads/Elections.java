@@ -11,25 +11,26 @@ import dev.ordeal.harness.generator.Generator;
 import java.time.Duration;
 
 /**
- * Leader elections. Clients ask every node again and again who leads.
+ * A workload for leader election. Clients poll every node for the current leader.
  *
- * <p>The vocabulary:
+ * <p>A client must implement this operation:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
- * <tr><td>{@code leader}</td><td></td><td>{@code {node, leader, term}}: who answers; whom it takes
- *     for the leader, or nil; and the number of the election that this one won, if there are
- *     numbers</td><td></td></tr>
+ * <tr><td>{@code leader}</td><td></td><td>{@code {node, leader, term}}: the responding node, the
+ * leader that it knows of (or nil), and that leader's term if the system has
+ * terms</td><td></td></tr>
  * </table>
  *
- * <p>A node leads if it says so itself. There are two promises, to choose from or to ask for
- * together by {@link #exclusiveTerms}. {@link #exclusive}: no two nodes lead at the same time. It
- * is what most users of a leader want, and rests on clocks. {@link #terms}: no two nodes lead in
- * the same term. That needs no clocks, but one that was paused or cut off may believe for a while
- * that it still leads: who takes its orders must know the term.
+ * <p>A node counts as leader when it reports itself as leader. There are two guarantees, which
+ * {@link #exclusiveTerms} combines. {@link #exclusive} requires that no two nodes lead at the same
+ * time. Most applications need this guarantee, but it depends on clocks. {@link #terms} requires
+ * that no two nodes lead in the same term. It does not depend on clocks, but a paused or
+ * partitioned node may still believe for a while that it leads, so the recipients of its commands
+ * must check the term.
  *
- * <p>In the end, when all faults are healed, the nodes must agree on a leader.
+ * <p>After the final heal, the nodes must agree on a leader.
  */
 public final class Elections {
   private static final Duration POLL = Duration.ofMillis(50);
@@ -37,27 +38,28 @@ public final class Elections {
   private Elections() {}
 
   /**
-   * At most one node leads at a time.
+   * Returns a workload that checks that at most one node leads at any time.
    *
-   * @param within how long after the last fault the nodes agree on a leader at the latest
+   * @param within the time after the last fault within which the nodes must agree on a leader
    */
   public static Workload exclusive(Client.Connector connector, Duration within) {
     return workload(connector, within, ElectionCheckers.exclusive(within), "exclusive");
   }
 
   /**
-   * At most one node leads in a term.
+   * Returns a workload that checks that each term has at most one leader.
    *
-   * @param within how long after the last fault the nodes agree on a leader at the latest
+   * @param within the time after the last fault within which the nodes must agree on a leader
    */
   public static Workload terms(Client.Connector connector, Duration within) {
     return workload(connector, within, ElectionCheckers.terms(within), "terms");
   }
 
   /**
-   * At most one node leads at a time, and at most one ever leads in a term.
+   * Returns a workload that checks that at most one node leads at any time, and that each term has
+   * at most one leader.
    *
-   * @param within how long after the last fault the nodes agree on a leader at the latest
+   * @param within the time after the last fault within which the nodes must agree on a leader
    */
   public static Workload exclusiveTerms(Client.Connector connector, Duration within) {
     return workload(connector, within, ElectionCheckers.exclusiveTerms(within), "exclusive-terms");

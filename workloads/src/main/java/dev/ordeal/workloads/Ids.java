@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Sources of ids: order numbers, sequences, keys.
+ * A workload for generators of unique ids, such as order numbers, sequences or keys.
  *
- * <p>The vocabulary:
+ * <p>A client must implement this operation:
  *
  * <table>
  * <caption>Operations</caption>
@@ -28,7 +28,7 @@ public final class Ids {
 
   private Ids() {}
 
-  /** No id is given out twice. */
+  /** Returns a workload that checks that no id is issued twice. */
   public static Workload unique(Client.Connector connector) {
 
     return new Workload(

@@ -20,38 +20,38 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * Queues of jobs that are acknowledged when they are done. Clients enqueue whole numbers, each
- * once, take jobs and acknowledge them; in the final phase they take jobs until none is outstanding
- * or the recovery time is over.
+ * A workload for job queues with acknowledgements. Clients enqueue unique integers, dequeue jobs
+ * and acknowledge them. In the final phase they dequeue until no job is outstanding or the recovery
+ * time is over.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code enqueue}</td><td>a job</td><td></td><td></td></tr>
- * <tr><td>{@code dequeue}</td><td></td><td>a job; nil if there is none</td><td></td></tr>
- * <tr><td>{@code ack}</td><td>the job that the same process was given last</td><td></td>
- *     <td>it is no longer the process's to acknowledge</td></tr>
+ * <tr><td>{@code dequeue}</td><td></td><td>a job, or nil if there is none</td><td></td></tr>
+ * <tr><td>{@code ack}</td><td>the job that this process dequeued last</td><td></td>
+ * <td>the process no longer owns the job</td></tr>
  * </table>
  *
- * <p>There are three promises to choose from. {@link #once}: every job is handed out, and none
- * twice. {@link #atLeastOnce}: every job is handed out again and again until somebody says that it
- * is done, and not after that. To see that, one in eight jobs is not acknowledged before the end.
- * {@link #durable}: every job is handed out, and may be so again.
+ * <p>There are three guarantees to choose from. {@link #once} requires that every job is delivered
+ * exactly once. {@link #atLeastOnce} requires that every job is redelivered until it is
+ * acknowledged, and never afterwards; to test this, one job in eight is left unacknowledged until
+ * the final phase. {@link #durable} requires that every job is delivered, and allows duplicates.
  */
 public final class Jobs {
   private static final Duration PACE = Duration.ofMillis(10);
   private static final Duration PAUSE = Duration.ofMillis(20);
 
-  /** Ten workers this slow leave half of the jobs waiting, and what waits can be lost. */
+  /** With this pause, ten workers leave half of the jobs queued, where a fault can lose them. */
   private static final Duration LONG_PAUSE = Duration.ofMillis(200);
 
   private static final int LEFT = 8;
 
   private Jobs() {}
 
-  /** No job is lost, and none is handed out twice. */
+  /** Returns a workload that checks that no job is lost and no job is delivered twice. */
   public static Workload once(Client.Connector connector) {
     Generator end = Draining.of(Guarantee.ONCE, Duration.ZERO);
     return workload(connector, turn(Jobs::done), end, ServiceCheckers.jobsOnce());
@@ -69,12 +69,12 @@ public final class Jobs {
   }
 
   /**
-   * No job is lost, and none comes again after it was acknowledged. In the end, clients wait for
-   * what may come again: give the trial more than that for its end, {@code trial.recovery(...)}, if
-   * it is longer than some seconds.
+   * Returns a workload that checks that no job is lost and no job is redelivered after it was
+   * acknowledged. The final phase waits for redeliveries. If {@code again} is more than a few
+   * seconds, set a longer recovery time with {@code trial.recovery(...)}.
    *
-   * @param again how long after it was handed out a job comes again, at the latest, if nobody has
-   *     acknowledged it
+   * @param again the maximum time between the delivery of a job and its redelivery, if it is not
+   *     acknowledged
    */
   public static Workload atLeastOnce(Client.Connector connector, Duration again) {
     Checker checker = ServiceCheckers.jobsAgainAfter(again);
@@ -102,7 +102,7 @@ public final class Jobs {
     return taken.value() == null ? nothing() : invoke("ack", taken.value());
   }
 
-  /** Some are left alone, as by a worker that died. */
+  /** Leaves some jobs unacknowledged, as a crashed worker would. */
   private static Generator mostlyDone(Op taken) {
     return taken.value() instanceof Long job && job % LEFT == 0 ? nothing() : done(taken);
   }

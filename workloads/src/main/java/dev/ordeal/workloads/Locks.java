@@ -30,34 +30,37 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Distributed locks: clients acquire, write to what the lock protects, and release.
+ * A workload for distributed locks: clients acquire a lock, write to the resource that it protects,
+ * and release it.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations ({@code write} and {@code read} only for {@link
+ * #fenced}):
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
- * <tr><td>{@code acquire}</td><td></td><td>{@code {token}}, if the lock gives tokens</td>
- *     <td>somebody holds it</td></tr>
+ * <tr><td>{@code acquire}</td><td></td><td>{@code {token}}, if the lock issues fencing tokens</td>
+ * <td>another process holds the lock</td></tr>
  * <tr><td>{@code release}</td><td>{@code {token}}, or nothing</td><td></td>
- *     <td>the process does not hold it</td></tr>
+ * <td>the process does not hold the lock</td></tr>
  * <tr><td>{@code write}</td><td>{@code {token, value}}</td><td></td>
- *     <td>the resource refused the token</td></tr>
+ * <td>the resource rejected the token</td></tr>
  * <tr><td>{@code read}</td><td></td><td>{@code {token, value}} of the last write</td><td></td></tr>
  * </table>
  *
- * <p>There are two promises to choose from. {@link #exclusive}: nobody acquires while another
- * holds. It is what a lock without time limits says, and what no lock with a lease can keep: a
- * holder may sleep past its lease. {@link #fenced}: tokens are granted in a strictly growing order,
- * and the resource takes no write with an older token after one with a newer token. It is what a
- * lock with a lease can keep, with the resource's help.
+ * <p>There are two guarantees to choose from. {@link #exclusive} requires mutual exclusion: no
+ * process acquires the lock while another holds it. A lock that never expires can guarantee this. A
+ * lock with a lease cannot, because a holder may be paused until its lease has expired. {@link
+ * #fenced} requires that fencing tokens increase strictly, and that the resource accepts no write
+ * with an older token after a write with a newer one. A lock with a lease can guarantee this if the
+ * resource checks the tokens.
  *
- * <p>A holder repeats a release that fails, and does not acquire again before that is settled.
- * After a successful release, it may release once more, as a duplicated request would. That release
- * may fail or succeed, but must not free the lock of another process.
+ * <p>A holder retries a failed release, and does not acquire again until the release is resolved.
+ * After a successful release, it may release once more to simulate a duplicated request. That
+ * release may fail or succeed, but must not free a lock that another process holds.
  *
- * <p>In the end, when all faults are healed, every client must get the lock, unless its node is a
- * standby or the lock is still changing hands when the recovery time is over.
+ * <p>After the final heal, every client must acquire the lock, unless its node is a standby or the
+ * lock is still changing hands when the recovery time is over.
  */
 public final class Locks {
   private static final Duration RETRY = Duration.ofMillis(30);
@@ -65,25 +68,26 @@ public final class Locks {
   private static final Duration SHORT_HOLD = Duration.ofMillis(20);
   private static final Duration LONG_HOLD = Duration.ofSeconds(1);
 
-  /** How much longer than a lease: so long another client takes to get the lock. */
+  /** How long a lock is held beyond its lease, so that another client has time to acquire it. */
   private static final Duration BEYOND = Duration.ofMillis(500);
 
-  /** When the next holder has most likely written, and not yet let go. */
+  /** The delay of a late write. By then, the next holder has probably written but not released. */
   private static final Duration LATE = Duration.ofMillis(80);
 
   private static final int WRITES = 6;
   private static final int REJECTIONS_OF_EXPIRED = 10;
   private static final int CLEANUPS = 3;
 
-  /** For how long, only the lock's own documentation says. */
+  /** The duration is zero because the lease is unknown unless the user specifies it. */
   private static final Lease HELD = new Lease("lock", "acquire", "release", Duration.ZERO);
 
   private Locks() {}
 
   /**
-   * Returns a workload that checks that no process acquires while another holds. It needs acquire
-   * and release, and no tokens. The lock need not expire: after an indeterminate operation, it is
-   * released on the same client, and later again with the number of the retired process.
+   * Returns a workload that checks mutual exclusion: no process acquires the lock while another
+   * holds it. Clients need only {@code acquire} and {@code release}, without tokens. The lock need
+   * not expire: after an indeterminate operation, the workload releases it on the same client, and
+   * later again under the number of the retired process.
    */
   public static Workload exclusive(Client.Connector connector) {
     return exclusively(
@@ -145,9 +149,10 @@ public final class Locks {
   }
 
   /**
-   * The same for a lock whose leases or sessions last so long and are renewed while a client holds:
-   * now and then it is held for longer than that, so that a fault which ends a lease is met by
-   * somebody who believes in it. See {@link Workload#expects}.
+   * Returns a workload that checks mutual exclusion for a lock whose lease or session is renewed
+   * while it is held. Clients occasionally hold the lock for longer than {@code lease}, so that a
+   * fault can expire the lease while the client still believes that it holds the lock. See {@link
+   * Workload#expects}.
    */
   public static Workload exclusive(Client.Connector connector, Duration lease) {
     Duration beyond = lease.plus(BEYOND);
@@ -162,10 +167,11 @@ public final class Locks {
   }
 
   /**
-   * Tokens grow, and no older token writes after a newer one: acquire, write, read, release. Who
-   * waits for the lock reads meanwhile; who has let it go writes once more, as a message would that
-   * was held up, when the next holder has most likely written. In one turn of four, it releases
-   * once more instead.
+   * Returns a workload that checks fencing: tokens increase, and the resource accepts no write with
+   * an older token after a write with a newer one. Each client acquires, writes, reads and
+   * releases, and also reads while it waits for the lock. To simulate a delayed message, it sends
+   * one more write 80 ms after the release. In one turn out of four, it sends a duplicate release
+   * instead.
    */
   public static Workload fenced(Client.Connector connector) {
     Generator turn = acquire().whenOk(held -> sequence(use(held), releaseOrLose(held)));
@@ -180,22 +186,25 @@ public final class Locks {
         .expects(HELD);
   }
 
-  /** The same for a lock whose leases or sessions last so long; see {@link Workload#expects}. */
+  /**
+   * Returns a workload like {@link #fenced(Client.Connector)} for a lock whose lease or session has
+   * the given duration. See {@link Workload#expects}.
+   */
   public static Workload fenced(Client.Connector connector, Duration lease) {
     return fenced(connector).expects(HELD.lasting(lease));
   }
 
-  /** Most locks of Java libraries belong to the thread that took them. */
+  /** Gives each client its own thread, because most Java locks belong to the acquiring thread. */
   private static Client.Connector onOwnThreads(Client.Connector connector) {
     return node -> Client.onOwnThread(connector.connect(node));
   }
 
-  /** Asks until it is granted, not at every moment: a lock that refuses at once is not flooded. */
+  /** Retries until the lock is granted, with pauses so that a non-blocking lock is not flooded. */
   private static Generator acquire() {
     return invoke("acquire").repeat().stagger(RETRY).untilOk();
   }
 
-  /** What one client has seen of the holder's writes, no other may miss later. */
+  /** Reads while waiting, to check that a write seen by one client is seen by all later reads. */
   private static Generator readUntilGranted() {
     return invoke("read")
         .repeat()
@@ -203,12 +212,12 @@ public final class Locks {
         .stopWhen(event -> event.type() == Op.Type.OK && event.f().equals("acquire"));
   }
 
-  /** Reads what the last holder left, then writes and reads its own. */
+  /** Reads the previous holder's value, writes several values, and reads again. */
   private static Generator use(Op held) {
     return sequence(invoke("read"), writes(held), invoke("read")).delay(WORK);
   }
 
-  /** Mostly short; now and then until a node that crashed is back and may have forgotten. */
+  /** Holds the lock briefly, or sometimes long enough for a crashed node to restart without it. */
   private static Generator holdAndRelease(Op held, Duration longHold) {
     return LockRelease.untilDone(
         mix(
@@ -253,6 +262,6 @@ public final class Locks {
       return token;
     }
     throw new IllegalArgumentException(
-        "a fenced lock's acquire must answer {token: number}, not " + held.value());
+        "acquire on a fenced lock must return {token: number}, but returned " + held.value());
   }
 }

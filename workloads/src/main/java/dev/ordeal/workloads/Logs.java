@@ -5,27 +5,27 @@ import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 
 /**
- * Logs that grow: events, messages, an audit trail. Clients append whole numbers, each once, and
- * read all.
+ * A workload for append-only logs, such as event streams or audit trails. Clients append unique
+ * integers and read the whole log.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code append}</td><td>an entry</td><td></td><td></td></tr>
- * <tr><td>{@code read}</td><td></td><td>{@code [entry, ...]}, the oldest first</td><td></td></tr>
+ * <tr><td>{@code read}</td><td></td><td>{@code [entry, ...]}, oldest first</td><td></td></tr>
  * </table>
  *
- * <p>There are two promises to choose from. {@link #durable}: once all faults are healed, what was
- * acknowledged is there, once; what was appended after something else stands after it; and all
- * reads show one order. {@link #linearizable}: and each read finds all that had been appended
- * before.
+ * <p>There are two guarantees to choose from. {@link #durable} requires that, after the final heal,
+ * every acknowledged entry is present exactly once; that entries are in the order in which they
+ * were appended; and that all reads agree on the order. {@link #linearizable} also requires that
+ * every read contains all entries acknowledged before it began.
  */
 public final class Logs {
   private Logs() {}
 
-  /** Nothing is lost, nothing is there twice, and the order is kept. */
+  /** Returns a workload that checks that no entry is lost, duplicated or reordered. */
   public static Workload durable(Client.Connector connector) {
     return new Workload(
         "log",
@@ -36,7 +36,10 @@ public final class Logs {
         ServiceCheckers.durableLog());
   }
 
-  /** The same, and no read misses what was appended before. */
+  /**
+   * Returns a workload that checks that no entry is lost, duplicated or reordered, and that every
+   * read contains all entries acknowledged before it began.
+   */
   public static Workload linearizable(Client.Connector connector) {
     return new Workload(
         "log",

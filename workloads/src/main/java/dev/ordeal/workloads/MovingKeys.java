@@ -5,32 +5,32 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Which keys are in use when: the numbers from 0 to the newest, which grows with time. So the end
- * of a trial knows from the clock alone which keys there may be.
+ * A key space that grows with time: the keys are the integers from 0 to the newest key. The final
+ * phase can therefore compute the set of keys from the time alone.
  *
- * <p>Of as many of the newest as there are at first every so-manieth is hot.
+ * <p>The hot keys are evenly spaced among the newest {@code atFirst} keys.
  *
- * @param perSecond how many keys are new in a second; none if 0
- * @param hot how many keys are hot at a time
- * @param atFirst how many keys there are when time begins, beside the key 0
+ * @param perSecond the number of new keys per second; 0 for a fixed set
+ * @param hot the number of hot keys at any time
+ * @param atFirst the number of keys at time zero, not counting key 0
  */
 record MovingKeys(double perSecond, int hot, double atFirst) {
-  /** For how many seconds a key is hot: longer than a fault takes to bite. */
+  /** How many seconds a key stays hot. This is longer than a fault needs to take effect. */
   private static final double LIFE = 3;
 
   private static final double SECOND = 1e9;
 
-  /** Each is hot for {@link #LIFE}, or cold for ever. */
+  /** Creates a key space in which each key is either hot for {@link #LIFE} seconds or never hot. */
   MovingKeys(double perSecond, int hot) {
     this(perSecond, hot, LIFE * perSecond);
   }
 
-  /** The newest so many keys are hot, and no others: each from the moment it appears. */
+  /** Returns a key space in which exactly the newest {@code hot} keys are hot. */
   static MovingKeys allHot(double perSecond, int hot) {
     return new MovingKeys(perSecond, hot, hot - 1);
   }
 
-  /** The newest key at a time in nanoseconds. */
+  /** Returns the newest key at a time in nanoseconds. */
   long newest(long time) {
     return (long) (time / SECOND * perSecond + atFirst);
   }
@@ -47,27 +47,28 @@ record MovingKeys(double perSecond, int hot, double atFirst) {
         .mapToObj(from -> LongStream.range(from, Math.min(from + size, end)));
   }
 
-  /** One of those that are hot. */
+  /** Returns a random hot key. */
   long anyHot(long time, RandomGenerator random) {
     long newest = newest(time);
     return Math.max(0, newest - newest % every() - every() * random.nextInt(hot));
   }
 
-  /** The newest of those that are hot and not quiet. */
+  /** Returns the newest hot key that is not {@linkplain #isQuiet quiet}. */
   long hottest(long time) {
     long newest = newest(time);
     long hot = newest - newest % every();
     return Math.max(0, isQuiet(hot) ? hot - every() : hot);
   }
 
-  /** Whether a key is hot, was or will be. */
+  /** Returns whether the key is hot at any time. */
   boolean isEverHot(long key) {
     return key % every() == 0;
   }
 
   /**
-   * Whether a key is mostly read while it is hot, as every second is: where nobody overwrites it
-   * soon, a write that is here and not yet there is met by several reads.
+   * Returns whether the key is read-mostly while it is hot, as every second hot key is. A write to
+   * such a key is not overwritten soon, so several reads can observe it while it is only partly
+   * replicated.
    */
   boolean isQuiet(long key) {
     return key / every() % 2 == 1 && isEverHot(key);
@@ -77,7 +78,9 @@ record MovingKeys(double perSecond, int hot, double atFirst) {
     return Math.max(1, (long) (atFirst / hot));
   }
 
-  /** Any key: as likely one of age 1 to 2 as one of age 2 to 4, 4 to 8, and so on. */
+  /**
+   * Returns a random key with a log-uniform age: ages 1 to 2 are as likely as 2 to 4, and so on.
+   */
   long any(long time, RandomGenerator random) {
     long newest = newest(time);
     long age = (long) Math.exp(random.nextDouble() * Math.log(newest + 1.0));

@@ -7,12 +7,12 @@ import dev.ordeal.history.Op;
 import java.util.random.RandomGenerator;
 
 /**
- * Endless operations, each made of random numbers, of its number, which no other has, and of the
- * time.
+ * An endless generator that builds each operation from random numbers, a unique sequence number and
+ * the current time.
  */
 record Numbered(Maker maker, long count) implements Generator {
 
-  /** Makes the op of a number; a pure function. */
+  /** A pure function that builds the operation with a given sequence number. */
   @FunctionalInterface
   interface Maker {
     Op make(RandomGenerator random, long number, long time);

@@ -11,13 +11,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Frees a lock that a retired process may hold. While acquires do not succeed although no live
- * process holds the lock, successors release it in the name of their predecessors, in turn.
+ * Frees a lock that a retired process may still hold. If acquires keep failing although no live
+ * process holds the lock, the successor of each retired process in turn releases it on that
+ * process's behalf.
  *
  * @param turns the generator of all other operations
- * @param suspects the indeterminate operations of retired processes, the next to release first
+ * @param suspects the indeterminate operations of retired processes, in the order of release
  * @param holder the live process that holds the lock, or {@link #NONE}
- * @param misses the unsuccessful acquires since the last grant or release
+ * @param misses the number of unsuccessful acquires since the last grant or release
  */
 record OrphanReleases(Generator turns, List<Op> suspects, int holder, int misses)
     implements Generator {
@@ -51,7 +52,7 @@ record OrphanReleases(Generator turns, List<Op> suspects, int holder, int misses
     return turns.next(context).withRest(this::with);
   }
 
-  /** Only the successor may do it: a client may give both of them the same owner id. */
+  /** Only the successor may release, because a client may give both processes the same owner id. */
   private static Optional<Op> bySuccessor(Op suspect, Context context) {
     int slot = suspect.process() % context.processes().concurrency();
     Op release = LockClient.nonHolderRelease(suspect.process(), suspect.value());

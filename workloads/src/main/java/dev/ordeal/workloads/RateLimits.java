@@ -17,24 +17,25 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 
 /**
- * Rate limiters. Clients ask in bursts, each for twice as much as may pass, which begin sooner or
- * later in a window.
+ * A workload for rate limiters. Clients send bursts of twice the allowed number of requests. The
+ * bursts begin at varying offsets within a window.
  *
- * <p>The vocabulary:
+ * <p>A client must implement this operation:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
- * <tr><td>{@code request}</td><td></td><td>it was let through</td>
- *     <td>the limiter rejected it</td></tr>
+ * <tr><td>{@code request}</td><td></td><td>the request was admitted</td>
+ * <td>the limiter rejected the request</td></tr>
  * </table>
  *
- * <p>When a request was let through, only the service knows; but it was between the beginning and
- * the end of the operation, by the one clock of the trial. Those that certainly fell into one
- * window are counted, so no clock of a node matters, and no sound limiter is accused.
+ * <p>A request is admitted at some instant between its invocation and its completion, as measured
+ * by the trial's clock. The checker counts only requests that definitely fall into the same window,
+ * so node clocks are irrelevant and a correct limiter is never reported.
  *
- * <p>A limiter that counts in fixed windows lets twice its limit pass where two of them meet: to
- * allow that, state twice the limit. One of tokens lets its bucket and what is refilled pass.
+ * <p>A fixed-window limiter can admit twice its limit around the boundary between two windows; to
+ * allow this, specify twice the limit. For a token bucket, specify the bucket size plus the refill
+ * during one window.
  */
 public final class RateLimits {
   /** A burst takes a third of a window. */
@@ -42,14 +43,17 @@ public final class RateLimits {
 
   private static final double PER_WINDOW = 6;
 
-  /** With the burst about 1.4 windows: so bursts begin at ever other times of a window. */
+  /** A burst and its pause take about 1.4 windows, so bursts begin at varying offsets. */
   private static final double REST = 1.07;
 
   private static final Duration RETRY = Duration.ofMillis(100);
 
   private RateLimits() {}
 
-  /** In no window of this length more requests pass than the limit. */
+  /**
+   * Returns a workload that checks that at most {@code limit} requests are admitted in any interval
+   * of length {@code window}.
+   */
   public static Workload atMost(Client.Connector connector, int limit, Duration window) {
     Checker checker = ServiceCheckers.rateLimit(limit, window);
     double seconds = window.toNanos() / 1e9;
@@ -66,9 +70,9 @@ public final class RateLimits {
   }
 
   /**
-   * Returns the final phase: every client gets a decision of the limiter, and one is admitted.
-   * After a rejection it waits for a whole window, because some limiters count rejected requests
-   * too.
+   * Returns the final phase: every client must get a decision from the limiter, and one request
+   * must be admitted. After a rejection it waits for a whole window, because some limiters also
+   * count rejected requests.
    */
   private static Generator finalPhase(Duration rest) {
     Generator requests = invoke("request").repeat();

@@ -20,30 +20,33 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers in different places: transactions read and write several of a few at once, and single
- * operations read or write one of others. Immutable.
+ * A transactional read-write register workload. Transactions read and write a few shared registers,
+ * which may be stored on different nodes. Single operations read or write a separate set of
+ * registers. Instances are immutable.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code txn}</td>
- *     <td>{@code [[f, key, value], ...]}, where f is {@code r} or {@code w}</td>
- *     <td>the same, with what was read</td><td>it was aborted</td></tr>
+ * <td>{@code [[f, key, value], ...]}, where f is {@code r} or {@code w}</td>
+ * <td>the input, with the values that were read filled in</td><td>the transaction was
+ * aborted</td></tr>
  * <tr><td>{@code read}</td><td>{@code [key, null]}</td><td>{@code [key, value]}</td><td></td></tr>
  * <tr><td>{@code write}</td><td>{@code [key, value]}</td><td></td><td></td></tr>
- * <tr><td>{@code doubts}, if the system {@linkplain #doubts has any}</td><td></td>
- *     <td>{@code {txns: [id, ...]}}, those that the node knows no decision of</td><td></td></tr>
+ * <tr><td>{@code doubts}, only with {@link #doubts}</td><td></td>
+ * <td>{@code {txns: [id, ...]}}: the transactions whose outcome the node does not
+ * know</td><td></td></tr>
  * </table>
  *
- * <p>What was never written is null. No value is written twice. The promise: all transactions have
- * one order, in which each happens at once, between its beginning and its end, and so have the
- * operations of each single register; when all faults are healed, every transaction is decided, and
- * every client reads.
+ * <p>A register that was never written reads as null. The workload never writes the same value
+ * twice. Choose the guarantee with {@link #strictlySerializable} or {@link #promising}. In
+ * addition, after the final heal no transaction may remain in doubt, and every client must be able
+ * to read.
  */
 public final class Registers {
-  /** Few, so that transactions meet. */
+  /** The number of shared registers. It is small, so that transactions conflict. */
   private static final int SHARED = 3;
 
   private static final int SINGLES = 10;
@@ -58,26 +61,37 @@ public final class Registers {
   }
 
   /**
-   * Registers that these clients read and write: 500 operations a second, half of them transactions
-   * on 3 registers, of which 10 a second are new.
+   * Returns a register builder for the given clients. By default, it starts 500 operations per
+   * second, its transactions use 3 registers at a time, and it introduces 10 new registers per
+   * second. Under strict serializability, half of the operations are single reads and writes.
    */
   public static Registers of(Client.Connector connector) {
     return new Registers(new TransactionLoad(connector, PACE, SHARED, KEYS_PER_SECOND, false));
   }
 
-  /** Transactions on a few registers, and single operations on others, of a system with doubts. */
+  /**
+   * Returns a workload that checks strict serializability of transactions on 3 fixed registers, and
+   * linearizability of single operations on other registers, at 500 operations per second. Clients
+   * must implement the {@link #doubts} operation.
+   */
   public static Workload atomic(Client.Connector connector) {
     return atomic(connector, PACE);
   }
 
-  /** The same with an operation every so often on average: the more often, the more they meet. */
+  /**
+   * Returns a workload like {@link #atomic(Client.Connector)} with the given mean interval between
+   * operations. A shorter interval causes more conflicts.
+   */
   public static Workload atomic(Client.Connector connector, Duration pace) {
     return staying(connector, pace).strictlySerializable();
   }
 
   /**
-   * Only transactions, each of which reads one register or two and writes them next: who misses
-   * what another one wrote overwrites it.
+   * Returns a workload of read-modify-write transactions that checks strict serializability. Each
+   * transaction reads and then writes one or two of 3 fixed registers, so a stale read becomes a
+   * lost update. Clients must implement the {@link #doubts} operation.
+   *
+   * @param pace the mean interval between transactions
    */
   public static Workload updates(Client.Connector connector, Duration pace) {
     return staying(connector, pace)
@@ -88,43 +102,52 @@ public final class Registers {
     return new Registers(new TransactionLoad(connector, pace, SHARED, 0, true));
   }
 
-  /** How many operations begin in a second at most. */
+  /**
+   * Returns a copy that starts at most the given number of operations per second. The default is
+   * 500.
+   */
   public Registers pace(double opsPerSecond) {
     return new Registers(load.withPace(opsPerSecond));
   }
 
   /**
-   * How many registers transactions use at a time, and how many are new in a second; 0 if they
-   * stay.
+   * Returns a copy whose transactions use {@code atOnce} registers at a time (default 3), and that
+   * introduces {@code newPerSecond} new registers per second (default 10). If {@code newPerSecond}
+   * is 0, the registers are fixed.
    */
   public Registers keys(int atOnce, double newPerSecond) {
     return new Registers(load.withKeys(atOnce, newPerSecond));
   }
 
-  /** Whose nodes say which transactions they know no decision of ({@code doubts}). */
+  /**
+   * Returns a copy that also sends {@code doubts} requests in the final phase, to check that no
+   * node still has an in-doubt transaction. This is off by default.
+   */
   public Registers doubts() {
     return new Registers(load.withDoubts());
   }
 
   /**
-   * Returns a copy that checks the isolation level alone. By default, the final reads must also
-   * show every committed transaction. A level that forbids stale reads detects a loss either way.
+   * Returns a copy that checks only the isolation level. By default, the final reads must also show
+   * every committed transaction. A level that forbids stale reads detects lost transactions either
+   * way.
    */
   public Registers withoutDurability() {
     return new Registers(load.withoutDurability());
   }
 
   /**
-   * All transactions have one order, in which each happens between its beginning and its end; so
-   * have the operations of each single register.
+   * Returns a workload that checks that transactions are strictly serializable, and that the single
+   * operations on each register are linearizable.
    */
   public Workload strictlySerializable() {
     return promising(Isolation.STRICT_SERIALIZABLE);
   }
 
   /**
-   * Transactions keep this level; {@link Isolation#named} knows what products call theirs. Single
-   * operations are made only if all is strictly serializable, since levels promise nothing of them.
+   * Returns a workload that checks the given isolation level. Use {@link Isolation#named} to look
+   * up a level by the name that a database product gives it. Single reads and writes are generated
+   * only for strict serializability, because weaker levels guarantee nothing about them.
    */
   public Workload promising(Isolation level) {
     MovingKeys shared = load.moving(load.keys());
@@ -166,7 +189,9 @@ public final class Registers {
     return hasSingles(level) ? Stream.concat(shared, singles) : shared;
   }
 
-  /** One step to four; a register that was read is mostly written next. */
+  /**
+   * Returns a transaction of one to four steps. A read is usually followed by a write of its key.
+   */
   private static Op txn(MovingKeys keys, RandomGenerator random, long number, long time) {
     var steps = new ArrayList<List<Object>>();
     int count = 1 + random.nextInt(MOST_STEPS);
@@ -182,9 +207,9 @@ public final class Registers {
   }
 
   /**
-   * Where registers move, a read that is the last step may be of one that nobody writes any more.
-   * So it shows soon who wrote last to each; if only the end showed it, whoever looks for an order
-   * would have to go back all the way.
+   * Redirects a trailing read to a recent key that may no longer be written, if the keys change
+   * over time. Such a read reveals the last writer of the key early. If only the final reads
+   * revealed it, the search for a serial order would have to backtrack over the whole history.
    */
   private static Op lookingBack(Op txn, MovingKeys keys, RandomGenerator random, long time) {
     if (keys.perSecond() == 0
@@ -222,7 +247,7 @@ public final class Registers {
     return Op.invoke("txn", shared.mapToObj(key -> r(shared(key))).toList());
   }
 
-  /** The first three are x, y and z. */
+  /** Returns the name of a shared register. The first three are x, y and z. */
   private static String shared(long key) {
     return key < SHARED ? String.valueOf((char) ('x' + key)) : "x" + key;
   }

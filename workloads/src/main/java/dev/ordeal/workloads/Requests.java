@@ -12,20 +12,21 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * Requests that may be made again: payments, orders, mails. Each has a key by which the service
- * knows it, and is made two times on average: again after it was answered, after it was not, and
- * while it is under way; now and then also seconds later, when the service may have been restarted.
+ * A workload for idempotent requests, such as payments, orders or emails. Each request has an
+ * idempotency key and is sent twice on average. A duplicate may follow a response, follow a
+ * timeout, or overlap the first attempt. Some duplicates are sent seconds later, when the service
+ * may have been restarted.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
- * <tr><td>{@code request}</td><td>its key</td>
- *     <td>what every attempt is answered, such as the id of the payment; or nothing</td>
- *     <td>this attempt had no effect, perhaps because another one is under way</td></tr>
+ * <tr><td>{@code request}</td><td>the idempotency key</td>
+ * <td>the response that every attempt must receive, such as a payment id; or nothing</td>
+ * <td>this attempt had no effect, for example because another one is in flight</td></tr>
  * <tr><td>{@code effects}</td><td></td>
- *     <td>{@code [key, ...]}: of each effect the key of its request</td><td></td></tr>
+ * <td>{@code [key, ...]}: for each effect, the key of the request that caused it</td><td></td></tr>
  * </table>
  */
 public final class Requests {
@@ -33,17 +34,22 @@ public final class Requests {
   private static final Duration READS = Duration.ofMillis(200);
   private static final int TIMES = 2;
 
-  /** Among how many keys the next is chosen: so few that two often ask for the same. */
+  /**
+   * The number of keys that the next request chooses from. It is small, so that requests collide.
+   */
   private static final int OPEN = 3;
 
-  /** One in so many requests is made again late, up to so many keys later: some two seconds. */
+  /** One in {@code LATE} requests repeats a key up to {@code LATEST} keys (about 2 s) old. */
   private static final int LATE = 10;
 
   private static final int LATEST = 200;
 
   private Requests() {}
 
-  /** A request that was acknowledged has one effect and one answer, however often it is made. */
+  /**
+   * Returns a workload that checks idempotence: an acknowledged request has exactly one effect and
+   * always receives the same response, however often it is sent.
+   */
   public static Workload idempotent(Client.Connector connector) {
     Generator requests = Numbered.ops((random, number, time) -> request(random, number));
     return new Workload(

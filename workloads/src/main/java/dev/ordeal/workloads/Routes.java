@@ -15,22 +15,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Networks whose nodes hand on what is for others: meshes, overlays, gateways with more than one
- * way. Clients ask every node again and again to reach another one, drawn anew each time.
+ * A workload for networks whose nodes forward messages, such as meshes, overlays and gateways with
+ * redundant paths. Clients repeatedly request each node to reach a node chosen at random.
  *
- * <p>The vocabulary:
+ * <p>A client must implement this operation:
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
- * <tr><td>{@code reach}</td><td>{@code {to}}: the name of a node</td>
- *     <td>{@code {way}}: the nodes that were passed, both ends among them; or nothing, if that is
- *     not known</td>
- *     <td>no answer came back; so does whatever a client throws</td></tr>
+ * <tr><td>{@code reach}</td><td>{@code {to}}: the name of the destination</td>
+ * <td>{@code {way}}: the nodes on the path, including both ends; or nothing if the path is
+ * unknown</td>
+ * <td>no response arrived, or the client threw an exception</td></tr>
  * </table>
  *
- * <p>Which node was asked is added to each completion as {@code from}. Nodes are called by the
- * names that the cluster gives them.
+ * <p>The workload adds the source node to each completion as {@code from}. All node names are those
+ * of the cluster.
  */
 public final class Routes {
   private static final Duration PACE = Duration.ofMillis(5);
@@ -38,17 +38,18 @@ public final class Routes {
   /** The pause between the requests of one client that waits for its node after the final heal. */
   private static final Duration RETRY = Duration.ofMillis(100);
 
-  /** So long nodes are asked after all respond again and the time of the network is over. */
+  /** How long requests continue after all nodes respond again and the time bound has passed. */
   private static final Duration AFTER = Duration.ofSeconds(1);
 
   private Routes() {}
 
   /**
-   * Whoever is connected by some way is reached, and no way passes a node twice.
+   * Returns a workload that checks that every node connected by some path is reachable, and that no
+   * path visits a node twice.
    *
-   * @param within how long the network may take to find another way when a link or a node is lost,
-   *     or comes back
-   * @param links who is a neighbour of whom: {@code "n1|n2", "n2|n3", "n3|n1"}
+   * @param within the time that the network may take to find a new path after a link or a node
+   *     fails or recovers
+   * @param links the pairs of neighbouring nodes, such as {@code "n1|n2", "n2|n3", "n3|n1"}
    */
   public static Workload within(Client.Connector connector, Duration within, String... links) {
     String mesh = String.join(",", links);

@@ -5,9 +5,10 @@ import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
 
 /**
- * Sets that grow: tags, members, orders. Clients add whole numbers, each once, and read all.
+ * A workload for grow-only sets, such as tags, members or orders. Clients add unique integers and
+ * read the whole set.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations:
  *
  * <table>
  * <caption>Operations</caption>
@@ -16,14 +17,18 @@ import dev.ordeal.harness.client.Client;
  * <tr><td>{@code read}</td><td></td><td>{@code [element, ...]}, in any order</td><td></td></tr>
  * </table>
  *
- * <p>There are two promises to choose from. {@link #durable}: once all faults are healed, what was
- * acknowledged is there, once; and no read finds what nobody added. {@link #linearizable}: and each
- * read finds all that had been added before.
+ * <p>There are two guarantees to choose from. {@link #durable} requires that, after the final heal,
+ * every acknowledged element is present exactly once, and that no read returns an element that was
+ * never added. {@link #linearizable} also requires that every read contains all elements
+ * acknowledged before it began.
  */
 public final class Sets {
   private Sets() {}
 
-  /** Nothing is lost, nothing is there twice, nothing is made up. */
+  /**
+   * Returns a workload that checks that no element is lost or duplicated, and that no read returns
+   * an element that was never added.
+   */
   public static Workload durable(Client.Connector connector) {
     return new Workload(
         "set",
@@ -34,7 +39,10 @@ public final class Sets {
         ServiceCheckers.durableSet());
   }
 
-  /** The same, and no read misses what was added before. */
+  /**
+   * Returns a workload that checks the guarantees of {@link #durable}, and that every read contains
+   * all elements acknowledged before it began.
+   */
   public static Workload linearizable(Client.Connector connector) {
     return new Workload(
         "set",

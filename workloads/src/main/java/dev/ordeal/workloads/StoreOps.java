@@ -12,31 +12,31 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Endless operations on keys that move on, with values that no other operation writes. A cas is
- * made of what somebody saw last of a hot key, so that most succeed where few contend; now and then
- * of what was there before that, so that it must not.
+ * An endless generator of reads, writes and compare-and-set (cas) operations on {@link MovingKeys}.
+ * Every written value is unique. A cas usually expects the value last seen for a hot key, so most
+ * succeed under low contention. Occasionally it expects the value before that, and must then fail.
  *
- * <p>A store that compares and sets is also tried where all contend: a part of the operations goes
- * to one key alone, most of them to compare and set. Of those that expect the same value one may
- * succeed; blind writes would hide that another one did.
+ * <p>If cas is enabled, a share of the operations contends for a single key, with many more cas
+ * operations than writes. Only one of the cas operations that expect the same value may succeed,
+ * and blind writes would hide a second success.
  *
- * @param count how many there were; the next value is one more
- * @param seen what was read or written of hot keys
+ * @param count the number of operations so far; the next value is {@code count + 1}
+ * @param seen the values recently read from or written to hot keys
  */
 record StoreOps(MovingKeys keys, double writes, double cas, long count, Map<Long, Seen> seen)
     implements Generator {
   private static final int CAS_OF_TODAY = 4;
 
-  /** One operation in so many goes to the one key for which all contend. */
+  /** One in this many operations goes to the single contended key. */
   private static final int CONTENDED = 3;
 
   private static final double CONTENDED_CAS = 0.4;
   private static final double CONTENDED_CHANGES = 0.45;
 
-  /** Of quiet keys there are so many times fewer writes. */
+  /** The factor by which quiet keys receive fewer writes. */
   private static final int QUIET = 8;
 
-  /** What a key was seen to hold, and to have held. */
+  /** The latest and the previous value observed for a key. */
   record Seen(Object last, Object before) {}
 
   StoreOps(MovingKeys keys, double writes, double cas) {
@@ -66,11 +66,11 @@ record StoreOps(MovingKeys keys, double writes, double cas, long count, Map<Long
   }
 
   /**
-   * An operation on a key.
+   * Returns an operation on a key.
    *
-   * @param kind decides which
-   * @param sets below it compares and sets, if it is known what
-   * @param changes below it writes, from it on it reads
+   * @param kind a random number that selects the operation
+   * @param sets a {@code kind} below this selects a cas, if a value of the key is known
+   * @param changes any other {@code kind} below this selects a write; the rest select a read
    */
   private Op op(long key, double kind, double sets, double changes, RandomGenerator random) {
     Seen held = seen.get(key);

@@ -21,36 +21,38 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Stores of independent keys: thousands of keys are written, read and, if the store can, compared
- * and set; in the end every one of them is read. Immutable.
+ * A workload for key-value stores with independent keys. Clients write, read and optionally
+ * compare-and-set thousands of keys. Instances are immutable.
  *
- * <p>The vocabulary:
+ * <p>A client must implement these operations ({@code cas} only with {@link #cas}, the last two
+ * only with {@link #onRing}):
  *
  * <table>
  * <caption>Operations</caption>
  * <tr><th>f</th><th>input</th><th>ok</th><th>fail</th></tr>
  * <tr><td>{@code read}</td><td>{@code [key nil]}</td>
- *     <td>{@code [key value]}; a value of nil if there is none</td><td></td></tr>
+ * <td>{@code [key value]}; the value is nil if the key is absent</td><td></td></tr>
  * <tr><td>{@code write}</td><td>{@code [key value]}</td><td></td><td></td></tr>
  * <tr><td>{@code cas}</td><td>{@code [key [from to]]}</td><td></td>
- *     <td>the key does not hold {@code from}</td></tr>
- * <tr><td>{@code placement}</td><td>{@code {sample}}: of how many keys to say where they lie</td>
- *     <td>{@code {node, version, members, virtual-nodes, owned, owners}}: the ring as the node sees
- *     it; {@code owners} names the first node of each of the keys 0, 1, 2, ...</td><td></td></tr>
+ * <td>the current value is not {@code from}</td></tr>
+ * <tr><td>{@code placement}</td><td>{@code {sample}}: the number of keys whose owner to report</td>
+ * <td>{@code {node, version, members, virtual-nodes, owned, owners}}: the node's view of the ring;
+ * {@code owners} lists the primary node of each of the keys 0, 1, 2, ...</td><td></td></tr>
  * <tr><td>{@code holds}</td><td></td>
- *     <td>{@code {node, version, entries, roots}}: the copies that the node should have and has,
- *     {@code entries} by key, and the Merkle root of each range of keys</td><td></td></tr>
+ * <td>{@code {node, version, entries, roots}}: the replicas that the node stores and is responsible
+ * for, as {@code entries} by key, and the Merkle root of each key range</td><td></td></tr>
  * </table>
  *
- * <p>Keys are whole numbers, values are unique. The keys move on with time: at any time some are
- * new. Half of the operations go to a few of these, which are contended for a while: every other
- * one is written by all, the rest is mostly read. The other half goes to any key, the more often
- * the newer it is, so that what was written long ago is met again. In the end, when all faults are
- * healed, every node is polled for every key.
+ * <p>Keys are integers, and written values are unique. New keys are introduced throughout the run.
+ * Half of the operations go to a few recent hot keys; every second hot key is written heavily, and
+ * the others are mostly read. The other half of the operations go to any key, with a preference for
+ * newer ones, so that old writes are also read again. After the final heal, every node is polled
+ * for every key.
  *
- * <p>There are two promises to choose from: {@link #linearizable}, per key; and {@link #durable},
- * that no acknowledged write is lost once the faults are healed, which an eventually consistent
- * store can keep. A store {@link #onRing} is also asked where its keys lie and what its nodes hold.
+ * <p>There are two guarantees to choose from. {@link #linearizable} requires linearizability per
+ * key. {@link #durable} requires only that no acknowledged write is missing after the final heal,
+ * which an eventually consistent store can guarantee. {@link #onRing} adds checks of key placement
+ * and replica contents for a consistent-hash ring.
  */
 public final class Stores {
   private static final Duration PLACEMENT_GAP = Duration.ofMillis(200);
@@ -71,22 +73,39 @@ public final class Stores {
     this.connector = connector;
   }
 
-  /** A store that these clients read and write: 500 operations a second, 100 new keys a second. */
+  /**
+   * Returns a key-value builder for the given clients. By default, it starts 500 operations and
+   * introduces 100 new keys per second.
+   */
   public static Stores of(Client.Connector connector) {
     return new Stores(connector);
   }
 
-  /** How many of the operations write where keys are not mostly read; 0.4 unless said. */
+  /**
+   * Returns a copy in which the given fraction of the operations are writes. The default is 0.4.
+   * Read-mostly keys receive an eighth of this fraction.
+   *
+   * @throws IllegalArgumentException if {@code share} is not between 0 and 1
+   */
   public Stores writes(double share) {
     return with(stores -> stores.writes = share(share));
   }
 
-  /** How many of the operations compare and set there; none unless said. */
+  /**
+   * Returns a copy in which the given fraction of the operations are compare-and-set operations.
+   * The default is 0. Read-mostly keys receive an eighth of this fraction. If it is positive, a
+   * third of all operations also contend for a single key.
+   *
+   * @throws IllegalArgumentException if {@code share} is not between 0 and 1
+   */
   public Stores cas(double share) {
     return with(stores -> stores.cas = share(share));
   }
 
-  /** How many operations begin in a second, and how many keys are new in one. */
+  /**
+   * Returns a copy with the given numbers of operations per second (default 500) and new keys per
+   * second (default 100).
+   */
   public Stores pace(double newOpsPerSecond, double newKeysPerSecond) {
     return with(
         stores -> {
@@ -95,27 +114,38 @@ public final class Stores {
         });
   }
 
-  /** How many keys are contended at a time, each for 3 s; 4 unless said. */
+  /**
+   * Returns a copy with the given number of hot keys at a time. The default is 4. Each key stays
+   * hot for 3 seconds.
+   *
+   * @throws IllegalArgumentException if {@code keys} is less than 1
+   */
   public Stores hot(int keys) {
     if (keys < 1) {
-      throw new IllegalArgumentException("at least one key is contended, not " + keys);
+      throw new IllegalArgumentException("keys must be at least 1, but was " + keys);
     }
     return with(stores -> stores.hot = keys);
   }
 
-  /** Whose nodes say where keys lie ({@code placement}) and what they hold ({@code holds}). */
+  /**
+   * Returns a copy for a store on a consistent-hash ring. It also queries each node for key
+   * ownership ({@code placement}) and for its replicas ({@code holds}), and checks both.
+   */
   public Stores onRing() {
     return with(stores -> stores.ring = true);
   }
 
-  /** Each key is a linearizable register, and no acknowledged write is lost in the end. */
+  /**
+   * Returns a workload that checks that each key is a linearizable register, and that no
+   * acknowledged write is missing after the final heal.
+   */
   public Workload linearizable() {
     return ring
         ? workload("ring-linearizable", StoreCheckers.linearizableRing())
         : workload("store-linearizable", StoreCheckers.linearizable());
   }
 
-  /** No acknowledged write is lost in the end. */
+  /** Returns a workload that checks that no acknowledged write is missing after the final heal. */
   public Workload durable() {
     return ring
         ? workload("ring-durable", StoreCheckers.durableRing())
@@ -157,7 +187,7 @@ public final class Stores {
 
   private static double share(double share) {
     if (share < 0 || share > 1) {
-      throw new IllegalArgumentException("a share is from 0 to 1, not " + share);
+      throw new IllegalArgumentException("share must be between 0 and 1, but was " + share);
     }
     return share;
   }

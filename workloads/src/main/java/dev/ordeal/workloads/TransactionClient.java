@@ -12,23 +12,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of any store that speaks newline-delimited JSON messages and takes transactions: says
- * what {@link Bank}, {@link Registers} and {@link Appends} ask for as one request.
+ * A client for any transactional store that uses newline-delimited JSON messages. It sends each
+ * operation of {@link Bank}, {@link Registers} and {@link Appends} as one request.
  *
  * <p>The request is {@code txn {ops: [[f, key, value], ...]}}, where f is {@code r}, {@code w},
- * {@code append}, or {@code add}, after which the sum must not be below zero; it is answered with
- * the same {@code ops} and what was read. {@code doubts} is answered with {@code {txns: [id,
- * ...]}}.
+ * {@code append} or {@code add}. The store must abort an {@code add} whose result would be
+ * negative. The response contains the same {@code ops}, with the values that were read filled in.
+ * The response to a {@code doubts} request is {@code {txns: [id, ...]}}.
  */
 public final class TransactionClient implements Wording {
   private TransactionClient() {}
 
-  /** Opens such clients, which wait this long for an answer. */
+  /** Returns a connector whose clients wait at most {@code timeout} for each response. */
   public static Client.Connector connector(Duration timeout) {
     return RpcClient.connector(timeout, new TransactionClient());
   }
 
-  /** The words in which it says so, for a client that reaches its store another way. */
+  /** Returns the mapping between operations and messages, for use with another transport. */
   public static Wording wording() {
     return new TransactionClient();
   }
@@ -53,7 +53,7 @@ public final class TransactionClient implements Wording {
           : map.entrySet().stream().map(e -> step("w", e.getKey(), e.getValue())).toList();
     }
     if (!(input instanceof List<?> list)) {
-      throw new IllegalArgumentException("no transaction can be made of " + op);
+      throw new IllegalArgumentException("cannot convert the operation to a transaction: " + op);
     }
     return switch (op.f()) {
       case "txn" -> list;
@@ -62,7 +62,7 @@ public final class TransactionClient implements Wording {
     };
   }
 
-  /** Of {@code [key, null]} the key; else all. */
+  /** Returns the key of {@code [key, null]}, or else the whole input as a list of keys. */
   private static List<?> keys(List<?> input) {
     return isPair(input) ? input.subList(0, 1) : input;
   }
@@ -79,7 +79,8 @@ public final class TransactionClient implements Wording {
     if (transfer.get("amount") instanceof Long amount) {
       return amount;
     }
-    throw new IllegalArgumentException("a transfer without an amount: " + transfer);
+    throw new IllegalArgumentException(
+        "a transfer must have an integer amount, but was " + transfer);
   }
 
   private static List<@Nullable Object> step(
@@ -87,7 +88,10 @@ public final class TransactionClient implements Wording {
     return Arrays.asList(f, key, value);
   }
 
-  /** The answer in the words of the workload; as it is, where it does not fit into them. */
+  /**
+   * Converts a response to the result format of the workload. A response that does not have the
+   * expected shape is returned unchanged.
+   */
   @Override
   public @Nullable Object output(Op op, Map<String, @Nullable Object> answer) {
     if (op.f().equals("doubts")) {

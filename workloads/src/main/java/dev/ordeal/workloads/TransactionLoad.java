@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be set of a workload of transactions.
+ * The settings that the transactional workloads share.
  *
- * @param pace how long it is on average from one operation to the next
- * @param keys how many keys are in use at a time
- * @param keysPerSecond how many come, and how many go, in a second
- * @param doubts whether nodes say which transactions they know no decision of
+ * @param pace the mean interval between operations
+ * @param keys the number of keys in use at a time
+ * @param keysPerSecond the number of keys that are replaced per second
+ * @param doubts whether the final phase queries the nodes for in-doubt transactions
  * @param isDurable whether the final reads must show every committed transaction
  */
 record TransactionLoad(
@@ -41,11 +41,12 @@ record TransactionLoad(
   TransactionLoad {
     if (keys < 1 || !(keysPerSecond >= 0) || Double.isInfinite(keysPerSecond)) {
       throw new IllegalArgumentException(
-          "at least one key is in use and no less than none come in a second, not %d and %s"
+          ("atOnce must be at least 1 and newPerSecond must be finite and not negative, but they"
+                  + " were %d and %s")
               .formatted(keys, keysPerSecond));
     }
     if (pace.isNegative() || pace.isZero()) {
-      throw new IllegalArgumentException("a pace is above 0, not " + pace);
+      throw new IllegalArgumentException("pace must be positive, but was " + pace);
     }
   }
 
@@ -58,7 +59,7 @@ record TransactionLoad(
     return new TransactionLoad(connector, pace, keys, keysPerSecond, doubts, false);
   }
 
-  /** Returns the name under which a stored run finds the checker. */
+  /** Returns the checker name that is recorded in a stored run. */
   String checkerName(String checker, Isolation level) {
     return isDurable
         ? IsolationCheckers.name(checker, level)
@@ -72,8 +73,7 @@ record TransactionLoad(
 
   TransactionLoad withPace(double opsPerSecond) {
     if (!(opsPerSecond > 0)) {
-      throw new IllegalArgumentException(
-          "more than 0 operations begin in a second, not " + opsPerSecond);
+      throw new IllegalArgumentException("opsPerSecond must be positive, but was " + opsPerSecond);
     }
     var newPace = Duration.ofNanos(Math.max(1, Math.round(1e9 / opsPerSecond)));
     return new TransactionLoad(connector, newPace, keys, keysPerSecond, doubts, isDurable);
@@ -87,7 +87,7 @@ record TransactionLoad(
     return new TransactionLoad(connector, pace, keys, keysPerSecond, true, isDurable);
   }
 
-  /** The keys, of which so many are in use at a time. */
+  /** Returns the key space, with the given number of keys in use at a time. */
   MovingKeys moving(int hot) {
     return MovingKeys.allHot(keysPerSecond, hot);
   }

@@ -3,14 +3,14 @@ package dev.ordeal.checkers.anomalies;
 import java.util.List;
 
 /**
- * What anomalies of one name have in common.
+ * The description of one kind of anomaly.
  *
- * @param topic the heading that it stands under
- * @param name the one name that checkers give it, in kebab case
- * @param formalName what the literature calls it, such as {@code G1a}; empty if nothing else
- * @param meaning what the witness shows, in half a sentence
- * @param causes what usually causes it, the likeliest first
- * @param alsoCalled names that it had before, or has elsewhere
+ * @param topic the heading under which it is listed
+ * @param name the name that checkers report, in kebab case
+ * @param formalName its name in the literature, such as {@code G1a}; empty if there is none
+ * @param meaning what the anomaly means, as a lower-case clause
+ * @param causes its usual causes, the most likely first
+ * @param alsoCalled its former names, and its names in other tools
  */
 public record AnomalyKind(
     String topic,
@@ -20,12 +20,12 @@ public record AnomalyKind(
     String causes,
     List<String> alsoCalled) {
 
-  /** Copies what it is given. */
+  /** Creates a description with an immutable copy of {@code alsoCalled}. */
   public AnomalyKind {
     alsoCalled = List.copyOf(alsoCalled);
   }
 
-  /** What it means, and by which name to find it in the literature. */
+  /** Returns the meaning, followed by the formal name in parentheses if there is one. */
   public String explained() {
     return formalName.isEmpty() ? meaning : meaning + " (" + formalName + ")";
   }

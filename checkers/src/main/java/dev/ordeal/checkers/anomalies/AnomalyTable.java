@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The anomalies that the checkers of this library name, as {@code anomalies.txt} lists them. */
+/**
+ * The catalogue of anomalies that the built-in checkers report, loaded from {@code anomalies.txt}.
+ */
 public final class AnomalyTable {
   private static final String FILE = "anomalies.txt";
   private static final String TOPIC = "# ";
@@ -24,17 +26,23 @@ public final class AnomalyTable {
 
   private AnomalyTable() {}
 
-  /** All of them, by topic. */
+  /** Returns all kinds of anomaly, grouped by topic. */
   public static Collection<AnomalyKind> all() {
     return BY_NAME.values();
   }
 
-  /** The anomaly of this name; one that a checker of somebody else found may have no entry. */
+  /**
+   * Returns the kind of anomaly with the given name, or empty if there is none, as for most
+   * anomalies of custom checkers.
+   */
   public static Optional<AnomalyKind> named(String name) {
     return Optional.ofNullable(BY_NAME.get(name));
   }
 
-  /** Whether an anomaly that a checker named so may be asked for by another name. */
+  /**
+   * Returns whether {@code asked} is the name, a formal name or an alias of the anomaly {@code
+   * name}.
+   */
   public static boolean isCalled(String name, String asked) {
     return name.equals(asked) || named(name).filter(kind -> isCalled(kind, asked)).isPresent();
   }
@@ -44,7 +52,7 @@ public final class AnomalyTable {
         || List.of(kind.formalName().split(", ")).contains(asked);
   }
 
-  /** The name that stands in the table for one that only another entry mentions. */
+  /** Returns the canonical name for an alias. Any other name is returned unchanged. */
   static String nameOf(String name) {
     return BY_NAME.containsKey(name)
         ? name

@@ -14,14 +14,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts causes into words, and makes witnesses of them. */
+/** Describes the causes of anomalies in words, and builds their witnesses. */
 record CauseDescriptions(History history, LongFunction<String> clock) {
   private static final int VALUE_WIDTH = 40;
 
-  /** More operations than anybody would read. */
+  /** The maximum number of causes in a witness. */
   private static final int SHOWN = 6;
 
-  /** With times that tell these operations apart. */
+  /** Returns an instance that prints times precisely enough to distinguish these operations. */
   static CauseDescriptions of(History history, List<Op> answers, List<Integer> causes) {
     var times =
         LongStream.concat(
@@ -35,19 +35,19 @@ record CauseDescriptions(History history, LongFunction<String> clock) {
     return text.length() > VALUE_WIDTH ? text.substring(0, VALUE_WIDTH) + "..." : text;
   }
 
-  /** {@code p1 has read 2 at 0.005s}. */
+  /** Describes an observation, such as {@code p1 read 2 at 0.005s}. */
   String shows(Op answer, Item item) {
     String when = clock.apply(answer.time());
     boolean isOfKey = item.key() != null && !item.key().equals(item.value());
     String what = value(item.value()) + (isOfKey ? " of key " + value(item.key()) : "");
     boolean isWhole = answer.f().equals("read") && (isOfKey || !(answer.value() instanceof List));
-    String verb = answer.f().equals("read") ? "has" : "finds";
+    String verb = answer.f().equals("read") ? "contains" : "found";
     return isWhole
-        ? "p%d has read %s at %s".formatted(answer.process(), what, when)
+        ? "p%d read %s at %s".formatted(answer.process(), what, when)
         : "p%d's %s at %s %s %s".formatted(answer.process(), answer.f(), when, verb, what);
   }
 
-  /** An operation by its invocation: {@code p0's write at 0.003s}. */
+  /** Describes an operation by its invocation, such as {@code p0's write at 0.003s}. */
   String operation(int invocation) {
     return "p%d's %s at %s"
         .formatted(
@@ -56,29 +56,23 @@ record CauseDescriptions(History history, LongFunction<String> clock) {
             clock.apply(history.time(invocation)));
   }
 
-  /** What an operation did: {@code wrote}, or what fits all others. */
-  String did(int invocation) {
-    String f = history.f(invocation);
-    return f.equals("write") || f.equals("cas") ? "wrote" : "brought there";
-  }
-
-  /** Why something happened that its client says did not: {@code ; it timed out, ...}. */
+  /** Returns the hint for an operation that was recorded as failed but took effect. */
   String whyFailed(int invocation) {
     int end = history.partner(invocation);
     boolean isTimeout = end >= 0 && history.cause(end) == FailureCause.NO_RESPONSE;
     return isTimeout
         ? "; it timed out, so its client must record it as info"
-        : "; if nobody knows that it did not happen, record it as info";
+        : "; if a failed operation may have taken effect, record it as info";
   }
 
-  /** Why of several operations that may have happened twice this is the likeliest. */
+  /** Returns why this operation is the most likely to have been applied twice; may be empty. */
   String whyRetried(int invocation) {
     return PossibleSources.isAcknowledged(history, invocation)
         ? ""
-        : ": nobody saw it end, so most likely it was retried";
+        : "; it is indeterminate, so it was probably retried";
   }
 
-  /** An anomaly that breaks at the last answer, shown with the operations that caused it. */
+  /** Returns an anomaly that breaks at the last response, with its causes in the witness. */
   Anomaly anomaly(String name, String because, List<Op> answers, List<Integer> causes) {
     var ops =
         Stream.concat(

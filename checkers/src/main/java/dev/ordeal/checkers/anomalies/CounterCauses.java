@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Asks which increments explain what is read of a counter, and if none do, which one would if it
- * had happened twice, or although it failed.
+ * Explains an impossible read of a counter. If no combination of increments gives the value, it
+ * looks for increments that would, had they been applied twice, despite failing, or too early.
  */
 final class CounterCauses {
-  /** Of more different sums nobody asks which they are. */
+  /** The analysis gives up if there are more possible sums than this. */
   private static final int MOST_SUMS = 10_000;
 
-  /** So many increments may have gone wrong at once. */
+  /** The maximum number of increments that are blamed together. */
   private static final int MOST_CAUSES = 6;
 
   private final History history;
@@ -35,14 +35,16 @@ final class CounterCauses {
     this.initial = initial;
   }
 
-  /** An increment by the position of its invocation. */
+  /** An increment, identified by the position of its invocation. */
   private record Increment(int invocation, long amount) {}
 
-  /** The increments as they are to one read. */
+  /** The increments, classified relative to one read. */
   private record Increments(
       List<Increment> sure, List<Increment> open, List<Increment> failed, List<Increment> later) {}
 
-  /** The first read of a witness that no increments explain, as an anomaly with its cause. */
+  /**
+   * Returns an anomaly, with its cause, for the first read in a witness that no increments explain.
+   */
   Optional<Anomaly> missing(Anomaly found) {
     return found.witness().stream()
         .filter(op -> op.type() == Type.OK && !op.isNemesis())
@@ -53,7 +55,7 @@ final class CounterCauses {
         .findFirst();
   }
 
-  /** Whether what it shows is impossible by itself, without all that it leaves out. */
+  /** Returns whether the witness is impossible by itself, without the rest of the history. */
   private boolean isProof(Anomaly anomaly) {
     var alone = new CounterCauses(History.of(anomaly.witness()), model, initial);
     return alone.history.stream()
@@ -91,7 +93,7 @@ final class CounterCauses {
                     shows
                         + "as if "
                         + operations(causes, descriptions)
-                        + " counted, and that had failed",
+                        + " had been applied despite failing",
                     List.of(read),
                     causes))
         .or(
@@ -114,17 +116,19 @@ final class CounterCauses {
   private Anomaly repeated(
       Op read, String shows, List<Integer> causes, CauseDescriptions descriptions) {
     String because =
-        "%sas if %s had counted twice%s"
+        "%sas if %s had been applied twice%s"
             .formatted(
                 shows, operations(causes, descriptions), descriptions.whyRetried(causes.get(0)));
     return descriptions.anomaly("repeated-increment", because, List.of(read), causes);
   }
 
-  /** Too little is a stale read, whose witness an algorithm finds; all else came from nowhere. */
+  /**
+   * Reports a thin-air read, unless the value is too low: the algorithm explains that stale read.
+   */
   private Optional<Anomaly> unexplained(
       Op read, Set<Long> sums, long answer, String shows, CauseDescriptions descriptions) {
     boolean isTooLittle = sums.stream().allMatch(sum -> answer < sum);
-    String because = shows + "which no increments add up to";
+    String because = shows + "which is not a possible sum of the increments";
     return isTooLittle
         ? Optional.empty()
         : Optional.of(descriptions.anomaly("thin-air-read", because, List.of(read), List.of()));
@@ -160,7 +164,7 @@ final class CounterCauses {
     return all;
   }
 
-  /** Whatever the counter may have stood at; more than anybody asks about if there are too many. */
+  /** Returns the possible values of the counter. Stops adding values beyond {@link #MOST_SUMS}. */
   private static Set<Long> sums(long base, List<Increment> open) {
     Set<Long> sums = new HashSet<>(Set.of(base));
     for (Increment one : open) {
@@ -171,7 +175,7 @@ final class CounterCauses {
     return sums;
   }
 
-  /** The likeliest to have been retried first: nobody saw it end, or that took the longest. */
+  /** Orders increments by how likely a retry is: indeterminate ones first, then the slowest. */
   private List<Increment> retried(Increments all) {
     var retried = new ArrayList<>(all.open);
     retried.addAll(all.sure);
@@ -187,7 +191,7 @@ final class CounterCauses {
     return end < 0 ? Long.MAX_VALUE : history.time(end) - history.time(invocation);
   }
 
-  /** The first increment, or the first few together, whose amount is what was read too much. */
+  /** Returns the first increment, or the first few together, whose amount explains the excess. */
   private static Optional<List<Integer>> causes(
       List<Increment> likeliestFirst, Set<Long> sums, long answer) {
     for (Increment one : likeliestFirst) {

@@ -15,17 +15,20 @@ import dev.ordeal.history.Op.Type;
 import java.util.Optional;
 
 /**
- * Finds the cause of what a witness shows, in the whole history: so that an anomaly has one name,
- * whichever algorithm found it, and its witness the operations that caused it.
+ * Searches the whole history for the cause of an anomaly. This gives the anomaly the same name
+ * whichever algorithm found it, and puts the operations that caused it into its witness.
  *
- * <p>An algorithm convicts by a few operations that have no order, and it may stop at a read that
- * nothing explains. Here it is asked why nothing does: nobody brought the value, or only somebody
- * who failed, or only later, or not as often as it is there.
+ * <p>An algorithm reports a few operations that cannot be ordered, and may stop at a read that
+ * nothing explains. This class determines why: the value was never written, was written only by a
+ * failed operation, was written only later, or was written fewer times than it appears.
  */
 public final class Diagnosis {
   private Diagnosis() {}
 
-  /** The same anomaly by its cause; as it was found, if its operations are cause enough. */
+  /**
+   * Returns the anomaly named and explained by its cause. If no separate cause is found, the
+   * witness and the explanation stay as they are.
+   */
   public static Anomaly of(History history, Model<?> model, Anomaly found) {
     return cause(history, model, found)
         .map(one -> argued(one, found))
@@ -41,7 +44,7 @@ public final class Diagnosis {
         : new ValueOrigins(history, new ValueFlow<>(model, true)).missing(found);
   }
 
-  /** Why these operations have no order is still told if they are the same. */
+  /** Keeps the algorithm's argument if the witness is unchanged. */
   private static Anomaly argued(Anomaly cause, Anomaly found) {
     return cause.witness().equals(found.witness())
         ? new Anomaly(
@@ -50,8 +53,8 @@ public final class Diagnosis {
   }
 
   /**
-   * Who took something that cannot have been there then shows by its answer what is wrong. Whoever
-   * changed a value that had been there, and was not any more, has undone what came between.
+   * Refines a generic name. An impossible take is a false empty or is out of order, depending on
+   * its result. A compare-and-set that replaced an already overwritten value is a lost update.
    */
   private static String nameOf(History history, Model<?> model, Anomaly found) {
     if (found.name().equals(Illegal.NONLINEARIZABLE) && isChange(history, model, found.breaks())) {
@@ -72,8 +75,8 @@ public final class Diagnosis {
   }
 
   /**
-   * The same of registers whose clients' clocks do not matter: what another client wrote later, by
-   * the clock, may be read.
+   * Returns a register anomaly named and explained by its cause, for session guarantees. Real time
+   * is ignored, so a client may read a value that another client wrote later by the clock.
    */
   public static Anomaly ofSessions(History history, boolean isKeyed, Anomaly found) {
     var flow =

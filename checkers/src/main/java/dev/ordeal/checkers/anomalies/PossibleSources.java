@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The operations of a history that brought some values, or would have if they had happened. */
+/** An index of the operations in a history that wrote, or tried to write, certain values. */
 final class PossibleSources {
   private final History history;
   private final boolean isTimed;
   private final Map<Item, List<Integer>> invocations = new HashMap<>();
 
-  /** Of these values, among the operations that begin at these positions. */
+  /** Indexes the sources of the wanted values among the operations invoked at these positions. */
   PossibleSources(History history, ValueFlow<?> flow, Set<Item> wanted, IntStream positions) {
     this.history = history;
     this.isTimed = flow.isTimed();
@@ -33,8 +33,8 @@ final class PossibleSources {
   }
 
   /**
-   * Those that may have happened before an answer was seen; those that nobody saw end first. A
-   * compare-and-set brings nothing that it finds itself.
+   * Returns the sources that may have taken effect before a response, indeterminate ones first. A
+   * compare-and-set is not a source of the value that it observes itself.
    */
   List<Integer> possible(Item item, int answer) {
     return of(item).stream()
@@ -43,12 +43,12 @@ final class PossibleSources {
         .toList();
   }
 
-  /** Those that had begun before an answer was seen, and failed. */
+  /** Returns the sources that began before a response and failed. */
   List<Integer> failed(Item item, int answer) {
     return of(item).stream().filter(at -> isFailed(at) && !isLater(at, answer)).toList();
   }
 
-  /** Those that did not fail, and began only after an answer was seen. */
+  /** Returns the sources that did not fail, but began only after a response. */
   List<Integer> later(Item item, int answer) {
     return of(item).stream().filter(at -> !isFailed(at) && isLater(at, answer)).toList();
   }
@@ -75,7 +75,10 @@ final class PossibleSources {
         : invocation > answer && history.process(invocation) == history.process(answer);
   }
 
-  /** Endpoints that touch are concurrent, but for those of one process. */
+  /**
+   * Operations whose endpoints have equal times are concurrent, unless they are of the same
+   * process.
+   */
   static boolean isLater(History history, int invocation, int answer) {
     boolean isSure =
         history.time(invocation) > history.time(answer)

@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the strings of a {@link KeyValueStore} are made of: each was appended piece by piece, and an
- * answer tells its pieces if it can be cut in one way only.
+ * Splits the strings that a {@link KeyValueStore} returns into the pieces that were written or
+ * appended. A string is split only if the split is unambiguous.
  */
 final class StringPieces {
   private final Map<Object, Map<Integer, Set<String>>> byLength = new HashMap<>();
 
-  /** All that anybody wanted to write, whatever became of it. */
+  /** Collects the pieces of all attempted writes, whatever their outcome. */
   StringPieces(History history, ValueFlow<?> flow) {
     for (int at = 0; at < history.size(); at++) {
       if (flow.isKnown(history, at)) {
@@ -38,7 +38,7 @@ final class StringPieces {
     }
   }
 
-  /** What a call writes, if it is one of such a store that writes: nothing or one piece. */
+  /** Returns the piece that a put or an append writes, or an empty list for any other call. */
   static List<Item> written(Call call) {
     Object piece = member(call.input(), "value");
     boolean isWrite = call.f().equals("put") || call.f().equals("append");
@@ -47,10 +47,10 @@ final class StringPieces {
         : List.of();
   }
 
-  /** The pieces of an answer, up to the first that nobody wrote; none if they cannot be told. */
+  /** Returns the pieces of a result, up to the first that was never written; empty if ambiguous. */
   List<Item> in(Call call) {
     Object key = member(call.input(), "key");
-    // Whatever a write answers, it has read nothing.
+    // The result of a write is not an observation.
     if (!call.f().equals("get")
         || key == null
         || !(member(call.output(), "value") instanceof String answer)) {

@@ -14,24 +14,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the calls of a model bring into an object, and what their answers show of it.
+ * Determines which values the calls of a model write to an object, and which values their results
+ * observe.
  *
- * @param model tells by its roles; what it has none for is known by its function
- * @param isTimed whether clocks tell what came first; if not, only each process knows its own order
- * @param <S> its state
+ * @param model classifies calls by their roles; a call without a role is classified by its function
+ * @param isTimed whether real time orders operations; if not, only the order within a process does
+ * @param <S> the state of the model
  */
 record ValueFlow<S>(Model<S> model, boolean isTimed) {
 
-  /** A value of an object; the key is null where there is but one object. */
+  /** A value in an object. The key is null if there is only one object. */
   record Item(@Nullable Object key, @Nullable Object value) {}
 
-  /** What an operation does, by the position of its invocation, as nobody knows how it ended. */
+  /** Returns the call that is invoked at a position, without its result. */
   static Call begun(History history, int invocation) {
     return new Call(
         history.process(invocation), history.f(invocation), history.value(invocation), false, null);
   }
 
-  /** The same with its answer, which somebody saw. */
+  /** Returns the call that is invoked at a position, with its result. */
   static Call ended(History history, int invocation) {
     Object answer = history.value(history.partner(invocation));
     return new Call(
@@ -42,14 +43,14 @@ record ValueFlow<S>(Model<S> model, boolean isTimed) {
         answer);
   }
 
-  /** Whether an operation of a client begins here. */
+  /** Returns whether a client invokes a function of the model at this position. */
   boolean isKnown(History history, int at) {
     return history.type(at) == Type.INVOKE
         && history.process(at) >= 0
         && model.knows(history.f(at));
   }
 
-  /** What a call brings, if it happens: nothing or one value. */
+  /** Returns the value that a call writes if it takes effect, or an empty list. */
   List<Item> brought(Call call) {
     Role role = model.role(call);
     if (role instanceof Role.Write write) {
@@ -71,7 +72,7 @@ record ValueFlow<S>(Model<S> model, boolean isTimed) {
     return change == null ? List.of() : one(call, change.get(1));
   }
 
-  /** What an answer shows that is not there at first, as often as it shows it. */
+  /** Returns the values in a result that the initial state does not explain, including repeats. */
   List<Item> shown(Call call) {
     Role role = model.role(call);
     if (model.structure() instanceof Structure.Counter
@@ -97,17 +98,17 @@ record ValueFlow<S>(Model<S> model, boolean isTimed) {
         : one(call, change.get(0));
   }
 
-  /** Whether answers are lists of all that is there. */
+  /** Returns whether a read returns a list of all elements. */
   boolean isList() {
     return model.structure() instanceof Structure.Log || isGrowOnlySet();
   }
 
-  /** Whether no answer has anything twice, however often it was brought. */
+  /** Returns whether a read contains each element at most once, however often it was added. */
   boolean isGrowOnlySet() {
     return model.structure() instanceof Structure.GrowOnlySet;
   }
 
-  /** Whether a call takes out what it shows, so that nobody else can be shown it. */
+  /** Returns whether a call removes the value that it returns. */
   boolean isTake(Call call) {
     return model.role(call) instanceof Role.Take;
   }
@@ -126,12 +127,12 @@ record ValueFlow<S>(Model<S> model, boolean isTimed) {
         : List.of();
   }
 
-  /** Whether a call is a compare-and-set that changed what it found. */
+  /** Returns whether a call is a successful compare-and-set. */
   boolean isChange(Call call) {
     return change(call) != null && !Boolean.FALSE.equals(call.output());
   }
 
-  /** The {@code [from to]} of a compare-and-set, with a key before it or without. */
+  /** Returns the {@code [from to]} of a keyed or unkeyed compare-and-set, or null. */
   private @Nullable List<?> change(Call call) {
     if (!call.f().equals("cas") || !(call.input() instanceof List<?> input) || input.size() != 2) {
       return null;

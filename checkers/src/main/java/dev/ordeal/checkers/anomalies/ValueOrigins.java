@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks where the values come from that a witness shows: each must have been brought before it was
- * shown, by something that did not fail, and as often as it is there.
+ * Traces the values in a witness to their origins. Each value must have been written before it was
+ * observed, by an operation that did not fail, and at least as often as it appears.
  */
 final class ValueOrigins {
   private final History history;
   private final ValueFlow<?> flow;
 
-  /** What answers are made of, where that only shows in all that was written. */
+  /** Splits the results of a {@link KeyValueStore} into written pieces; null for other models. */
   private final @Nullable StringPieces pieces;
 
   ValueOrigins(History history, ValueFlow<?> flow) {
@@ -38,10 +38,10 @@ final class ValueOrigins {
   }
 
   /**
-   * A value in an answer.
+   * An observed value.
    *
-   * @param answers those that show it, the last of them at the end: several if each took it out
-   * @param times how often it must have been brought
+   * @param answers the responses that contain it, in order; there are several if each removed it
+   * @param times how often it must have been written
    */
   private record Shown(Item item, List<Op> answers, int times) {
     Op last() {
@@ -49,7 +49,7 @@ final class ValueOrigins {
     }
   }
 
-  /** The first value of a witness that has no sufficient origin, as an anomaly. */
+  /** Returns an anomaly for the first value in a witness that has too few possible sources. */
   Optional<Anomaly> missing(Anomaly found) {
     List<Shown> all = shown(found);
     List<Shown> suspects = unexplained(all, found.witness().stream().mapToInt(Op::index));
@@ -89,7 +89,7 @@ final class ValueOrigins {
     return new Shown(one.item, takes, takes.size());
   }
 
-  /** What the answers of a witness show; first the one at which the promise is broken. */
+  /** Returns the values observed in a witness, beginning with those of the violating response. */
   private List<Shown> shown(Anomaly found) {
     var shown = new ArrayList<Shown>();
     var takers = new HashMap<Item, List<Op>>();
@@ -143,14 +143,13 @@ final class ValueOrigins {
     var descriptions = CauseDescriptions.of(history, one.answers, all);
     String shows = descriptions.shows(one.last(), one.item);
     if (!failed.isEmpty() && possible.size() < one.times) {
-      String others = possible.isEmpty() ? "only " : "besides ";
+      String others = possible.isEmpty() ? "its only source" : "another of its sources";
       String because =
-          "%s, which %s%s %s, and that failed%s"
+          "%s, but %s, %s, failed%s"
               .formatted(
                   shows,
                   others,
                   descriptions.operation(failed.get(0)),
-                  descriptions.did(failed.get(0)),
                   descriptions.whyFailed(failed.get(0)));
       return descriptions.anomaly("aborted-read", because, one.answers, failed.subList(0, 1));
     }
@@ -162,7 +161,7 @@ final class ValueOrigins {
       return descriptions.anomaly("future-read", because, one.answers, later.subList(0, 1));
     }
     return descriptions.anomaly(
-        "thin-air-read", shows + ", which nobody ever wrote", one.answers, List.of());
+        "thin-air-read", shows + ", but that value was never written", one.answers, List.of());
   }
 
   private Anomaly twice(Shown one, List<Integer> possible, CauseDescriptions descriptions) {
@@ -172,7 +171,7 @@ final class ValueOrigins {
         descriptions.operation(possible.get(0)) + descriptions.whyRetried(possible.get(0));
     if (one.answers.size() > 1) {
       String because =
-          "%s is taken %s, the last time by %s, and was put in %s: by %s"
+          "%s was taken %s, last by %s, but was added %s, by %s"
               .formatted(
                   CauseDescriptions.value(value),
                   times(one.times),
@@ -182,7 +181,7 @@ final class ValueOrigins {
       return descriptions.anomaly("taken-twice", because, one.answers, possible);
     }
     String because =
-        "%s %s, which was put in %s: by %s"
+        "%s %s; it was added %s, by %s"
             .formatted(
                 descriptions.shows(one.last(), one.item), times(one.times), sources, likeliest);
     return descriptions.anomaly("duplicate-element", because, one.answers, possible);

@@ -1,4 +1,4 @@
-/** What anomalies are called, what they mean, and which operations caused them. */
+/** The names and meanings of anomalies, and the analysis of which operations caused them. */
 @NullMarked
 package dev.ordeal.checkers.anomalies;
 

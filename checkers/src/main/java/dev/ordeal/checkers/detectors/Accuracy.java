@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Judges whether living nodes are trusted again some time after the faults were healed: eventual
- * strong accuracy, with a bound.
+ * Checks eventual strong accuracy with a time bound: after the final heal, live nodes must no
+ * longer be suspected.
  *
- * <p>A short mistake after that time is none here, but one in the figures: what breaks the promise
- * is that a node suspects another in every answer until the end, and that other still answers. The
- * time counts from when both nodes run again.
+ * <p>A brief false suspicion after the bound is only counted in the metrics. It is a violation if
+ * one node suspects another in every response until the end, although the other node still
+ * responds. The time bound starts when both nodes are running again.
  *
- * @param within how many nanoseconds the nodes have
+ * @param within the time bound in nanoseconds
  */
 record Accuracy(long within) {
 
@@ -27,7 +27,7 @@ record Accuracy(long within) {
     if (begin.isEmpty()) {
       return EndPhase.isCalm(seen.history())
           ? EndPhase.skipped()
-          : EndPhase.untold("whether the living are trusted again");
+          : EndPhase.untold("whether live nodes are no longer suspected");
     }
     Op heal = seen.history().get(begin.getAsInt());
     var findings = new Findings();
@@ -53,7 +53,7 @@ record Accuracy(long within) {
 
   private Verdict unasked(String observer) {
     return Verdict.unknown(
-        "nobody asked %s later than %s s after the heal: raise Trial.recovery"
+        ("%s did not respond more than %s s after the final heal: raise Trial.recovery")
             .formatted(observer, within / 1e9));
   }
 
@@ -68,10 +68,10 @@ record Accuracy(long within) {
         .map(sign -> anomaly(heal, late.get(late.size() - 1), sign));
   }
 
-  /** The answer of the suspected node proves that it lives. */
+  /** The response of the suspected node proves that it is alive. */
   private static Anomaly anomaly(Op heal, Answer last, Answer sign) {
     String because =
-        "%s still suspects %s, which lives, %.3f s after everything was healed"
+        "%s still suspects the live node %s %.3f s after the final heal"
             .formatted(last.node(), sign.node(), (last.begin() - heal.time()) / 1e9);
     var witness =
         Stream.of(heal, sign.asked(), sign.told(), last.asked(), last.told())

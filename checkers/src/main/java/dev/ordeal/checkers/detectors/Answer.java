@@ -8,16 +8,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whom a node said that it suspects. It was so at one time between the question and the answer.
+ * A node's report of the nodes that it suspects. It was true at some instant between the request
+ * and the response.
  *
- * @param node who said it
- * @param suspects whom it takes for dead
- * @param asked the op that asked
- * @param told the op that answered
+ * @param node the responding node
+ * @param suspects the nodes that it suspects to have failed
+ * @param asked the invocation
+ * @param told the completion
  */
 record Answer(String node, Set<String> suspects, Op asked, Op told) {
 
-  /** All answers of a history, in the order in which they were given. */
+  /** Returns all suspicion reports of a history. */
   static List<Answer> in(Reading reading) {
     return reading
         .answered()
@@ -31,7 +32,8 @@ record Answer(String node, Set<String> suspects, Op asked, Op told) {
       all.forEach(one -> suspects.add(String.valueOf(one)));
       return new Answer(String.valueOf(value.get("node")), suspects, asked, told);
     }
-    throw new IllegalStateException("an answer that nobody can read came this far: " + told);
+    throw new IllegalStateException(
+        "a suspects response must be a map with a list of suspects, but was " + told);
   }
 
   boolean suspects(String other) {

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Judges whether every dead node is suspected by all others within a time: strong completeness,
- * with a bound.
+ * Checks strong completeness with a time bound: every crashed node must be suspected by all other
+ * nodes.
  *
- * @param within how many nanoseconds they have
+ * @param within the time bound in nanoseconds
  */
 record Completeness(long within) {
 
@@ -34,12 +34,16 @@ record Completeness(long within) {
     }
     return judged == 0
         ? Verdict.unknown(
-            "no node was dead for longer than %s s while others were asked: kill some for longer"
+            ("no node was down for more than %s s while other nodes responded: kill nodes for"
+                    + " longer")
                 .formatted(within / 1e9))
         : Verdict.valid().withStats(Map.of("deaths", (long) seen.deaths().size()));
   }
 
-  /** What a node said when it had had its time, and the other one was still dead. */
+  /**
+   * Returns a node's responses after its time bound had passed, while the other node was still
+   * down.
+   */
   private Stream<Answer> late(Observations seen, String node, NodeFault death) {
     var absences = seen.absences(node);
     return node.equals(death.node())
@@ -54,7 +58,7 @@ record Completeness(long within) {
 
   private static Anomaly anomaly(NodeFault death, Answer answer) {
     String because =
-        "%s does not suspect %s, which is dead for %.3f s"
+        "%s does not suspect %s, which has been down for %.3f s"
             .formatted(answer.node(), death.node(), (answer.begin() - death.done()) / 1e9);
     return Anomaly.of("never-suspected", because, death.injection(), answer.asked(), answer.told());
   }

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failure detector promises. Nodes are asked whom they suspect ({@code suspects}), and
- * answer {@code {node, suspects}}; who was dead when, the nemesis has told.
+ * Checkers for failure detectors. The {@code suspects} operation returns {@code {node, suspects}}.
+ * The nemesis operations in the history show when each node was down.
  */
 public final class DetectorCheckers {
   private static final Pattern NAME = Pattern.compile("detector-within-(\\d{1,9})ms");
@@ -30,19 +30,22 @@ public final class DetectorCheckers {
           SUSPECTS,
           Shapes.ANYTHING,
           Shapes.of(
-              "{node, suspects}: who answers, and a list of those whom it takes for dead",
+              "{node, suspects}: the responding node, and a list of the nodes that it suspects",
               Holds.NOTHING,
               DetectorCheckers::isAnswer));
 
   private DetectorCheckers() {}
 
   /**
-   * {@code detector-within-3000ms}: whoever is dead for 3 s is suspected by all others, and 3 s
-   * after the faults were healed nobody goes on suspecting a node that lives.
+   * Returns a checker such as {@code detector-within-3000ms}. It checks that a node that has been
+   * down for the given time is suspected by all other nodes, and that no live node remains
+   * suspected that long after the final heal.
+   *
+   * @throws IllegalArgumentException if {@code within} is less than 1 ms
    */
   public static Checker within(Duration within) {
     if (within.toMillis() < 1) {
-      throw new IllegalArgumentException("to detect a failure takes longer than " + within);
+      throw new IllegalArgumentException("within must be at least 1 ms, but was " + within);
     }
     var parts = new LinkedHashMap<String, Checker>();
     parts.put(
@@ -50,22 +53,22 @@ public final class DetectorCheckers {
         Checker.reading(
             Vocabulary.of("detector-within-" + within.toMillis() + "ms", WORD),
             reading -> judge(reading, within.toNanos())));
-    parts.put("progress", new Progress(SUSPECTS, "an answer"));
+    parts.put("progress", new Progress(SUSPECTS, "a response"));
     return Checker.compose(parts);
   }
 
   private static Verdict judge(Reading reading, long within) {
     List<Answer> answers = Answer.in(reading);
     if (answers.isEmpty()) {
-      return Verdict.unknown("no node ever said whom it suspects");
+      return Verdict.unknown("no suspects request ever succeeded");
     }
     var seen = Observations.of(reading.plain(), answers);
     var stranger = seen.stranger();
     if (stranger.isPresent()) {
       return Verdict.unknown(
           stranger.get()
-              + " is suspected, and no node of that name ever answered: let there be a client for"
-              + " each node, and call nodes by the names that the cluster gives them");
+              + " is suspected, but no node of that name ever responded: use a client for each"
+              + " node, and the cluster's node names");
     }
     var parts = new LinkedHashMap<String, Verdict>();
     parts.put("completeness", new Completeness(within).judge(seen));
@@ -80,7 +83,7 @@ public final class DetectorCheckers {
         && all.stream().allMatch(String.class::isInstance);
   }
 
-  /** The checker of a promise with its time in its name, if it is one. */
+  /** Returns the failure detector checker with the given name, or empty if there is none. */
   public static Optional<Checker> named(String name) {
     var matcher = NAME.matcher(name);
     return matcher.matches() && Long.parseLong(matcher.group(1)) > 0

@@ -14,11 +14,11 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * What nodes said of each other, and what became of them meanwhile.
+ * The suspicions that the nodes reported, and the faults that affected the nodes.
  *
- * @param history all of it
- * @param answers by node, in the order in which they were given
- * @param faults what the nemesis did to these nodes
+ * @param history the whole history
+ * @param answers the responses of each node, in order
+ * @param faults the faults that affected these nodes
  * @param failures the times at which requests failed
  */
 record Observations(
@@ -40,7 +40,7 @@ record Observations(
     return new Observations(history, byNode, NodeFault.of(history, byNode.keySet()), failures);
   }
 
-  /** Somebody who is suspected and never said anything, if there is one. */
+  /** Returns a node that is suspected but never responded, if there is one. */
   Optional<String> stranger() {
     return answers.entrySet().stream()
         .filter(node -> node.getValue().isEmpty())
@@ -48,15 +48,15 @@ record Observations(
         .findFirst();
   }
 
-  /** Every time that a node was dead for certain, and nobody but the nemesis could change that. */
+  /** Returns the faults that definitely kept a node down until the nemesis healed them. */
   List<NodeFault> deaths() {
     return faults.stream().filter(fault -> fault.how() == How.DOWN).toList();
   }
 
   /**
-   * Returns from when on a node is known to run after a heal. A restart may take long, so if
-   * requests failed meanwhile, that is its first response. Returns {@link Long#MAX_VALUE} if there
-   * is none.
+   * Returns the time from which a node is known to be running after a heal. A restart may be slow,
+   * so if requests failed meanwhile, this is the time of its first response. Returns {@link
+   * Long#MAX_VALUE} if it never responded.
    */
   long runsSince(String node, long healed) {
     Long failure = failures.higher(healed);
@@ -68,8 +68,8 @@ record Observations(
   }
 
   /**
-   * Returns when a node could not watch others: from the start of each of its faults to when it ran
-   * again. A node that is cut off still notices that others are silent.
+   * Returns the intervals in which a node could not monitor others: from the start of each of its
+   * faults until it ran again. A partitioned node still notices that others are silent.
    */
   NavigableMap<Long, Long> absences(String node) {
     var absences = new TreeMap<Long, Long>();
@@ -83,13 +83,13 @@ record Observations(
     return absences;
   }
 
-  /** Returns since when, at a time, a node with these absences has watched a death. */
+  /** Returns since when, as of {@code time}, a node with these absences could observe a crash. */
   static long watchesSince(NavigableMap<Long, Long> absences, NodeFault death, long time) {
     var last = absences.floorEntry(time);
     return last == null ? death.done() : Math.max(death.done(), last.getValue());
   }
 
-  /** Whether a node ran all that time, however slowly, as far as the nemesis knows. */
+  /** Returns whether a node was running, however slowly, for the whole interval. */
   boolean isAlive(String node, long from, long to) {
     return faults.stream()
         .filter(fault -> fault.node().equals(node))

@@ -10,14 +10,14 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How good a detector is, in the three figures of Chen, Toueg and Aguilera, <a
+ * Measures a failure detector by the three metrics of Chen, Toueg and Aguilera, <a
  * href="https://doi.org/10.1109/TC.2002.1004595">On the Quality of Service of Failure
- * Detectors</a>, 2002, each for one node that watches another: the detection time, from a crash
- * until the node is suspected for good; the mistake recurrence time, from one wrong suspicion to
- * the next; and the mistake duration, until it is taken back.
+ * Detectors</a>, 2002. Each applies to one node that monitors another. The detection time runs from
+ * a crash until the node is permanently suspected. The mistake recurrence time runs from one false
+ * suspicion to the next. The mistake duration runs until a false suspicion is withdrawn.
  *
- * <p>They are known only as exactly as nodes are asked often. Whoever is paused or cut off lives,
- * so to suspect it is a mistake, if a pardonable one.
+ * <p>The precision is limited by the polling interval. A paused or partitioned node is alive, so
+ * suspecting it counts as a mistake.
  */
 final class Quality {
   private final Observations seen;
@@ -30,7 +30,7 @@ final class Quality {
     this.seen = seen;
   }
 
-  /** The means, in milliseconds; of what never happened there is none. */
+  /** Returns the mean of each metric in milliseconds. A metric without samples is omitted. */
   static Map<String, @Nullable Object> of(Observations seen) {
     var quality = new Quality(seen);
     for (var observer : seen.answers().entrySet()) {
@@ -56,7 +56,7 @@ final class Quality {
     }
   }
 
-  /** Only a node that watched from the beginning tells how long it took. */
+  /** Records the detection time, if the observer was running throughout the crash. */
   private void detect(String observer, NodeFault death) {
     if (observer.equals(death.node())
         || Observations.watchesSince(seen.absences(observer), death, death.healing())
@@ -75,7 +75,7 @@ final class Quality {
     since.ifPresent(at -> detections.add(at - death.asked()));
   }
 
-  /** What one node said of another, which is a mistake while that one lives. */
+  /** Records one node's false suspicions of another. */
   private void follow(List<Answer> answers, String other) {
     Answer before = null;
     Answer mistake = null;

@@ -1,6 +1,6 @@
 /**
- * The checkers of failure detectors: the dead are suspected and the living are not, soon after; and
- * how good a detector is, in figures.
+ * Checkers for failure detectors: completeness and accuracy within a time bound, and
+ * quality-of-service metrics.
  */
 @NullMarked
 package dev.ordeal.checkers.detectors;

@@ -9,17 +9,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node said of who leads. It was so at one time between the question and the answer.
+ * A node's report of the current leader. It was true at some instant between the request and the
+ * response.
  *
- * @param node who said it
- * @param leader whom it takes for the leader; null if nobody, or if it does not know
- * @param term the number of the election that the leader won; null if elections have none
- * @param asked the op that asked
- * @param told the op that answered
+ * @param node the responding node
+ * @param leader the leader that it reports; null if there is none or the node does not know it
+ * @param term the leader's term; null if the system has no terms
+ * @param asked the invocation
+ * @param told the completion
  */
 record Answer(String node, @Nullable String leader, @Nullable Long term, Op asked, Op told) {
 
-  /** All answers of a history, in the order in which they were given. */
+  /** Returns all leader reports of a history. */
   static List<Answer> in(Reading reading) {
     return reading
         .answered()
@@ -30,7 +31,7 @@ record Answer(String node, @Nullable String leader, @Nullable Long term, Op aske
   private static Answer of(Op asked, Op told) {
     var value = (Map<?, ?>) told.value();
     if (value == null) {
-      throw new IllegalStateException("an answer that nobody can read came this far: " + told);
+      throw new IllegalStateException("a leader response must be a map, but was " + told);
     }
     Object leader = value.get("leader");
     return new Answer(
@@ -41,7 +42,7 @@ record Answer(String node, @Nullable String leader, @Nullable Long term, Op aske
         told);
   }
 
-  /** Whether the node says that it leads itself. */
+  /** Returns whether the node reports itself as leader. */
   boolean isClaim() {
     return node.equals(leader);
   }
@@ -54,7 +55,7 @@ record Answer(String node, @Nullable String leader, @Nullable Long term, Op aske
     return told.time();
   }
 
-  /** The ops of these, in the order of the history. */
+  /** Returns the invocations and completions of the reports, in history order. */
   static List<Op> witness(Stream<Answer> answers) {
     return answers
         .flatMap(answer -> Stream.of(answer.asked, answer.told))

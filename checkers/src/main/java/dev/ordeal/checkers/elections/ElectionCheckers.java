@@ -18,12 +18,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The promises that an election can make, each with the one that some time after the faults
- * somebody leads. Nodes are asked for their {@code leader}, and answer {@code {node, leader,
+ * Checkers for leader election. Each checks a safety guarantee, and that a leader is elected within
+ * a time bound after the final heal. The {@code leader} operation returns {@code {node, leader,
  * term}}.
  *
- * <p>How much time that is stands in the name, so that {@link #named} finds it again: {@code
- * election-exclusive-within-5000ms}.
+ * <p>The name of a checker includes the time bound, as in {@code election-exclusive-within-5000ms},
+ * so that {@link #named} can recreate it.
  */
 public final class ElectionCheckers {
   private static final Pattern NAME =
@@ -36,32 +36,40 @@ public final class ElectionCheckers {
           LEADER,
           Shapes.ANYTHING,
           Shapes.of(
-              "{node, leader, term}: who answers, who leads, and since which election",
+              "{node, leader, term}: the responding node, its leader, and the leader's term",
               Holds.NOTHING,
               ElectionCheckers::isAnswer));
 
   private ElectionCheckers() {}
 
   /**
-   * {@code election-exclusive-within-5000ms}: no two nodes lead at the same time, and after the
-   * faults are healed the nodes agree on a leader within 5 s. Terms are not needed.
+   * Returns a checker such as {@code election-exclusive-within-5000ms}, which checks that no two
+   * nodes lead at the same time, and that the nodes agree on a leader within the given time after
+   * the final heal. Terms are not required.
+   *
+   * @throws IllegalArgumentException if {@code within} is less than 1 ms
    */
   public static Checker exclusive(Duration within) {
     return checker("exclusive", within, OneAtATime::judge);
   }
 
   /**
-   * {@code election-terms-within-5000ms}: no two nodes lead in the same term, though one may not
-   * yet know that its term is over; and after the faults are healed the nodes agree on a leader
-   * within 5 s.
+   * Returns a checker such as {@code election-terms-within-5000ms}, which checks that no two nodes
+   * lead in the same term, and that the nodes agree on a leader within the given time after the
+   * final heal. A deposed leader may still report itself as leader of its old term.
+   *
+   * @throws IllegalArgumentException if {@code within} is less than 1 ms
    */
   public static Checker terms(Duration within) {
     return checker("terms", within, OnePerTerm::judge);
   }
 
   /**
-   * {@code election-exclusive-terms-within-5000ms}: both. No two nodes lead at the same time, nor
-   * ever in the same term; and after the faults are healed the nodes agree on a leader within 5 s.
+   * Returns a checker such as {@code election-exclusive-terms-within-5000ms}, which checks that no
+   * two nodes lead at the same time or in the same term, and that the nodes agree on a leader
+   * within the given time after the final heal.
+   *
+   * @throws IllegalArgumentException if {@code within} is less than 1 ms
    */
   public static Checker exclusiveTerms(Duration within) {
     return checker("exclusive-terms", within, ElectionCheckers::both);
@@ -77,7 +85,7 @@ public final class ElectionCheckers {
   private static Checker checker(
       String promise, Duration within, Function<List<Answer>, Verdict> safety) {
     if (within.toMillis() < 1) {
-      throw new IllegalArgumentException("an election takes longer than " + within);
+      throw new IllegalArgumentException("within must be at least 1 ms, but was " + within);
     }
     String name = "election-" + promise + "-within-" + within.toMillis() + "ms";
     Checker answers =
@@ -85,7 +93,7 @@ public final class ElectionCheckers {
             Vocabulary.of(name, WORD), reading -> judge(reading, within.toNanos(), safety));
     var parts = new LinkedHashMap<String, Checker>();
     parts.put("leaders", answers);
-    parts.put("progress", new Progress(LEADER, "an answer"));
+    parts.put("progress", new Progress(LEADER, "a response"));
     return Checker.compose(parts);
   }
 
@@ -93,7 +101,7 @@ public final class ElectionCheckers {
       Reading reading, long within, Function<List<Answer>, Verdict> safety) {
     List<Answer> answers = Answer.in(reading);
     if (answers.isEmpty()) {
-      return Verdict.unknown("no node ever said who leads");
+      return Verdict.unknown("no leader request ever succeeded");
     }
     var parts = new LinkedHashMap<String, Verdict>();
     parts.put("safety", safety.apply(answers));
@@ -108,7 +116,7 @@ public final class ElectionCheckers {
         && (map.get("term") == null || map.get("term") instanceof Long);
   }
 
-  /** The checker of a promise with its time in its name, if it is one. */
+  /** Returns the election checker with the given name, or empty if there is none. */
   public static Optional<Checker> named(String name) {
     var matcher = NAME.matcher(name);
     if (!matcher.matches() || Long.parseLong(matcher.group(2)) == 0) {

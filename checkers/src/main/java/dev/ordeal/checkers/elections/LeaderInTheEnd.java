@@ -21,13 +21,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Judges whether the nodes agree on one leader some time after the faults were healed.
+ * Checks that the nodes agree on one leader within a time bound after the final heal.
  *
- * <p>They agree when, by their latest answers, one node leads and nobody names another. That must
- * be seen before each of them was asked again after the time was over. Nodes that name nobody do
- * not disagree: some systems tell only the leader that it leads.
+ * <p>The nodes agree when, according to their latest responses, one node leads and no node reports
+ * a different leader. This must be observed before every node has responded to a request sent after
+ * the deadline. A node that reports no leader does not disagree, because some systems notify only
+ * the leader.
  *
- * @param within how many nanoseconds the nodes have
+ * @param within the time bound in nanoseconds
  */
 record LeaderInTheEnd(long within) {
   /** For how long after the deadline requests to the leader may fail, in nanoseconds. */
@@ -36,7 +37,9 @@ record LeaderInTheEnd(long within) {
   Verdict judge(History history, List<Answer> answers) {
     var begin = EndPhase.begin(history);
     if (begin.isEmpty()) {
-      return EndPhase.isCalm(history) ? EndPhase.skipped() : EndPhase.untold("whether one leads");
+      return EndPhase.isCalm(history)
+          ? EndPhase.skipped()
+          : EndPhase.untold("whether a leader is elected");
     }
     Op heal = history.get(begin.getAsInt());
     var nodes = answers.stream().map(Answer::node).collect(Collectors.toCollection(TreeSet::new));
@@ -45,7 +48,8 @@ record LeaderInTheEnd(long within) {
       // With fewer clients than nodes, a client may have moved to the leader only then.
       return FinalHeal.in(history).filter(recorded -> recorded.nodes().isEmpty()).isPresent()
           ? Verdict.unknown(
-              "no client reached the leader within %s after the heal: use a client for each node"
+              ("no client reached the leader within %s after the final heal: use a client for each"
+                      + " node")
                   .formatted(seconds()))
           : Verdict.of(List.of(unreachable.get()));
     }
@@ -66,8 +70,9 @@ record LeaderInTheEnd(long within) {
     }
     nodes.removeAll(late);
     return Verdict.unknown(
-        "the nodes agreed on no leader yet, and nobody asked %s later than %s after the heal"
-            .formatted(nodes.isEmpty() ? "any" : String.join(", ", nodes), seconds()));
+        ("the nodes have not yet agreed on a leader, and there is no response from %s more than %s"
+                + " after the final heal")
+            .formatted(nodes.isEmpty() ? "any node" : String.join(", ", nodes), seconds()));
   }
 
   /** A leader that appears long after the deadline is too late, even if all agree on it at once. */
@@ -83,7 +88,7 @@ record LeaderInTheEnd(long within) {
     }
     Answer claim = first.get();
     String because =
-        "nobody leads %s after everything was healed: requests failed until %s led at %s"
+        ("there is no leader %s after the final heal: requests failed until %s led at %s")
             .formatted(seconds(), claim.node(), Notation.moment(claim.end()));
     return history
         .clientOps()
@@ -103,7 +108,7 @@ record LeaderInTheEnd(long within) {
 
   private static Verdict agreed(long after) {
     long millis = Duration.ofNanos(after).toMillis();
-    String reason = "the nodes agree on a leader " + millis + " ms after the heal";
+    String reason = "the nodes agree on a leader " + millis + " ms after the final heal";
     return new Verdict(
         Validity.VALID,
         List.of(),
@@ -113,7 +118,7 @@ record LeaderInTheEnd(long within) {
         Map.of());
   }
 
-  /** Whom nobody asked may lead all the same. */
+  /** Reports the disagreement, unless a reported leader never responded and so may really lead. */
   private Verdict disagreed(Op heal, Map<String, Answer> latest) {
     return latest.values().stream()
         .filter(answer -> answer.leader() != null && !latest.containsKey(answer.leader()))
@@ -121,9 +126,10 @@ record LeaderInTheEnd(long within) {
         .map(
             answer ->
                 Verdict.unknown(
-                    "%s names %s, and no node of that name ever answered: let there be a client for"
+                    ("%s reports %s as leader, but no node of that name responded: use a client"
+                                + " for")
                             .formatted(answer.node(), answer.leader())
-                        + " each node, and let nodes call each other as they call themselves"))
+                        + " each node, and the same node names in the node and leader fields"))
         .orElseGet(() -> Verdict.of(List.of(anomaly(heal, latest.values()))));
   }
 
@@ -131,14 +137,14 @@ record LeaderInTheEnd(long within) {
     var leaders = answers.stream().filter(Answer::isClaim).map(Answer::node).toList();
     String told =
         answers.stream()
-            .map(answer -> answer.node() + " names " + Notation.value(answer.leader()))
+            .map(answer -> answer.node() + " reports " + Notation.value(answer.leader()))
             .collect(Collectors.joining(", "));
-    String after = " " + seconds() + " after everything was healed: " + told;
+    String after = " " + seconds() + " after the final heal: " + told;
     var witness = Stream.concat(Stream.of(heal), Answer.witness(answers.stream()).stream());
     return leaders.isEmpty()
-        ? new Anomaly("no-leader", "nobody leads" + after, witness.toList())
+        ? new Anomaly("no-leader", "there is no leader" + after, witness.toList())
         : new Anomaly(
-            "divergent-leaders", "the nodes do not agree who leads" + after, witness.toList());
+            "divergent-leaders", "the nodes disagree about the leader" + after, witness.toList());
   }
 
   private String seconds() {

@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Whether faults met leaders: while they spare them nobody has to be elected, and where nobody is
- * elected no promise is broken.
+ * Checks that some fault hit a leader. Otherwise no election was needed, and the run did not test
+ * the guarantee.
  */
 final class LeadersMet {
   private static final String GAP =
-      "No fault took a leader away, so nobody had to be elected: aim at the leader, or let faults"
-          + " come more often.";
+      "No fault hit a leader, so no election was needed: target the leader, or inject faults more"
+          + " often.";
 
-  /** What each node said, by when. */
+  /** The responses of each node, by completion time. */
   private final Map<String, TreeMap<Long, Answer>> said = new HashMap<>();
 
   private LeadersMet(List<Answer> answers) {
@@ -27,7 +27,7 @@ final class LeadersMet {
     }
   }
 
-  /** A gap if there were faults that take nodes away, and none took a leader. */
+  /** Returns an evidence gap if faults took nodes out of service, but never a leader. */
   static Evidence evidence(History history, List<Answer> answers) {
     var met = new LeadersMet(answers);
     var faults =
@@ -39,7 +39,7 @@ final class LeadersMet {
         : new Evidence(Map.of(), Map.of(), List.of(GAP));
   }
 
-  /** Whether the last that a node had said before a fault met it was that it leads. */
+  /** Returns whether the node reported itself as leader in its last response before the fault. */
   private boolean tookLeader(NodeFault fault) {
     var answers = said.get(fault.node());
     var last = answers == null ? null : answers.floorEntry(fault.asked());

@@ -11,20 +11,21 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A time in which one node led without a break: from its first answer that says so to its last.
+ * An uninterrupted period of leadership: from the first to the last response in which a node
+ * reports itself as leader.
  *
- * <p>It led between two such answers, too, if it did not say otherwise in between, and either both
- * name the same term or they are so close that nobody can have been elected meanwhile, and then it
- * again.
+ * <p>The node also counts as leader between two such responses if it reported nothing else in
+ * between, and either both have the same term, or they are too close together for two elections to
+ * fit between them.
  *
- * @param first the first answer that says so
- * @param last the last one; the same, if there is only one
+ * @param first the first such response
+ * @param last the last such response; equal to {@code first} if there is only one
  */
 record Office(Answer first, Answer last) {
-  /** No system holds two elections in less, unless it does nothing else. */
+  /** The minimum time that two consecutive elections are assumed to take. */
   private static final long TWO_ELECTIONS = Duration.ofMillis(500).toNanos();
 
-  /** The offices that these answers, in the order in which they were given, show. */
+  /** Returns the periods of leadership that these responses show. */
   static List<Office> in(List<Answer> answers) {
     var offices = new ArrayList<Office>();
     var open = new HashMap<String, Office>();
@@ -55,14 +56,16 @@ record Office(Answer first, Answer last) {
     return first.node();
   }
 
-  /** Whether both led at one time, whenever in their intervals the answers were true. */
+  /** Returns whether the periods overlap, whenever within its interval each response was true. */
   boolean overlaps(Office other) {
     return first.end() < other.last.begin() && other.first.end() < last.begin();
   }
 
-  /** When nodes said that they do not lead. */
+  /** The responses in which a node did not report itself as leader. */
   private static final class Denials {
-    /** By node: from when on the denials began that had not ended before a time. */
+    /**
+     * For each node and time: the earliest start of a denial that had not completed before then.
+     */
     private final Map<String, TreeMap<Long, Long>> begins = new HashMap<>();
 
     Denials(List<Answer> answers) {
@@ -76,7 +79,7 @@ record Office(Answer first, Answer last) {
       }
     }
 
-    /** Whether the node may have stepped down after the one answer and before the next. */
+    /** Returns whether the node may have stepped down between the two responses. */
     boolean mayLieBetween(Answer one, Answer next) {
       var ofNode = begins.get(one.node());
       var denial = ofNode == null ? null : ofNode.ceilingEntry(one.begin());

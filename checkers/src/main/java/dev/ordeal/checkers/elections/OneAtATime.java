@@ -10,11 +10,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Judges whether two nodes ever led at the same time.
+ * Checks that no two nodes ever led at the same time.
  *
- * <p>An answer was true at one time, which nobody knows exactly. So one answer of each proves
- * nothing: the first may have stepped down for the second. It is certain that two led at once if
- * one says that it leads before and after the other says so, in one {@link Office}.
+ * <p>A response was true at an unknown instant of its operation. One response from each of two
+ * nodes therefore proves nothing, because the first may have stepped down before the second took
+ * over. Two nodes definitely led at once if one reports itself as leader both before and after the
+ * other does, within one {@link Office}.
  */
 final class OneAtATime {
 
@@ -24,7 +25,7 @@ final class OneAtATime {
     List<Office> offices = Office.in(answers);
     var latest = new HashMap<String, Office>();
     for (Office office : offices) {
-      // Offices of one node follow each other, so none before its latest can reach further.
+      // The offices of one node are consecutive, so only its latest can overlap this one.
       Optional<Office> rival =
           latest.values().stream()
               .filter(other -> !other.node().equals(office.node()) && other.overlaps(office))
@@ -39,12 +40,14 @@ final class OneAtATime {
 
   private static Anomaly anomaly(List<Answer> answers, Office one, Office other) {
     String because =
-        "%s and %s lead at the same time: each says so while the other does"
+        "%s and %s both report themselves as leader at the same time"
             .formatted(one.node(), other.node());
     return new Anomaly("split-brain", because, Answer.witness(shown(answers, one, other)));
   }
 
-  /** One answer between two of the rival, as close as there are; else where both offices end. */
+  /**
+   * Returns one claim and the rival's closest claims around it, or else the ends of both offices.
+   */
   private static Stream<Answer> shown(List<Answer> answers, Office one, Office other) {
     Answer between = other.first();
     var before = claims(answers, one, claim -> claim.end() < between.begin()).reduce((a, b) -> b);

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Judges whether two nodes ever led in the same term, which Raft calls election safety. Only what a
- * node says of itself counts; others may have heard of it late.
+ * Checks that no two nodes ever led in the same term, which Raft calls election safety. Only a
+ * node's reports about itself count, because other nodes may learn of an election late.
  */
 final class OnePerTerm {
 
@@ -21,7 +21,8 @@ final class OnePerTerm {
       if (answer.isClaim()) {
         if (answer.term() == null) {
           return Verdict.unknown(
-              answer.node() + " leads in no term: let it answer {node, leader, term}");
+              answer.node()
+                  + " reports itself as leader without a term: return {node, leader, term}");
         }
         Answer first = leaders.putIfAbsent(answer.term(), answer);
         if (first != null && !first.node().equals(answer.node())) {

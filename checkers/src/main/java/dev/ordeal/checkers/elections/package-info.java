@@ -1,4 +1,7 @@
-/** The checkers of leader elections: one leader at a time or in a term, and one in the end. */
+/**
+ * Checkers for leader election: at most one leader at a time or per term, and agreement on a leader
+ * after the final heal.
+ */
 @NullMarked
 package dev.ordeal.checkers.elections;
 

@@ -16,16 +16,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that the release of an old token frees the lock of a newer one.
+ * Detects a lock in which the release of an old token frees the lock of a newer token.
  *
  * <p>A <em>takeover</em> is a grant before the previous holder began to release. One takeover
- * proves nothing, because a lease may expire. So all of these must hold:
+ * proves nothing, because a lease may expire. All of these conditions must therefore hold:
  *
  * <ul>
  *   <li>At least three takeovers directly follow a successful stale release.
- *   <li>They are at least three times as many as the stale releases that left the lock held. This
- *       rules out faults that happen to coincide with a release.
- *   <li>Grants of twice their age still excluded other clients, far more often than a takeover
+ *   <li>There are at least three times as many of them as stale releases that left the lock held.
+ *       This rules out faults that happen to coincide with a release.
+ *   <li>Grants that were twice as old still excluded other clients, far more often than a takeover
  *       happened without a stale release. This rules out a short lease.
  * </ul>
  */

@@ -25,8 +25,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The two promises a lock can make, each with the liveness that keeps a lock that never answers
- * from being acquitted.
+ * Checkers for the two guarantees of a lock: mutual exclusion and fencing. Each also checks
+ * liveness, so that a lock that never responds does not pass.
  */
 public final class LockCheckers {
   private static final int SHOWN_FAULTS = 2;
@@ -35,9 +35,10 @@ public final class LockCheckers {
   private LockCheckers() {}
 
   /**
-   * {@code lock-exclusive}: never do two processes hold at once ({@link OwnerAwareMutex}), and
-   * after the faults are healed everybody can get the lock. Only acquire and release are looked at.
-   * A lack of progress is inconclusive if a retired process may still hold the lock.
+   * Returns {@code lock-exclusive}, which checks that no two processes hold the lock at once
+   * ({@link OwnerAwareMutex}), and that every process can acquire it after the final heal. Only
+   * acquire and release operations are checked. A lack of progress is inconclusive if a retired
+   * process may still hold the lock.
    */
   public static Checker exclusive() {
     return exclusive("lock-exclusive", new OrphanedLock(PROGRESS));
@@ -60,9 +61,10 @@ public final class LockCheckers {
   }
 
   /**
-   * {@code lock-fenced}: tokens grow and the resource takes no stale write ({@link FencedLock}),
-   * and after the faults are healed everybody can get the lock. The release of an expired lease may
-   * succeed, and so may a repeated release, but neither may free the lock of a newer token.
+   * Returns {@code lock-fenced}, which checks that tokens increase, that the resource accepts no
+   * write with a stale token ({@link FencedLock}), and that every process can acquire the lock
+   * after the final heal. The release of an expired lease may succeed, and so may a repeated
+   * release, but neither may free the lock of a newer token.
    */
   public static Checker fenced() {
     var safety = Linearizable.of(new FencedLock());
@@ -114,7 +116,7 @@ public final class LockCheckers {
         verdict.anomalies().stream().map(a -> ReleaseWitness.added(a, history)).toList(), verdict);
   }
 
-  /** The same verdict, where witnesses also show what the nemesis did meanwhile. */
+  /** Returns the verdict with the concurrent nemesis operations added to its witnesses. */
   private static Verdict withFaults(Verdict verdict, History history) {
     return with(verdict.anomalies().stream().map(a -> withFaults(a, history)).toList(), verdict);
   }

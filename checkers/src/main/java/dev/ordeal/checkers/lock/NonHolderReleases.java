@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds successful releases by processes that did not hold the lock. An idempotent release succeeds
- * for any caller, so checkers read them as failed. If one did free the lock, the next grant shows
- * it.
+ * for any caller, so the checkers treat such releases as failed. If one did free the lock, the next
+ * grant reveals it.
  */
 final class NonHolderReleases {
   private NonHolderReleases() {}

@@ -12,11 +12,11 @@ import dev.ordeal.history.Op.Type;
 import java.util.Optional;
 
 /**
- * The liveness of a lock that may have no lease. A process that is retired by an indeterminate
- * operation may hold such a lock forever. The lock is then right to reject all other processes, so
- * their lack of progress is inconclusive.
+ * Checks the liveness of a lock that may have no lease. A process that was retired after an
+ * indeterminate operation may hold such a lock forever. The lock is then right to reject all other
+ * processes, so their lack of progress is inconclusive.
  *
- * @param progress the checker of a lock that must always become free again
+ * @param progress the checker for a lock that must always become free again
  */
 record OrphanedLock(Checker progress) implements Checker {
   /** This many rejections of a free lock in a row are not transient. */
@@ -82,9 +82,9 @@ record OrphanedLock(Checker progress) implements Checker {
   }
 
   private static String explanation(Op orphan) {
-    return ("some processes never got the lock, but p%d may still hold it: its %s at %s is"
-            + " indeterminate. If the lock expires, state its lease: Locks.exclusive(connector,"
-            + " lease)")
+    return ("some processes never acquired the lock, but p%d may still hold it: its %s at %s is"
+            + " indeterminate. If the lock expires, specify its lease:"
+            + " Locks.exclusive(connector, lease)")
         .formatted(orphan.process(), orphan.f(), Notation.moment(orphan.time()));
   }
 }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Adds to a witness the releases that explain it, although the checker gave them no effect. */
+/**
+ * Adds to a witness the releases that help to explain it, although the checker treated them as
+ * having no effect.
+ */
 final class ReleaseWitness {
   private ReleaseWitness() {}
 

@@ -16,16 +16,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The laws of a fenced lock that two or three operations suffice to break: tokens grow from grant
- * to grant, and once a token has written, no older one writes or is read.
+ * Finds violations of a fenced lock that two or three operations prove: tokens must increase from
+ * grant to grant, and after a write with one token, no write with an older token may be accepted or
+ * read.
  *
- * <p>Whatever it finds makes the history invalid under {@link
- * dev.ordeal.checkers.models.FencedLock}; not the other way round. It does not judge: it explains a
- * conviction in the fewest operations.
+ * <p>Every such violation also violates {@link dev.ordeal.checkers.models.FencedLock}, but the
+ * converse does not hold. This class does not decide the verdict; it only gives a violation a
+ * minimal explanation.
  */
 final class TokenLaws {
 
-  /** The greatest tokens that had been granted and had written when an operation began. */
+  /** The grant and the write with the greatest tokens at the time when an operation began. */
   private record Before(@Nullable Op grant, @Nullable Op write) {}
 
   private final History history;
@@ -38,7 +39,7 @@ final class TokenLaws {
     this.history = history;
   }
 
-  /** The first operation that breaks a law, with those that show it. */
+  /** Returns an anomaly for the first operation that violates the token order. */
   static Optional<Anomaly> broken(History history) {
     var order = new TokenLaws(history);
     for (Op op : history) {
@@ -70,7 +71,7 @@ final class TokenLaws {
   private Optional<Anomaly> granted(Op op, @Nullable Op earlier) {
     Op twin = grants.put(number(op), op);
     if (twin != null) {
-      var because = "token %d is granted twice, to p%d and to p%d";
+      var because = "token %d was granted twice, to p%d and to p%d";
       return anomaly(
           "token-not-growing",
           because.formatted(number(op), twin.process(), op.process()),
@@ -78,7 +79,7 @@ final class TokenLaws {
           op);
     }
     if (earlier != null && follows(op, earlier) && number(op) < number(earlier)) {
-      var because = "token %d is granted after token %d";
+      var because = "token %d was granted after token %d";
       return anomaly(
           "token-not-growing", because.formatted(number(op), number(earlier)), earlier, op);
     }
@@ -100,20 +101,23 @@ final class TokenLaws {
     }
     Op late = lateWrite(op, newer);
     if (late == null) {
-      var because = "what token %d wrote is read after token %d had written";
+      var because = "a value written with token %d was read after a write with token %d";
       return anomaly("stale-read", because.formatted(number(op), number(newer)), newer, op);
     }
     String because = stale(late, op, newer) + ", as a read shows";
     return anomaly("stale-token-write", because, newer, late, op);
   }
 
-  /** A write, and an op that tells its token. */
+  /** Describes a stale write, whose token is taken from {@code telling}. */
   private static String stale(Op write, Op telling, Op newer) {
-    return "the resource takes p%d's write with token %d after p%d's with the newer token %d"
+    return ("the resource accepted p%d's write with token %d after p%d's write with the newer token"
+            + " %d")
         .formatted(write.process(), number(telling), newer.process(), number(newer));
   }
 
-  /** The invocation of the write that was read, unless it had ended when the newer one began. */
+  /**
+   * Returns the invocation of the write that was read, or null if it ended before the newer began.
+   */
   private @Nullable Op lateWrite(Op read, Op newer) {
     int began = history.invocation(newer).index();
     return history.stream()
@@ -124,7 +128,7 @@ final class TokenLaws {
         .orElse(null);
   }
 
-  /** Endpoints that touch are concurrent. */
+  /** Operations whose endpoints have equal times are concurrent. */
   private boolean follows(Op completion, Op earlier) {
     return history.invocation(completion).time() > earlier.time();
   }
@@ -133,7 +137,7 @@ final class TokenLaws {
     return newest == null || number(op) > number(newest) ? op : newest;
   }
 
-  /** These operations, and the grants of their tokens, as far as anybody saw them. */
+  /** Returns an anomaly whose witness has these operations and the known grants of their tokens. */
   private Optional<Anomaly> anomaly(String name, String because, Op... shown) {
     var witness =
         Stream.of(shown)
@@ -156,7 +160,7 @@ final class TokenLaws {
   private static long number(Op op) {
     Long token = token(op);
     if (token == null) {
-      throw new IllegalStateException("an op that has no token came this far: " + op);
+      throw new IllegalStateException("the operation must have a token, but was " + op);
     }
     return token;
   }

@@ -1,4 +1,4 @@
-/** The checkers of locks: mutual exclusion, fencing, and that a healed lock can be had again. */
+/** Checkers for locks: mutual exclusion, fencing, and liveness after the final heal. */
 @NullMarked
 package dev.ordeal.checkers.lock;
 

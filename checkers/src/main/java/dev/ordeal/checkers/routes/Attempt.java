@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Somebody asked one node to reach another.
+ * One attempt of a node to reach another node.
  *
- * @param from who was asked
- * @param to who was to be reached
- * @param way the nodes that were passed, as far as they were told; empty if it was not reached
- * @param asked the op that asked
- * @param told the op that said how it ended
+ * @param from the source node
+ * @param to the destination node
+ * @param way the reported path; empty if it is unknown or the destination was not reached
+ * @param asked the invocation
+ * @param told the completion
  */
 record Attempt(String from, String to, boolean isReached, List<String> way, Op asked, Op told) {
 
-  /** Of one that did not end, or of which nobody knows who was asked, there is nothing to say. */
+  /** Returns the attempt, or empty if the operation did not complete or its source is unknown. */
   static Optional<Attempt> of(Operation operation) {
     return operation.completion().flatMap(told -> of(operation.invoke(), told));
   }
@@ -36,7 +36,7 @@ record Attempt(String from, String to, boolean isReached, List<String> way, Op a
     return Optional.of(new Attempt(from, to, told.type() == Op.Type.OK, way, asked, told));
   }
 
-  /** A node that it passed twice. */
+  /** Returns a node that the path visits twice, if there is one. */
   Optional<String> repeated() {
     var seen = new HashSet<String>();
     return way.stream().filter(node -> !seen.add(node)).findFirst();

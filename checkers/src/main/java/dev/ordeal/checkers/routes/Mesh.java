@@ -13,23 +13,24 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * Who is a neighbour of whom, over links that carry both ways.
+ * An undirected graph of the nodes and the links between them.
  *
- * @param neighbours of each node
+ * @param neighbours the neighbours of each node
  */
 record Mesh(Map<String, Set<String>> neighbours) {
 
   /**
-   * The links of a text: {@code n1|n2,n2|n3}.
+   * Parses a list of links, such as {@code n1|n2,n2|n3}.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if a link does not name two different nodes
    */
   static Mesh of(String links) {
     var neighbours = new TreeMap<String, Set<String>>();
     for (String link : links.split(",")) {
       List<String> ends = Arrays.stream(link.split("\\|", -1)).map(String::strip).toList();
       if (ends.size() != 2 || ends.contains("") || ends.get(0).equals(ends.get(1))) {
-        throw new IllegalArgumentException("a link is two nodes, as n1|n2, not '" + link + "'");
+        throw new IllegalArgumentException(
+            "a link must name two different nodes, as in n1|n2, but was '" + link + "'");
       }
       neighbours.computeIfAbsent(ends.get(0), any -> new TreeSet<>()).add(ends.get(1));
       neighbours.computeIfAbsent(ends.get(1), any -> new TreeSet<>()).add(ends.get(0));
@@ -37,7 +38,7 @@ record Mesh(Map<String, Set<String>> neighbours) {
     return new Mesh(neighbours);
   }
 
-  /** The same nodes with those links alone that are whole. */
+  /** Returns the subgraph of the links that are intact in both directions. */
   Mesh with(BiPredicate<String, String> isWhole) {
     var left = new TreeMap<String, Set<String>>();
     neighbours.forEach(
@@ -49,7 +50,7 @@ record Mesh(Map<String, Set<String>> neighbours) {
     return new Mesh(left);
   }
 
-  /** A shortest way with both its ends; empty if there is none. */
+  /** Returns a shortest path, including both ends, or an empty list if there is none. */
   List<String> way(String from, String to) {
     var cameFrom = new HashMap<String, String>(Map.of(from, from));
     var next = new ArrayDeque<>(List.of(from));

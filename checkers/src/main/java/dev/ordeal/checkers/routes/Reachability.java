@@ -15,25 +15,27 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Judges whether whoever is connected by some way is reached: in a time in which nothing changed,
- * no node tries for so long in vain to reach another one.
+ * Checks that connected nodes can reach each other. While the topology is stable, attempts to reach
+ * a connected node must not keep failing for longer than a time bound.
  *
- * @param mesh the links that there are
- * @param within how many nanoseconds the network has to find another way
+ * @param mesh the links of the network
+ * @param within the time in nanoseconds that the network may take to find a new path
  */
 record Reachability(Mesh mesh, long within) {
-  /** One attempt may get lost. */
+  /**
+   * The minimum number of consecutive failures for a violation, since single attempts may be lost.
+   */
   private static final int TRIES = 3;
 
   /**
-   * Failures in a row are a violation only if sporadic loss explains them less likely than this.
+   * Consecutive failures are a violation only if their probability under random loss is below this.
    */
   private static final double COINCIDENCE = 1e-6;
 
-  /** From one node to another. */
+  /** A source and a destination. */
   private record Pair(String from, String to) {}
 
-  /** A node that tried in vain. */
+  /** A series of consecutive failed attempts between one pair of nodes. */
   private record Silence(Rest rest, Pair pair, long since, List<Attempt> tries, long late) {
     long length() {
       return last().end() - since;
@@ -74,8 +76,8 @@ record Reachability(Mesh mesh, long within) {
     }
     return isDoubtful
         ? Verdict.unknown(
-            ("attempts failed after the network's time was over, but too few to tell from"
-                    + " the %.1f %% that fail at random: let faults last longer")
+            ("attempts failed after the time bound, but too few to distinguish from the %.1f %%"
+                    + " that fail at random: use longer faults")
                 .formatted(100 * loss))
         : evidence(rests, attempts);
   }
@@ -95,13 +97,12 @@ record Reachability(Mesh mesh, long within) {
         rests.stream().filter(rest -> !rest.faults().isEmpty() && isTested(rest, attempts)).count();
     return changes == 0
         ? Verdict.unknown(
-            "nothing was broken for longer than %s s while all else stayed as it was: cut some"
-                    .formatted(within / 1e9)
+            "no fault lasted more than %s s without another change: cut".formatted(within / 1e9)
                 + " links for longer")
         : Verdict.valid().withStats(Map.of("changes", changes));
   }
 
-  /** Returns whether a client tried anything when the network had had its time. */
+  /** Returns whether an attempt began in this period after the time bound had passed. */
   private boolean isTested(Rest rest, List<Attempt> attempts) {
     return attempts.stream()
         .anyMatch(one -> one.begin() - rest.begin() > within && one.begin() < rest.end());
@@ -127,7 +128,7 @@ record Reachability(Mesh mesh, long within) {
   private static Anomaly anomaly(Silence silence) {
     Pair pair = silence.pair;
     String because =
-        "%s to %s: nothing arrived for %.1f s, %d tries, though %s was whole"
+        ("%s could not reach %s for %.1f s (%d attempts), although the path %s was intact")
             .formatted(
                 pair.from,
                 pair.to,

@@ -14,17 +14,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A time in which no link and no node changed, so that it is known who could reach whom.
+ * A period in which no link or node changed state, so that the connectivity is known.
  *
- * <p>What is in force by half counts as a change for as long as it lasts: a link that is slow may
- * be used or avoided, and nobody knows what a node can do whose disk fails. So nothing is asked of
- * such times. A fault that was not seen to bite breaks links here all the same: that asks for less.
+ * <p>A fault with a partial effect counts as a change for its whole duration: a slow link may be
+ * used or avoided, and a node with a failing disk may or may not forward. Nothing is required
+ * during such a fault. An unconfirmed fault still counts as breaking its links, which only weakens
+ * the requirement.
  *
- * @param begin when the last change before it was over, in nanoseconds since the trial began
- * @param end when the next one began
- * @param whole the links that carried
- * @param deaf the nodes that no client could ask
- * @param faults those that were in force, in the order in which they began
+ * @param begin when the previous change ended, in nanoseconds since the trial began
+ * @param end when the next change began
+ * @param whole the intact links
+ * @param deaf the nodes that no client could contact
+ * @param faults the active faults, in the order in which they began
  */
 record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFault> faults) {
   private static final String CLIENTS = "clients";
@@ -33,7 +34,7 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFaul
 
   private record Change(long begin, long end) {}
 
-  /** All of them, in their order. */
+  /** Returns all stable periods of a history, in order. */
   static List<Rest> of(History history, Mesh mesh) {
     List<AppliedFault> faults = FaultTimeline.inferred(history).faults();
     var rests = new ArrayList<Rest>();
@@ -66,7 +67,7 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFaul
   }
 
   /**
-   * Returns when a fault's heal was over: a node that still refuses connections has not come back.
+   * Returns when a heal was complete. A node that still refuses connections has not yet restarted.
    */
   private static long restarted(History history, AppliedFault fault) {
     return fault.targets().nodes().stream()
@@ -123,7 +124,7 @@ record Rest(long begin, long end, Mesh whole, Set<String> deaf, List<AppliedFaul
     return new Rest(begin, end, whole, deaf, inForce);
   }
 
-  /** The way from one node to another that carried all that time; empty if none did. */
+  /** Returns a path that was intact for the whole period, or an empty list if there was none. */
   List<String> way(String from, String to) {
     return deaf.contains(from) ? List.of() : whole.way(from, to);
   }

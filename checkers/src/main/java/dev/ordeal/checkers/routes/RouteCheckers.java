@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a network promises that hands on what is sent. A node is asked to reach another one ({@code
- * reach {to}}), and {@code {from, to, way}} tells who was asked and which nodes were passed; which
- * links were whole when, the nemesis has told.
+ * Checkers for networks that forward messages. The operation {@code reach {to}} requests a node to
+ * reach another node, and returns {@code {from, to, way}}: the source, the destination and the
+ * path. The nemesis operations in the history show when each link was intact.
  */
 public final class RouteCheckers {
   private static final String LINK = "[^|,]+\\|[^|,]+";
@@ -31,25 +31,26 @@ public final class RouteCheckers {
   private static final Word REACH =
       new Word(
           "reach",
-          Shapes.of("{to}: whom to reach", Holds.NOTHING, RouteCheckers::isAim),
+          Shapes.of("{to}: the destination node", Holds.NOTHING, RouteCheckers::isAim),
           Shapes.of(
-              "{from, to, way}: who was asked, whom it reached, and a list of the nodes that were"
-                  + " passed, from the first to the last",
+              "{from, to, way}: the source, the destination, and a list of the nodes on the path,"
+                  + " in order",
               Holds.NOTHING,
               RouteCheckers::isAnswer));
 
   private RouteCheckers() {}
 
   /**
-   * {@code routes-within-2000ms-over-n1|n2,n2|n3,n3|n1}: whoever is connected by some way is
-   * reached, 2 s after the last change of links and nodes at the latest; and no way visits a node
-   * twice.
+   * Returns a checker such as {@code routes-within-2000ms-over-n1|n2,n2|n3,n3|n1}. It checks that
+   * every node connected by some path is reachable within the given time after the last topology
+   * change, and that no path visits a node twice.
    *
-   * @param links who is a neighbour of whom: {@code n1|n2,n2|n3,n3|n1}
+   * @param links the pairs of neighbouring nodes, such as {@code n1|n2,n2|n3,n3|n1}
+   * @throws IllegalArgumentException if {@code within} is less than 1 ms, or a link is malformed
    */
   public static Checker within(Duration within, String links) {
     if (within.toMillis() < 1) {
-      throw new IllegalArgumentException("to find another way takes longer than " + within);
+      throw new IllegalArgumentException("within must be at least 1 ms, but was " + within);
     }
     var reachability = new Reachability(Mesh.of(links), within.toNanos());
     return Checker.reading(
@@ -67,7 +68,7 @@ public final class RouteCheckers {
             .flatMap(Optional::stream)
             .toList();
     if (attempts.stream().noneMatch(Attempt::isReached)) {
-      return Verdict.unknown("no node ever reached another one");
+      return Verdict.unknown("no node ever reached another node");
     }
     Optional<String> stranger =
         attempts.stream()
@@ -76,7 +77,7 @@ public final class RouteCheckers {
             .findFirst();
     if (stranger.isPresent()) {
       return Verdict.unknown(
-          "no link of %s was told, only of %s: call nodes by the names that the cluster gives them"
+          ("node %s is in none of the links, which connect %s: use the cluster's node names")
               .formatted(stranger.get(), reachability.mesh().neighbours().keySet()));
     }
     var parts = new LinkedHashMap<String, Verdict>();
@@ -95,7 +96,7 @@ public final class RouteCheckers {
 
   private static Anomaly loop(Attempt attempt) {
     String because =
-        "the way from %s to %s passes %s twice: %s"
+        "the path from %s to %s visits %s twice: %s"
             .formatted(
                 attempt.from(),
                 attempt.to(),
@@ -117,7 +118,7 @@ public final class RouteCheckers {
                 && way.stream().allMatch(String.class::isInstance));
   }
 
-  /** The checker of a promise with its time and its links in its name, if it is one. */
+  /** Returns the routing checker with the given name, or empty if there is none. */
   public static Optional<Checker> named(String name) {
     var matcher = NAME.matcher(name);
     return matcher.matches() && Long.parseLong(matcher.group(1)) > 0

@@ -6,15 +6,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** All attempts of one node to reach another: when it did, and when it did not. */
+/** All attempts of one node to reach another node, successful or not. */
 final class Tries {
-  /** Until when it was reached last, by the begin of the attempt that was told so. */
+  /**
+   * For the start time of each successful attempt, the latest completion of a success until then.
+   */
   private final TreeMap<Long, Long> reached = new TreeMap<>();
 
   private final List<Attempt> failed = new ArrayList<>();
   private final List<Attempt> all = new ArrayList<>();
 
-  /** Takes them in the order in which they began. */
+  /** Adds an attempt. Attempts must be added in invocation order. */
   void add(Attempt attempt) {
     all.add(attempt);
     if (attempt.isReached()) {
@@ -24,16 +26,16 @@ final class Tries {
     }
   }
 
-  /** The end of the last success that began before a time, or at it. */
+  /** Returns the latest completion of a success that began at or before a time. */
   private long reachedBefore(long time) {
     Map.Entry<Long, Long> last = reached.floorEntry(time);
     return last == null ? Long.MIN_VALUE : last.getValue();
   }
 
   /**
-   * Failures of a time in which nothing changed, by the last moment before them at which the node
-   * may have been reached. One that was under way as something changed, or as another attempt
-   * succeeded, proves nothing.
+   * Returns the failures in a stable period, grouped by the last earlier time at which the
+   * destination may have been reached. A failure that overlaps a change or a successful attempt
+   * proves nothing and is omitted.
    */
   TreeMap<Long, List<Attempt>> silences(Rest rest) {
     var silences = new TreeMap<Long, List<Attempt>>();

@@ -1,6 +1,6 @@
 /**
- * The checkers of networks that hand on what is sent: whoever is connected by some way is reached,
- * and nothing goes round in a circle.
+ * Checkers for networks that forward messages: connected nodes are reachable, and paths have no
+ * loops.
  */
 @NullMarked
 package dev.ordeal.checkers.routes;

@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Judges whether all who ask for a decision learn the same one, and one that somebody proposed:
- * agreement and validity of consensus (Lamport, <a
+ * Checks the agreement and validity properties of consensus: all clients learn the same decision,
+ * and some client proposed it (Lamport, <a
  * href="https://lamport.azurewebsites.net/pubs/paxos-simple.pdf">Paxos Made Simple</a>, 2001).
  */
 final class Agreement {
@@ -49,7 +49,7 @@ final class Agreement {
       return undecided;
     }
     return findings.isEmpty() && !isAskedTwice
-        ? Verdict.unknown("no two learned the decision of one slot")
+        ? Verdict.unknown("no slot's decision was returned twice, so agreement was not tested")
         : findings.verdict();
   }
 
@@ -64,7 +64,7 @@ final class Agreement {
     }
   }
 
-  /** A node may not know a decision yet, but it must by its deciding read. */
+  /** Reports a node that still does not know a decision at its deciding read. */
   private static void forgotten(
       ClientOperation first, List<ClientOperation> deciding, Findings findings) {
     deciding.stream()
@@ -74,7 +74,7 @@ final class Agreement {
 
   private static Anomaly changed(ClientOperation first, ClientOperation other) {
     String because =
-        "slot %s is decided as %s for p%d, and as %s for p%d"
+        "slot %s was decided as %s for p%d, but as %s for p%d"
             .formatted(
                 Notation.value(first.key()),
                 Notation.value(first.output()),

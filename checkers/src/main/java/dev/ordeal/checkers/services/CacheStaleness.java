@@ -14,12 +14,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Judges how old the values are that are read of a cache.
+ * Checks that a cache returns no value that is older than its staleness bound.
  *
- * <p>A value is replaced when another write was acknowledged that began after the value was there
- * for certain. A read that began later than that by more than the cache may lag must not find it.
+ * <p>A value counts as overwritten once another write is acknowledged that began after the value
+ * was definitely stored. A read that begins more than the bound after that must not return the
+ * value.
  *
- * @param most for how many nanoseconds a value may still be read after it was replaced
+ * @param most the staleness bound in nanoseconds
  */
 record CacheStaleness(long most) {
 
@@ -42,10 +43,10 @@ record CacheStaleness(long most) {
     }
     if (tried == 0) {
       return Verdict.unknown(
-          "no key was read more than %s s after it was written: let the trial run longer"
+          ("no key was read more than %s s after it was written: run the trial for longer")
               .formatted(most / 1e9));
     }
-    String reason = "no value is read for longer after it was replaced than it may be";
+    String reason = "no read exceeds the staleness bound";
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), Map.of(), Map.of())
         .withStats(Map.of("keys", (long) keys.size(), "late", tried));
   }
@@ -66,7 +67,7 @@ record CacheStaleness(long most) {
       Object key, Versions versions, ClientOperation read, ClientOperation newer) {
     Object value = read.output();
     String because =
-        "key %s: %s finds %s %.3f s after %s had replaced it by %s, where %.3f s are allowed"
+        ("key %s: %s returned %s %.3f s after %s overwrote it with %s; the limit is %.3f s")
             .formatted(
                 Notation.value(key),
                 read.who(),

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation of a client: if it happened, then at one time between its beginning and its end.
- * Endpoints that touch are concurrent.
+ * A client operation. If it took effect, it did so at one instant between its invocation and its
+ * completion. Operations whose endpoints have equal times are concurrent.
  *
- * @param key to which of several objects it goes; {@link #ONLY} if there is one
- * @param input what it asks for
- * @param output what it was answered; null if nobody saw it succeed
- * @param invoke the op that began it
- * @param completion the op that ended it; null while it is open
+ * @param key the object that it addresses; {@link #ONLY} if there is only one
+ * @param input the argument
+ * @param output the result; null unless the operation succeeded
+ * @param invoke the invocation
+ * @param completion the completion; null if there is none
  */
 record ClientOperation(
     Object key,
@@ -29,10 +29,10 @@ record ClientOperation(
     Op invoke,
     @Nullable Op completion) {
 
-  /** The key of all where nobody names one. */
+  /** The key of all operations in a history without keys. */
   static final Object ONLY = "";
 
-  /** The operations of these functions, in the order in which they began. */
+  /** Returns the operations of the given functions, in invocation order. */
   static List<ClientOperation> in(Reading reading, String... fs) {
     boolean isKeyed = reading.vocabulary().isKeyed();
     var known = Set.of(fs);
@@ -62,12 +62,12 @@ record ClientOperation(
     return invoke.f();
   }
 
-  /** Whether somebody saw it succeed. */
+  /** Returns whether the operation was acknowledged. */
   boolean isOk() {
     return completion != null && completion.type() == Type.OK;
   }
 
-  /** Whether it certainly did not happen. */
+  /** Returns whether the operation definitely had no effect. */
   boolean isFailed() {
     return completion != null && completion.type() == Type.FAIL;
   }
@@ -76,12 +76,12 @@ record ClientOperation(
     return invoke.time();
   }
 
-  /** When it had happened for certain; never, if nobody saw it succeed. */
+  /** Returns the time of the acknowledgement, or {@link Long#MAX_VALUE} if there was none. */
   long end() {
     return completion != null && isOk() ? completion.time() : Long.MAX_VALUE;
   }
 
-  /** Whether it had happened for certain before the other one began. */
+  /** Returns whether this operation was acknowledged before the other one began. */
   boolean isBefore(ClientOperation other) {
     return end() < other.begin();
   }
@@ -96,12 +96,12 @@ record ClientOperation(
     return output instanceof List<?> items ? items : List.of();
   }
 
-  /** How a sentence names it: {@code p3's read}. */
+  /** Returns a description for messages, such as {@code p3's read}. */
   String who() {
     return "p" + invoke.process() + "'s " + invoke.f();
   }
 
-  /** The ops of these, in the order of the history. */
+  /** Returns the invocations and completions of the operations, in history order. */
   static List<Op> witness(Stream<ClientOperation> operations) {
     // By index: hashing a read of thousands of elements for each of them would be quadratic.
     var ops = new TreeSet<>(Comparator.comparing(Op::index));

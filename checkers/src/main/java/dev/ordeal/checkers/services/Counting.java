@@ -30,7 +30,7 @@ record Counting(boolean isOfTheEnd) {
   private static final Counter MODEL = new Counter();
   private static final String DIVERGENT = "divergent-replicas";
 
-  /** The algorithms for counters need no search in most histories. */
+  /** The search budget. Most counter histories need no search. */
   private static final long BUDGET_STEPS = 1_000_000;
 
   Verdict judge(Reading reading) {
@@ -78,7 +78,7 @@ record Counting(boolean isOfTheEnd) {
         order.validity() == Validity.VALID
             ? Evidence.none()
             : Evidence.noting(
-                "Each read was checked by itself; whether all of them have one order is"
+                "Each read was checked separately; whether the reads are linearizable is"
                     + " undecided.");
     return new Verdict(Validity.VALID, List.of(), reason, evidence, Map.of(), Map.of())
         .withStats(Map.of("counters", (long) tallies.size()));
@@ -132,7 +132,7 @@ record Counting(boolean isOfTheEnd) {
         .ifPresent(other -> findings.add(key, divergent(key, state, other, last, "")));
   }
 
-  /** A read that is wrong for a while only may have come from a replica that lags. */
+  /** Checks all reads. One that is only temporarily wrong may come from a lagging replica. */
   private static void checkEveryRead(Object key, Tally tally, Findings findings) {
     tally.reads().stream()
         .filter(tally::isWrong)
@@ -173,7 +173,7 @@ record Counting(boolean isOfTheEnd) {
                 bound(tally, read),
                 before == null
                     ? ""
-                    : "; the count goes wrong after %s of %d"
+                    : "; the count first goes wrong after %s of %d"
                         .formatted(before.who(), Tally.count(before)));
     var witness = ClientOperation.witness(Stream.concat(gap.shown(), Stream.of(read)));
     return new Anomaly(name, because, witness);

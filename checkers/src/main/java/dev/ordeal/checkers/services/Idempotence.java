@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Judges whether a request that is made again is answered as it was before. */
+/** Checks that a repeated request receives the same response as before. */
 final class Idempotence {
 
   private Idempotence() {}
@@ -18,14 +18,14 @@ final class Idempotence {
   static Verdict judge(Reading reading) {
     var requests = new Sources(ClientOperation.in(reading, "request"));
     if (requests.all().values().stream().noneMatch(Idempotence::isRepeated)) {
-      return Verdict.unknown("no request was ever made again");
+      return Verdict.unknown("no request was ever repeated, so idempotence was not tested");
     }
     var findings = new Findings();
     requests.all().forEach((value, same) -> compare(value, same, findings));
     return findings.verdict();
   }
 
-  /** An attempt that was never sent repeats nothing. */
+  /** Returns whether at least two attempts were actually sent. */
   private static boolean isRepeated(List<ClientOperation> attempts) {
     return attempts.stream()
             .filter(
@@ -43,7 +43,7 @@ final class Idempotence {
             other -> {
               ClientOperation first = answered.get(0);
               String because =
-                  "request %s is answered %s to p%d, and %s to p%d"
+                  "request %s returned %s to p%d, but %s to p%d"
                       .formatted(
                           Notation.value(value),
                           Notation.value(first.output()),

@@ -16,11 +16,11 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Checks a job queue: no job is delivered that was not enqueued or that must not come again, and
- * {@linkplain LostJobs none is lost}.
+ * Checks a job queue: every delivered job was enqueued, no job is redelivered when the guarantee
+ * forbids it, and {@linkplain LostJobs no job is lost}.
  *
- * @param again the time in nanoseconds after which an unacknowledged job is delivered again; empty
- *     if one delivery is enough
+ * @param again the time in nanoseconds after which an unacknowledged job is redelivered; empty if
+ *     one delivery is enough
  * @param isOnce whether no job may be delivered twice
  */
 record JobDelivery(OptionalLong again, boolean isOnce) {
@@ -70,7 +70,7 @@ record JobDelivery(OptionalLong again, boolean isOnce) {
     return takes;
   }
 
-  /** Reports a job that was delivered although it was never enqueued, or must not come again. */
+  /** Reports a delivered job that was never enqueued, or that must not be redelivered. */
   private void unexpected(
       Object job, List<ClientOperation> takes, Sources sources, Sources acks, Findings findings) {
     for (ClientOperation take : takes) {
@@ -92,7 +92,7 @@ record JobDelivery(OptionalLong again, boolean isOnce) {
 
   private static Anomaly takenTwice(Object job, List<ClientOperation> takes) {
     String because =
-        "job %s is delivered to p%d and to p%d"
+        "job %s was delivered to both p%d and p%d"
             .formatted(
                 Notation.value(job),
                 takes.get(0).invoke().process(),
@@ -102,7 +102,7 @@ record JobDelivery(OptionalLong again, boolean isOnce) {
 
   private static Anomaly afterAck(Object job, ClientOperation ack, ClientOperation take) {
     String because =
-        "job %s is delivered to p%d after p%d had acknowledged it at %s"
+        "job %s was delivered to p%d after p%d had acknowledged it at %s"
             .formatted(
                 Notation.value(job),
                 take.invoke().process(),

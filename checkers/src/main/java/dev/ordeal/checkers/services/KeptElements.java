@@ -15,21 +15,21 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Judges what is kept of what was brought: each acknowledged element is {@linkplain LostElements
- * there} in the end, none is there too often, and none that nobody brought.
+ * Checks a collection that only grows: every acknowledged element is {@linkplain LostElements
+ * present} at the end, no element is duplicated, and every element that is read was added.
  *
- * @param add the function that brings an element
- * @param read the function that answers all there are
- * @param lost what an element that is gone is called
- * @param repeated what one that is there too often is called
- * @param isOrdered whether each read continues every shorter one, and elements stand in the order
- *     in which they were brought, as far as that is certain
- * @param isFresh whether each read finds all that was acknowledged before it began
+ * @param add the function that adds an element
+ * @param read the function that returns all elements
+ * @param lost the anomaly name for a missing element
+ * @param repeated the anomaly name for a duplicated element
+ * @param isOrdered whether each read must extend every shorter read, and elements must appear in
+ *     the real-time order of their additions
+ * @param isFresh whether each read must contain all elements acknowledged before it began
  */
 record KeptElements(
     String add, String read, String lost, String repeated, boolean isOrdered, boolean isFresh) {
 
-  /** The same of a collection that is never behind. */
+  /** Returns a copy that also forbids stale reads. */
   KeptElements fresh() {
     return new KeptElements(add, read, lost, repeated, isOrdered, true);
   }
@@ -58,7 +58,7 @@ record KeptElements(
     if (finalState.deciding().reads().isEmpty()) {
       return finalState.deciding().undecided("whether anything is lost", read + " succeeded");
     }
-    String reason = "all that was acknowledged is there, once";
+    String reason = "every acknowledged element is present exactly once";
     var stats = new LinkedHashMap<String, Long>();
     stats.put("elements", (long) sources.all().size());
     stats.put("acknowledged", adds.stream().filter(ClientOperation::isOk).count());
@@ -66,14 +66,15 @@ record KeptElements(
         .withStats(stats);
   }
 
-  /** What one read finds that cannot be there, or not so often. */
+  /** Reports elements in one read that have no source or are duplicated. */
   private void strange(ClientOperation read, Sources sources, Findings findings) {
     var counts = new HashMap<Object, Integer>();
     for (Object value : read.items()) {
       sources.missing(value, read).ifPresent(anomaly -> findings.add(value, anomaly));
       int count = counts.merge(value, 1, Integer::sum);
       if (count > 1 && isTooOften(count, sources.of(value))) {
-        String because = "%s finds %s %d times".formatted(read.who(), Notation.value(value), count);
+        String because =
+            "%s contains %s %d times".formatted(read.who(), Notation.value(value), count);
         var witness =
             ClientOperation.witness(Stream.concat(sources.of(value).stream(), Stream.of(read)));
         findings.add(value, new Anomaly(repeated, because, witness));
@@ -81,7 +82,7 @@ record KeptElements(
     }
   }
 
-  /** A set has each element once, however often it was added; a log has it as often. */
+  /** A set may contain an element once. A log may contain it as often as it was appended. */
   private boolean isTooOften(int count, List<ClientOperation> adds) {
     long brought = adds.stream().filter(operation -> !operation.isFailed()).count();
     return !isOrdered || count > brought && brought > 0;
@@ -95,7 +96,7 @@ record KeptElements(
         .ifPresent(
             operation -> {
               String because =
-                  "%s does not find %s, which was acknowledged before it began"
+                  "%s is missing %s, which was acknowledged before the read began"
                       .formatted(read.who(), Notation.value(operation.input()));
               var witness = ClientOperation.witness(Stream.of(operation, read));
               findings.add(read, new Anomaly("stale-read", because, witness));
@@ -114,7 +115,7 @@ record KeptElements(
       int shared = read.items().size();
       if (!longest.items().subList(0, shared).equals(read.items())) {
         String because =
-            "neither %s nor %s continues what the other one shows"
+            "%s and %s disagree: neither result is a prefix of the other"
                 .formatted(read.who(), longest.who());
         var witness = ClientOperation.witness(Stream.of(read, longest));
         findings.add(read, new Anomaly("incompatible-order", because, witness));
@@ -123,7 +124,7 @@ record KeptElements(
     swapped(longest, sources, findings);
   }
 
-  /** Who stands before somebody who was there before it began. */
+  /** Reports an element that precedes one that was acknowledged before its own append began. */
   private static void swapped(ClientOperation read, Sources sources, Findings findings) {
     var items = read.items();
     ClientOperation earliest = null;
@@ -135,7 +136,7 @@ record KeptElements(
       ClientOperation add = adds.get(0);
       if (earliest != null && earliest.isBefore(add)) {
         String because =
-            "%s shows %s before %s, which was acknowledged before the other one was brought"
+            ("%s has %s before %s, but the latter was acknowledged before the former was appended")
                 .formatted(
                     read.who(), Notation.value(add.input()), Notation.value(earliest.input()));
         var witness = ClientOperation.witness(Stream.of(earliest, add, read));

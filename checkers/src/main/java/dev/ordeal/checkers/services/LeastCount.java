@@ -1,24 +1,24 @@
 package dev.ordeal.checkers.services;
 
 /**
- * What a counter must show at least, to whom: all that had been added for certain before the read
- * began, less all that may have been taken away before it ended. With the sign turned it is what
- * the counter may show at most.
+ * Computes the lower bound of a counter for a read: all additions acknowledged before the read
+ * began, minus all subtractions that may have taken effect before it ended. With the sign reversed,
+ * it computes the upper bound.
  */
 final class LeastCount {
   private final int sign;
 
-  /** Additions that somebody saw succeed: by when they ended, and by when they began. */
+  /** The acknowledged additions, by completion time and by invocation time. */
   private final Totals added = new Totals();
 
   private final Totals addedByBegin = new Totals();
 
-  /** Subtractions: all that may have happened, by when they began, and those that did, by end. */
+  /** The possible subtractions by invocation time, and the acknowledged ones by completion time. */
   private final Totals taken = new Totals();
 
   private final Totals takenForCertain = new Totals();
 
-  /** With 1 for the least, with -1 for the most. */
+  /** Creates a lower bound if {@code sign} is 1, or an upper bound if it is -1. */
   LeastCount(int sign) {
     this.sign = sign;
   }
@@ -36,7 +36,7 @@ final class LeastCount {
     }
   }
 
-  /** The bound for a read, with the right sign. */
+  /** Returns the bound for a read. */
   long of(ClientOperation read) {
     return sign * (added.before(read.begin()) + taken.until(read.end()));
   }
@@ -46,8 +46,8 @@ final class LeastCount {
   }
 
   /**
-   * Whether the count between two reads, one after the other, is certainly wrong: what the first
-   * may have seen of an addition, the second need not see again.
+   * Returns whether the difference between two consecutive reads definitely violates the bound. An
+   * addition that the first read may already include is not required to show in the difference.
    */
   boolean isMissedBetween(ClientOperation first, long from, ClientOperation second, long to) {
     long more =

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
  * Decides whether the jobs that are outstanding at the end of a run are lost.
  *
  * <p>They are lost only if the queue is <em>drained</em>: the last empty dequeue of the final phase
- * came a stability period after the last new job. A job may wait on any {@linkplain ActiveNodes
- * active} node, so each of them must be drained, too.
+ * began at least a stability period after the last new job. A job may be waiting on any {@linkplain
+ * ActiveNodes active} node, so each of them must be drained too.
  *
- * <p>An indeterminate dequeue may have taken one job. A queue that redelivers must deliver that job
- * again within the recovery time. From any other queue the job is gone, and no client can tell that
- * from a loss.
+ * <p>An indeterminate dequeue may have taken one job. A queue with redelivery must deliver that job
+ * again within the recovery time. In any other queue the job is gone, and no client can distinguish
+ * that from a loss.
  */
 final class LostJobs {
   /** A job that the queue must still deliver, and its last delivery if there was one. */

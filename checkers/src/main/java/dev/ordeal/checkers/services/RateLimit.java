@@ -18,14 +18,14 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether more requests were let through in a window than the limit.
+ * Checks that a rate limiter admits at most its limit in any window.
  *
- * <p>When a request was let through, nobody saw; but it was between its beginning and its end. So
- * those that began and ended within less than a window certainly fell into one. Clocks that count
- * milliseconds, or are slewed, make a window a little shorter than it is: so much is forgiven.
+ * <p>A request is admitted at an unknown instant between its invocation and its completion.
+ * Requests that all began and completed within less than one window therefore fell into the same
+ * window. The window is shortened slightly to tolerate millisecond rounding and clock slewing.
  *
- * @param limit how many may pass
- * @param window in how many nanoseconds
+ * @param limit the number of requests that may be admitted per window
+ * @param window the length of a window in nanoseconds
  */
 record RateLimit(long limit, long window) {
   private static final long ROUNDING = 2_000_000;
@@ -35,13 +35,13 @@ record RateLimit(long limit, long window) {
     var requests = ClientOperation.in(reading, "request");
     var passed = requests.stream().filter(ClientOperation::isOk).toList();
     if (passed.isEmpty()) {
-      return Verdict.unknown("no request was ever let through");
+      return Verdict.unknown("no request was ever admitted");
     }
     var most = most(passed);
     if (most.size() > limit) {
       var shown = most.subList(0, (int) limit + 1);
       String because =
-          "%d requests were let through within %.3f s, where %d may pass in %.3f s"
+          ("%d requests were admitted within %.3f s, but the limit is %d per %.3f s")
               .formatted(most.size(), (end(most) - begin(most)) / 1e9, limit, window / 1e9);
       return Verdict.of(
           List.of(new Anomaly("limit-exceeded", because, ClientOperation.witness(shown.stream()))));
@@ -50,7 +50,9 @@ record RateLimit(long limit, long window) {
     if (missing.isPresent()) {
       return Verdict.unknown(missing.get());
     }
-    String reason = "at most %d certainly passed in a window, of %d".formatted(most.size(), limit);
+    String reason =
+        ("at most %d requests were definitely admitted in one window; the limit is %d")
+            .formatted(most.size(), limit);
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), Map.of(), Map.of())
         .withStats(Map.of("passed", (long) passed.size(), "most", (long) most.size()));
   }
@@ -69,7 +71,7 @@ record RateLimit(long limit, long window) {
     long errors = requests.stream().filter(one -> cause(one) == FailureCause.ERROR).count();
     var text = new StringBuilder();
     if (decided.stream().noneMatch(RateLimit::isRejected)) {
-      text.append("no request was ever refused, and ");
+      text.append("no request was ever rejected, and ");
     }
     text.append("at most %d requests were admitted or rejected in one window,".formatted(most));
     text.append(" so the limit of %d was never tested: use more clients".formatted(limit));
@@ -115,7 +117,7 @@ record RateLimit(long limit, long window) {
     return some.stream().mapToLong(ClientOperation::end).max().orElseThrow();
   }
 
-  /** Returns the most of these completed requests in a window that begins with an admitted one. */
+  /** Returns the largest group of these requests in a window that begins with an admitted one. */
   private List<ClientOperation> most(List<ClientOperation> requests) {
     long span = window - ROUNDING - window / SLEWED_BY;
     var byEnd = requests.stream().sorted(Comparator.comparing(RateLimit::completed)).toList();

@@ -18,15 +18,18 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * What services promise to those who call them. A promise with figures has them in its name, so
- * that {@link #named} finds it again: {@code rate-limit-20-in-1000ms}.
+ * Checkers for counters, sets, logs, idempotent requests, consensus, job queues, rate limiters and
+ * caches. The name of a checker includes its parameters, as in {@code rate-limit-20-in-1000ms}, so
+ * that {@link #named} can recreate it.
  */
 public final class ServiceCheckers {
   private static final Pattern AGAIN = Pattern.compile("jobs-again-after-(\\d{1,12})ms");
   private static final Pattern LIMIT = Pattern.compile("rate-limit-(\\d{1,9})-in-(\\d{1,12})ms");
   private static final Pattern LAG = Pattern.compile("cache-stale-for-(\\d{1,12})ms");
 
-  /** What lasts for less is no longer than requests take. */
+  /**
+   * The minimum duration of a parameter. A shorter time is indistinguishable from request latency.
+   */
   private static final Duration SHORTEST = Duration.ofMillis(10);
 
   private static final Word ENQUEUE = new Word("enqueue", Shapes.VALUE, Shapes.DONE);
@@ -43,14 +46,17 @@ public final class ServiceCheckers {
   private ServiceCheckers() {}
 
   /**
-   * {@code counter-exact}: every read is one that the updates may add up to, so that none is lost
-   * and none counts twice. The words are those of {@link Counter}.
+   * Returns {@code counter-exact}, which checks that every read is a possible sum of the updates,
+   * so that no update is lost or applied twice. The operations are those of {@link Counter}.
    */
   public static Checker exactCounter() {
     return counter("counter-exact", new Counting(false));
   }
 
-  /** {@code counter-durable}: the same of what is read once the faults are healed. */
+  /**
+   * Returns {@code counter-durable}, which checks that the reads after the final heal are possible
+   * sums of the updates. Earlier reads may be stale.
+   */
   public static Checker durableCounter() {
     return counter("counter-durable", new Counting(true));
   }
@@ -59,25 +65,34 @@ public final class ServiceCheckers {
     return Checker.reading(new Counter().vocabulary().spokenBy(name), counting::judge);
   }
 
-  /** {@code set-durable}: what was added is there in the end, once, and nothing else is. */
+  /**
+   * Returns {@code set-durable}, which checks that every acknowledged element is present exactly
+   * once at the end, and that no read returns an element that was never added.
+   */
   public static Checker durableSet() {
     return kept("set-durable", SET, Shapes.ANYTHING);
   }
 
-  /** {@code set-linearizable}: and every read finds all that had been added before. */
+  /**
+   * Returns {@code set-linearizable}, which checks the guarantees of {@link #durableSet}, and that
+   * every read contains all elements acknowledged before it began.
+   */
   public static Checker linearizableSet() {
     return kept("set-linearizable", SET, Linearizable.of(new GrowOnlySet()));
   }
 
   /**
-   * {@code log-durable}: what was appended is there in the end, once, in the order in which it was
-   * appended; no read shows another order.
+   * Returns {@code log-durable}, which checks that every acknowledged entry is present exactly once
+   * at the end, in append order, and that no read shows a different order.
    */
   public static Checker durableLog() {
     return kept("log-durable", LOG, Shapes.DONE);
   }
 
-  /** {@code log-linearizable}: and every read finds all that had been appended before. */
+  /**
+   * Returns {@code log-linearizable}, which checks the guarantees of {@link #durableLog}, and that
+   * every read contains all entries acknowledged before it began.
+   */
   public static Checker linearizableLog() {
     return kept("log-linearizable", LOG, Linearizable.of(new AppendLog()));
   }
@@ -86,7 +101,10 @@ public final class ServiceCheckers {
     return Checker.reading(words(name, keeping, done), keeping::judge);
   }
 
-  /** What one element shows says more than that all operations together have no order. */
+  /**
+   * Checks single elements first, because their anomalies are more specific than
+   * nonlinearizability.
+   */
   private static Checker kept(String name, KeptElements keeping, Linearizable<?> linearizable) {
     return Checker.reading(
         linearizable.vocabulary().spokenBy(name),
@@ -106,8 +124,9 @@ public final class ServiceCheckers {
   }
 
   /**
-   * {@code idempotent}: {@code request key} has one effect, however often it is made, and one
-   * answer; {@code effects} answers the key of each effect.
+   * Returns {@code idempotent}, which checks that {@code request key} has exactly one effect and
+   * always returns the same response, however often it is sent. The {@code effects} operation
+   * returns the key of each effect.
    */
   public static Checker idempotent() {
     return Checker.reading(
@@ -118,9 +137,9 @@ public final class ServiceCheckers {
   }
 
   /**
-   * {@code decisions}: all who ask what a slot is decided as learn the same value, and one that
-   * somebody proposed for it. The word is {@code decide [slot proposal]}, answered {@code [slot
-   * decision]}.
+   * Returns {@code decisions}, which checks that all clients learn the same value for a slot, and
+   * that this value was proposed for the slot. The operation is {@code decide [slot proposal]},
+   * which returns {@code [slot decision]}.
    */
   public static Checker decisions() {
     return Checker.reading(
@@ -128,67 +147,83 @@ public final class ServiceCheckers {
         Agreement::judge);
   }
 
-  /** {@code jobs-once}: every acknowledged job is handed out, and none twice. */
+  /**
+   * Returns {@code jobs-once}, which checks that every successfully enqueued job is delivered
+   * exactly once.
+   */
   public static Checker jobsOnce() {
     return jobs("jobs-once", new JobDelivery(OptionalLong.empty(), true));
   }
 
-  /** {@code jobs-durable}: every acknowledged job is handed out, be it more than once. */
+  /**
+   * Returns {@code jobs-durable}, which checks that every successfully enqueued job is delivered at
+   * least once.
+   */
   public static Checker durableJobs() {
     return jobs("jobs-durable", new JobDelivery(OptionalLong.empty(), false));
   }
 
   /**
-   * {@code jobs-again-after-2000ms}: every acknowledged job is handed out, again and again until
-   * {@code ack} says that it is done, and not after that.
+   * Returns a checker such as {@code jobs-again-after-2000ms}, which checks that every successfully
+   * enqueued job is redelivered until an {@code ack} acknowledges it, and never afterwards.
    *
-   * @param again how long after it was handed out a job comes again at the latest
+   * @param again the maximum time between the delivery of an unacknowledged job and its redelivery
+   * @throws IllegalArgumentException if {@code again} is less than 10 ms
    */
   public static Checker jobsAgainAfter(Duration again) {
     var delivery = new JobDelivery(OptionalLong.of(again.toNanos()), false);
-    return jobs("jobs-again-after-" + ms(again), delivery);
+    return jobs("jobs-again-after-" + ms("again", again), delivery);
   }
 
   private static Checker jobs(String name, JobDelivery delivery) {
     return Checker.reading(Vocabulary.of(name, ENQUEUE, DEQUEUE, ACK), delivery::judge);
   }
 
-  /** {@code rate-limit-20-in-1000ms}: no more than 20 requests are let through in any second. */
+  /**
+   * Returns a checker such as {@code rate-limit-20-in-1000ms}, which checks that at most {@code
+   * limit} requests are admitted in any interval of length {@code window}.
+   *
+   * @throws IllegalArgumentException if {@code limit} is less than 1, or {@code window} is less
+   *     than 10 ms
+   */
   public static Checker rateLimit(int limit, Duration window) {
     if (limit < 1) {
-      throw new IllegalArgumentException("a limit of " + limit + " lets nobody pass");
+      throw new IllegalArgumentException("limit must be at least 1, but was " + limit);
     }
-    String name = "rate-limit-" + limit + "-in-" + ms(window);
+    String name = "rate-limit-" + limit + "-in-" + ms("window", window);
     return Checker.reading(
         Vocabulary.of(name, new Word("request", Shapes.ANYTHING, Shapes.DONE)),
         new RateLimit(limit, window.toNanos())::judge);
   }
 
   /**
-   * {@code cache-stale-for-500ms}: no value is read more than half a second after it was replaced.
-   * The words are {@code write [key value]} and {@code read [key nil]}.
+   * Returns a checker such as {@code cache-stale-for-500ms}, which checks that no value is read
+   * more than {@code most} after it was overwritten. The operations are {@code write [key value]}
+   * and {@code read [key nil]}.
+   *
+   * @throws IllegalArgumentException if {@code most} is less than 10 ms
    */
   public static Checker staleFor(Duration most) {
     var words =
         Vocabulary.of(
-            "cache-stale-for-" + ms(most),
+            "cache-stale-for-" + ms("most", most),
             new Word("write", Shapes.VALUE, Shapes.DONE),
             new Word("read", Shapes.NAME, Shapes.VALUE));
     return Checker.reading(words.keyed(), new CacheStaleness(most.toNanos())::judge);
   }
 
-  private static String ms(Duration time) {
+  private static String ms(String parameter, Duration time) {
     if (time.compareTo(SHORTEST) < 0) {
       throw new IllegalArgumentException(
-          time
-              + " is no longer than a request takes: give at least "
-              + SHORTEST.toMillis()
-              + " ms");
+          "%s must be at least %d ms, but was %s".formatted(parameter, SHORTEST.toMillis(), time));
     }
     return time.toMillis() + "ms";
   }
 
-  /** The checker of a promise with figures in its name, if it is one. */
+  /**
+   * Returns the redelivery, rate-limit or cache checker with the given name, or empty if the name
+   * is not of one of these forms.
+   */
   public static Optional<Checker> named(String name) {
     var again = AGAIN.matcher(name);
     if (again.matches()) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Who brought which value, so that others may find it. */
+/** An index of operations by the value that they wrote. */
 final class Sources {
   private final Map<Object, List<ClientOperation>> byValue = new LinkedHashMap<>();
 
@@ -30,7 +30,7 @@ final class Sources {
     return byValue.getOrDefault(value, List.of());
   }
 
-  /** Why nobody can have found a value when this one says that it did, if so. */
+  /** Returns an anomaly if no operation can have written the value that {@code finder} returned. */
   Optional<Anomaly> missing(Object value, ClientOperation finder) {
     var all = of(value);
     for (ClientOperation operation : all) {
@@ -38,14 +38,14 @@ final class Sources {
         return Optional.empty();
       }
     }
-    String finds = finder.who() + " finds " + Notation.value(value) + ", ";
+    String finds = finder.who() + " returned " + Notation.value(value) + ", ";
     if (all.isEmpty()) {
-      return anomaly("thin-air-read", finds + "which nobody brought there", all, finder);
+      return anomaly("thin-air-read", finds + "but that value was never written", all, finder);
     }
     if (all.stream().allMatch(ClientOperation::isFailed)) {
       return anomaly("aborted-read", finds + "but " + all.get(0).who() + " failed", all, finder);
     }
-    return anomaly("future-read", finds + "which was brought there only later", all, finder);
+    return anomaly("future-read", finds + "but that value was written only later", all, finder);
   }
 
   private static Optional<Anomaly> anomaly(

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One counter: who changed it by how much, and who read what. */
+/** The updates and the successful reads of one counter. */
 final class Tally {
   private static final int SHOWN = 6;
 
@@ -33,7 +33,7 @@ final class Tally {
     return updates.stream().anyMatch(update -> update.operation.isOk());
   }
 
-  /** Whether its reads may show too much because something was not yet taken away. */
+  /** Returns whether the counter was ever decremented, so that a stale read can be too high. */
   boolean isEverTaken() {
     return isEverTaken;
   }
@@ -50,7 +50,10 @@ final class Tally {
     return isLow(read) || most.isMissedBy(read, count(read));
   }
 
-  /** By how much right reads may differ: what had not ended when either began, may count or not. */
+  /**
+   * Returns how much two correct reads may differ, given the updates that either may include or
+   * omit.
+   */
   long leeway(ClientOperation read, ClientOperation other) {
     return updates.stream()
         .filter(update -> !update.operation.isFailed())
@@ -59,7 +62,7 @@ final class Tally {
         .sum();
   }
 
-  /** The bound that a wrong read misses. */
+  /** Returns the bound that a wrong read violates. */
   long bound(ClientOperation read) {
     return isLow(read) ? least.of(read) : most.of(read);
   }
@@ -68,7 +71,10 @@ final class Tally {
     return read.output() instanceof Long count ? count : 0;
   }
 
-  /** Where the count went wrong: between a read, if there is one, and the next that shows it. */
+  /**
+   * The interval in which the count went wrong: from a read, if there is one, to the next read that
+   * shows the error.
+   */
   record Gap(
       @Nullable ClientOperation before, ClientOperation after, List<ClientOperation> updates) {
     Stream<ClientOperation> shown() {
@@ -78,7 +84,7 @@ final class Tally {
     }
   }
 
-  /** The narrowest that is found by going back from a wrong read, and forward from there. */
+  /** Returns a narrow gap, by searching backwards from a wrong read and then forwards again. */
   Gap gap(ClientOperation wrong) {
     LeastCount bound = isLow(wrong) ? least : most;
     Optional<ClientOperation> before = Optional.empty();
@@ -97,7 +103,7 @@ final class Tally {
     return from.isBefore(to) && bound.isMissedBetween(from, count(from), to, count(to));
   }
 
-  /** What may have happened after the one and before the other. */
+  /** Returns the updates that may have taken effect between two reads. */
   private List<ClientOperation> between(@Nullable ClientOperation before, ClientOperation after) {
     return updates.stream()
         .map(Update::operation)

@@ -4,20 +4,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Amounts that came at some time, and how much had come by when. */
+/** Timestamped amounts, with prefix sums by time. */
 final class Totals {
   private record Entry(long time, long amount) {}
 
   private final List<Entry> entries = new ArrayList<>();
 
-  /** How much had come with the first entries, once they are in order. */
+  /** The prefix sums of the entries, once they are sorted. */
   private long[] sums = {0};
 
   void add(long time, long amount) {
     entries.add(new Entry(time, amount));
   }
 
-  /** What came before this time. */
+  /** Returns the sum of the amounts before a time. */
   long before(long time) {
     if (sums.length <= entries.size()) {
       settle();
@@ -35,7 +35,7 @@ final class Totals {
     return sums[low];
   }
 
-  /** What came before this time, or then. */
+  /** Returns the sum of the amounts at or before a time. */
   long until(long time) {
     return before(time == Long.MAX_VALUE ? time : time + 1);
   }

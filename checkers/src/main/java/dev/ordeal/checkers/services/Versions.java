@@ -7,18 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The values that one key had: who wrote and who read them, and when each was replaced. */
+/** The writes and reads of one key, and when each of its values was overwritten. */
 final class Versions {
   private final List<ClientOperation> writes = new ArrayList<>();
   private final List<ClientOperation> reads = new ArrayList<>();
 
-  /** When somebody first had read a value, so that it was there. */
+  /** For each value, when its first read completed. */
   private final Map<Object, Long> firstRead = new HashMap<>();
 
   private @Nullable Sources sources;
 
   /**
-   * Of the acknowledged writes from each on, in the order in which they began, the first to end.
+   * For each suffix of the acknowledged writes in invocation order, the write that completed first.
    */
   private final List<ClientOperation> earliest = new ArrayList<>();
 
@@ -51,13 +51,13 @@ final class Versions {
     return sources;
   }
 
-  /** Whether some write had ended before this time. */
+  /** Returns whether some write was acknowledged before a time. */
   boolean isWrittenBefore(long time) {
     sources();
     return !earliest.isEmpty() && earliest.get(earliest.size() - 1).end() < time;
   }
 
-  /** The write that had replaced a value first, for certain; of null, which was there at first. */
+  /** Returns the first write that definitely overwrote a value. Null is the initial value. */
   Optional<ClientOperation> replacement(@Nullable Object value) {
     long since = value == null ? -1 : since(value, sources().of(value));
     sources();
@@ -76,7 +76,7 @@ final class Versions {
         : Optional.of(earliest.get(writes.size() - 1 - low));
   }
 
-  /** From when on a value was there for certain, the last time that it was written. */
+  /** Returns the time by which the last write of a value had definitely taken effect. */
   private long since(Object value, List<ClientOperation> sameWrites) {
     long acknowledged = sameWrites.stream().mapToLong(Versions::end).max().orElse(Long.MAX_VALUE);
     return sameWrites.size() == 1

@@ -1,5 +1,5 @@
 /**
- * The checkers of what services promise: counters, jobs, requests, sets, logs, decisions, limits,
+ * Checkers for counters, job queues, idempotent requests, sets, logs, consensus, rate limiters and
  * caches.
  */
 @NullMarked

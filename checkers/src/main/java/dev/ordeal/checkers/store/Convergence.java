@@ -20,19 +20,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether the copies of each key agree in the end, by the last answer that each node gave to
- * {@code holds} after the faults were healed: eventual consistency, and that anti-entropy works.
+ * Checks that the replicas of each key converge, which tests eventual consistency and anti-entropy.
+ * It uses each node's last response to {@code holds} after the final heal.
  *
- * <p>An answer is {@code {node, version, members, entries, roots}}: the node's view of the ring,
- * per key of which it should have a copy that copy's version and value, and per range of keys the
- * root of its Merkle tree. All answers must be of the same view; nodes that have a copy of a key
- * have the same; as many nodes have a copy of one key as of any other; and nodes that have a tree
- * of the same range have the same root. Else the copies are {@code divergent-replicas}, or the
- * views are a {@code divergent-ring}.
+ * <p>A response is {@code {node, version, members, entries, roots}}: the node's view of the ring,
+ * the version and value of each key for which the node is responsible, and the Merkle root of each
+ * key range. All nodes must have the same view; otherwise the anomaly is {@code divergent-ring}.
+ * All replicas of a key must be equal, all keys must have the same number of replicas, and all
+ * trees of a range must have the same root; otherwise it is {@code divergent-replicas}.
  */
 public final class Convergence implements Checker {
 
-  /** What a node said that it holds. */
+  /** One node's response to {@code holds}. */
   private record Holding(
       String node, @Nullable Object version, Map<?, ?> entries, Map<?, ?> roots, Op op) {
 
@@ -50,7 +49,7 @@ public final class Convergence implements Checker {
     }
   }
 
-  /** Whether nothing in these answers to {@code holds} speaks against their nodes' agreement. */
+  /** Returns whether these responses to {@code holds} show no disagreement between the nodes. */
   public static boolean isReached(Collection<Op> answers) {
     var holdings = answers.stream().flatMap(op -> Holding.of(op).stream()).toList();
     return disagreement(holdings, true).isEmpty();
@@ -60,14 +59,14 @@ public final class Convergence implements Checker {
   public Verdict check(History history) {
     var begin = EndPhase.begin(history);
     if (begin.isEmpty()) {
-      return EndPhase.untold("whether all copies agree");
+      return EndPhase.untold("whether the replicas converge");
     }
     var last = new TreeMap<String, Holding>();
     EndPhase.oks(history, begin.getAsInt(), "holds")
         .flatMap(op -> Holding.of(op).stream())
         .forEach(holding -> last.put(holding.node, holding));
     if (last.isEmpty()) {
-      return Verdict.unknown("no node said after the heal what it holds: none answered holds");
+      return Verdict.unknown("no holds request succeeded after the final heal");
     }
     var stats = new LinkedHashMap<String, @Nullable Object>();
     stats.put("nodes", (long) last.size());
@@ -78,12 +77,12 @@ public final class Convergence implements Checker {
       return Verdict.of(List.of(anomaly.get())).withStats(stats);
     }
     String reason =
-        "the copies of %d nodes agree%s"
-            .formatted(last.size(), isWhole ? "" : ", and not all members were asked");
+        "the replicas on %d nodes agree%s"
+            .formatted(last.size(), isWhole ? "" : ", but not all members responded");
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
   }
 
-  /** Who is on the ring, by the last answer to {@code placement}; nobody if none tells. */
+  /** Returns the ring members in the last response to {@code placement}; empty if there is none. */
   private static Set<String> members(History history) {
     return history
         .last(Op.Type.OK, "placement")
@@ -93,9 +92,10 @@ public final class Convergence implements Checker {
   }
 
   /**
-   * What speaks against their agreement.
+   * Returns the first disagreement between the nodes.
    *
-   * @param isWhole whether all members have answered; else a copy may be where nobody was asked
+   * @param isWhole whether all members responded; if not, a replica that seems to be missing may be
+   *     on another node
    */
   private static Optional<Anomaly> disagreement(Collection<Holding> holdings, boolean isWhole) {
     return ofViews(holdings)
@@ -109,7 +109,7 @@ public final class Convergence implements Checker {
     for (Holding one : holdings) {
       if (first != null && !Objects.equals(one.version, first.version)) {
         String because =
-            "%s believes in version %s of the ring, and %s in version %s, after the heal"
+            ("%s has version %s of the ring, but %s has version %s, after the final heal")
                 .formatted(first.node, first.version, one.node, one.version);
         return Optional.of(
             Anomaly.of("divergent-ring", because, shown(first, Map.of()), shown(one, Map.of())));
@@ -127,7 +127,7 @@ public final class Convergence implements Checker {
         Object other = first == null ? entry.getValue() : first.entries.get(entry.getKey());
         if (first != null && !Objects.equals(other, entry.getValue())) {
           String because =
-              "%s holds %s of key %s, and %s holds %s, after the heal"
+              "%s has %s for key %s, but %s has %s, after the final heal"
                   .formatted(first.node, other, entry.getKey(), one.node, entry.getValue());
           return Optional.of(divergent(because, entry.getKey(), List.of(first, one)));
         }
@@ -136,7 +136,7 @@ public final class Convergence implements Checker {
     return Optional.empty();
   }
 
-  /** A key that fewer nodes have a copy of than of another. */
+  /** Returns an anomaly for a key that has fewer replicas than another key. */
   private static Optional<Anomaly> missing(Collection<Holding> holdings) {
     var copies = new LinkedHashMap<Object, Integer>();
     holdings.forEach(
@@ -149,7 +149,7 @@ public final class Convergence implements Checker {
             holdings.stream().filter(one -> one.entries.containsKey(key.getKey())).toList();
         holders.forEach(one -> who.add(one.node));
         String because =
-            "of key %s there is a copy at %s only, after the heal; of others there are %d copies"
+            ("key %s is stored only on %s after the final heal, but other keys have %d replicas")
                 .formatted(key.getKey(), String.join(", ", who), most);
         return Optional.of(divergent(because, key.getKey(), List.copyOf(holdings)));
       }
@@ -165,7 +165,7 @@ public final class Convergence implements Checker {
         Object other = first == null ? root.getValue() : first.roots.get(root.getKey());
         if (first != null && !Objects.equals(other, root.getValue())) {
           String because =
-              "the Merkle trees of range %s have the root %s at %s, and %s at %s, after the heal"
+              ("the Merkle root of range %s is %s on %s, but %s on %s, after the final heal")
                   .formatted(root.getKey(), other, first.node, root.getValue(), one.node);
           return Optional.of(
               Anomaly.of(
@@ -192,7 +192,7 @@ public final class Convergence implements Checker {
     return one;
   }
 
-  /** The answer without what nobody would read. */
+  /** Returns the response, reduced to the fields that a witness needs. */
   private static Op shown(Holding holding, Map<?, ?> entries) {
     var few = new LinkedHashMap<String, @Nullable Object>();
     few.put("node", holding.node);

@@ -22,25 +22,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges where keys lie, by what nodes answer to {@code placement}: two laws of consistent hashing
- * (Karger et al., "Consistent hashing and random trees", STOC 1997).
+ * Checks two properties of consistent hashing (Karger et al., "Consistent hashing and random
+ * trees", STOC 1997), using the responses to {@code placement}.
  *
- * <p><b>Few keys move.</b> Between two views of one node, the share of keys whose first node
- * changed is at most 1.25 times what has to: the share of those that left, {@code left / members
- * before}, and of those that joined, {@code joined / members after}. Else {@code keys-moved}. Of a
- * sample in which m keys have to move, chance may move 5 times sqrt(m) more.
+ * <p><b>Minimal movement.</b> Between two views of one node, the fraction of keys whose primary
+ * node changed is at most 1.25 times the necessary fraction, which is {@code left / members before
+ * + joined / members after}. If m keys of the sample must move, m + 5 sqrt(m) are also tolerated as
+ * sampling error. A violation is {@code keys-moved}.
  *
- * <p><b>Shares are even.</b> With V points each on a ring, a node's share of n is the sum of V of
- * the nV distances between neighbouring random points, so it has the distribution Beta(V, (n-1)V):
- * mean 1/n, relative deviation sqrt((n-1)/(nV+1)). A share more than 5 deviations above the mean
- * has a chance of less than 1 in 10,000; it is an {@code imbalance}. (For 64 points and 5 nodes
- * that is 1.56 times the mean; for 1 point, all.)
+ * <p><b>Balance.</b> With n nodes of V virtual nodes each, a node's share is the sum of V of the nV
+ * distances between adjacent random points. It has the distribution Beta(V, (n-1)V), with mean 1/n
+ * and relative standard deviation sqrt((n-1)/(nV+1)). A share more than 5 standard deviations above
+ * the mean has a probability below 1 in 10,000, and is an {@code imbalance}. For 5 nodes with 64
+ * virtual nodes each, the limit is 1.56 times the mean. With 1 virtual node each, any share is
+ * tolerated.
  */
 final class KeyPlacement implements Checker {
   private static final double TOLERANCE = 1.25;
   private static final double DEVIATIONS = 5;
 
-  /** Two views of one node, one right after the other as far as anybody asked. */
+  /** Two consecutively observed views of one node. */
   private record Change(ReportedRing before, ReportedRing after) {
 
     Set<String> joined() {
@@ -57,7 +58,7 @@ final class KeyPlacement implements Checker {
       return rest;
     }
 
-    /** The share of the keys that has to move. */
+    /** Returns the fraction of the keys that must move. */
     double ideal() {
       return (double) left().size() / before.members().size()
           + (double) joined().size() / after.members().size();
@@ -71,7 +72,7 @@ final class KeyPlacement implements Checker {
       return IntStream.range(0, sample()).filter(this::hasMoved).count();
     }
 
-    /** Of these, those that went from a node that stayed to one that was there. */
+    /** Returns the number of keys that moved between nodes that are members of both views. */
     long needless() {
       return IntStream.range(0, sample())
           .filter(this::hasMoved)
@@ -95,7 +96,7 @@ final class KeyPlacement implements Checker {
       return moved() > mayMove();
     }
 
-    /** How many keys of the sample may move. */
+    /** Returns the number of keys in the sample that may move. */
     double mayMove() {
       double must = ideal() * sample();
       return Math.max(TOLERANCE * must, must + DEVIATIONS * Math.sqrt(must));
@@ -109,7 +110,7 @@ final class KeyPlacement implements Checker {
       if (!left().isEmpty()) {
         parts.add(String.join(", ", left()) + " left");
       }
-      return parts.isEmpty() ? "nobody joined or left" : String.join(" and ", parts);
+      return parts.isEmpty() ? "no node joined or left" : String.join(" and ", parts);
     }
   }
 
@@ -117,7 +118,7 @@ final class KeyPlacement implements Checker {
   public Verdict check(History history) {
     var views = history.oks("placement").flatMap(op -> ReportedRing.of(op).stream()).toList();
     if (views.isEmpty()) {
-      return Verdict.unknown("no node ever said where keys lie: none answered placement");
+      return Verdict.unknown("no placement request ever succeeded");
     }
     var changes = changes(views).filter(Change::isJudged).toList();
     var stats = new LinkedHashMap<String, @Nullable Object>();
@@ -143,7 +144,7 @@ final class KeyPlacement implements Checker {
     if (!anomalies.isEmpty()) {
       return Verdict.of(anomalies).withStats(stats);
     }
-    String reason = "of " + changes.size() + " changes none moved more keys than it may";
+    String reason = "none of " + changes.size() + " ring changes moved too many keys";
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
   }
 
@@ -151,7 +152,7 @@ final class KeyPlacement implements Checker {
     return Math.round(number * 1_000) / 1_000.0;
   }
 
-  /** What each node saw change, by the versions of its views. */
+  /** Returns the changes that each node observed, in version order. */
   private static Stream<Change> changes(List<ReportedRing> views) {
     var byNode = new TreeMap<String, TreeMap<Long, ReportedRing>>();
     for (ReportedRing view : views) {
@@ -167,7 +168,8 @@ final class KeyPlacement implements Checker {
 
   private Anomaly moved(Change change) {
     String because =
-        "when %s, %d of %d keys moved, %d of them between nodes that stayed; %.0f have to, %.0f may"
+        ("when %s, %d of %d keys moved, %d of them between remaining nodes; %.0f must move, at most"
+                + " %.0f may")
             .formatted(
                 change.what(),
                 change.moved(),
@@ -195,8 +197,8 @@ final class KeyPlacement implements Checker {
     String because =
         String.format(
             Locale.ROOT,
-            "%s has %.1f %% of the keys: %d points each on the ring promise %d nodes at most %.1f"
-                + " %%",
+            "%s owns %.1f %% of the keys; with %d virtual nodes for each of %d nodes, the limit is"
+                + " %.1f %%",
             largest.getKey(),
             100 * largest.getValue(),
             view.virtualNodes(),
@@ -209,7 +211,7 @@ final class KeyPlacement implements Checker {
     return view.owned().entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
   }
 
-  /** The answer without what nobody would read. */
+  /** Returns the response, reduced to the fields that a witness needs. */
   private static Op shown(ReportedRing view) {
     var few = new LinkedHashMap<String, @Nullable Object>();
     few.put("node", view.node());

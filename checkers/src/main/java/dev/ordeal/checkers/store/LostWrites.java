@@ -24,16 +24,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that every acknowledged write is still there after the final heal. An eventually
- * consistent store can keep this guarantee.
+ * Checks that every acknowledged write is still present after the final heal. An eventually
+ * consistent store can guarantee this.
  *
  * <p>A read <em>misses</em> a write that was acknowledged before the read began if it returns
- * neither that write nor one that may have come after it. If every {@linkplain FinalReads deciding
+ * neither that write nor one that may have followed it. If every {@linkplain FinalReads deciding
  * read} of a key misses a write, the write is lost: {@code lost-write} if the key has no value, and
- * {@code lost-update} if it has an older one. If only some do, the replicas diverge.
+ * {@code lost-update} if it has an older one. If only some reads miss it, the replicas diverge.
  *
  * <p>In a history without a final heal, the final reads of a key are those that began after its
- * last acknowledged write. Replicas may have had no time to catch up there, so only a key without a
+ * last acknowledged write. Replicas may not have had time to catch up, so only a key without a
  * value is reported, and any other miss is inconclusive.
  */
 final class LostWrites implements Checker {
@@ -114,7 +114,7 @@ final class LostWrites implements Checker {
                   .formatted(unread.size(), keys, Notation.value(first.getKey())),
               "read of them succeeded");
     }
-    String reason = "no deciding read misses an acknowledged write of " + keys + " keys";
+    String reason = "the final reads show every acknowledged write of " + keys + " keys";
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), Map.of(), Map.of());
   }
 

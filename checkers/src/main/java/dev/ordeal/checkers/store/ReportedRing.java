@@ -10,16 +10,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node believed of the ring when it answered {@code placement}.
+ * One node's view of the ring, from a response to {@code placement}.
  *
- * @param node who answered
- * @param version the version of its view
- * @param members the nodes that have keys
- * @param virtualNodes how many points on the ring each of them has; 0 if there is no ring
- * @param owners per key of a sample, which is the same for all views, the node that it lies at
- *     first
- * @param owned per node its share of the key space
- * @param op the answer
+ * @param node the responding node
+ * @param version the version of the view
+ * @param members the nodes that own keys
+ * @param virtualNodes the number of virtual nodes per member; 0 if there is no ring
+ * @param owners the primary node of each key in a sample, which is the same for all views
+ * @param owned each node's share of the key space
+ * @param op the response
  */
 record ReportedRing(
     String node,
@@ -30,7 +29,7 @@ record ReportedRing(
     Map<String, Double> owned,
     Op op) {
 
-  /** The view that an answer tells, if it tells as much. */
+  /** Returns the view in a response, or empty if the response lacks a version or members. */
   static Optional<ReportedRing> of(Op op) {
     if (!(op.value() instanceof Map<?, ?> answer)
         || !(answer.get("version") instanceof Long version)

@@ -7,9 +7,9 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import java.util.LinkedHashMap;
 
 /**
- * The promises that a store can make of its keys, and those of one whose keys lie on a ring of
- * nodes. Keys are independent, and so named: {@code write [key value]}, {@code read [key nil]}
- * which answers {@code [key value]}, {@code cas [key [from to]]}.
+ * Checkers for key-value stores, including stores on a consistent-hash ring. Keys are independent.
+ * The operations are {@code write [key value]}, {@code cas [key [from to]]}, and {@code read [key
+ * nil]}, which returns {@code [key value]}.
  */
 public final class StoreCheckers {
 
@@ -18,27 +18,34 @@ public final class StoreCheckers {
   private StoreCheckers() {}
 
   /**
-   * {@code store-linearizable}: each key is a linearizable register with compare-and-set, and once
-   * the faults are healed no acknowledged write is lost.
+   * Returns {@code store-linearizable}, which checks that each key is a linearizable
+   * compare-and-set register, and that no acknowledged write is missing after the final heal.
    */
   public static Checker linearizable() {
     return named("store-linearizable", safe());
   }
 
-  /** {@code store-durable}: once the faults are healed no acknowledged write is lost. */
+  /**
+   * Returns {@code store-durable}, which checks that no acknowledged write is missing after the
+   * final heal.
+   */
   public static Checker durable() {
     return named("store-durable", kept());
   }
 
   /**
-   * {@code ring-linearizable}: as {@link #linearizable}, keys lie evenly and few move, and once the
-   * faults are healed all copies agree.
+   * Returns {@code ring-linearizable}, which checks the guarantees of {@link #linearizable}, that
+   * keys are balanced, that membership changes move few keys, and that replicas converge after the
+   * final heal.
    */
   public static Checker linearizableRing() {
     return onRing("ring-linearizable", safe());
   }
 
-  /** {@code ring-durable}: the same without linearizability. */
+  /**
+   * Returns {@code ring-durable}, which checks the guarantees of {@link #linearizableRing} except
+   * linearizability.
+   */
   public static Checker durableRing() {
     return onRing("ring-durable", kept());
   }
@@ -54,13 +61,13 @@ public final class StoreCheckers {
     return Checker.reading(all.vocabulary().spokenBy(name), all::judge);
   }
 
-  /** Of a function whose answers only this checker looks at. */
+  /** Wraps a checker that is the only one to interpret the function {@code f}. */
   private static Checker knowing(String f, Checker checker) {
     return Checker.reading(Vocabulary.of(f, f::equals), reading -> checker.check(reading.plain()));
   }
 
   private static LinkedHashMap<String, Checker> safe() {
-    // What is lost for good is told first: it says more than that a read was stale.
+    // Lost writes are reported first, because they are more informative than a stale read.
     var parts = kept();
     parts.put("linearizable", Linearizable.of(Independent.casRegisters()));
     return parts;

@@ -1,6 +1,6 @@
 /**
- * The checkers of stores: no acknowledged write is lost, keys lie where they should, and copies of
- * them agree in the end.
+ * Checkers for key-value stores: durability of acknowledged writes, key placement, and convergence
+ * of replicas.
  */
 @NullMarked
 package dev.ordeal.checkers.store;

@@ -22,25 +22,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether every transaction is decided once the faults are healed: {@code doubts} answers
- * {@code {txns [id ...]}}, those that a node still knows no decision of.
+ * Checks that no transaction remains in doubt after the final heal. The {@code doubts} operation
+ * returns {@code {txns [id ...]}}: the transactions whose outcome a node does not know.
  *
- * <p>An id convicts if a process hears of it after the heal, hears of it in every answer from then
- * on, and that for at least half of the time from the heal to the end of the history, and a second.
- * So does one that stays in doubt for the stability period and until the recovery time is over. Any
- * other remaining doubt makes the verdict unknown.
+ * <p>A transaction is a violation if, from some time after the heal, every response of a node lists
+ * it, for at least one second and at least half of the time between the heal and the end of the
+ * history. It is also a violation if it stays in doubt for the stability period and until the
+ * recovery time is over. Any other remaining doubt makes the verdict inconclusive.
  */
 final class DecidedTransactions implements Checker {
   private static final String DOUBTS = "doubts";
   private static final long SHORTEST = Duration.ofSeconds(1).toNanos();
 
-  /** The first and the last answer of a run of answers that all name an id. */
+  /** The first and the last of a series of consecutive responses that list a transaction. */
   private record Spell(Op first, Op last) {}
 
   @Override
   public Verdict check(History history) {
     if (history.clientOps().noneMatch(op -> op.f().equals(DOUBTS))) {
-      String skipped = "nobody asked which transactions are in doubt";
+      String skipped = "the history has no doubts requests";
       return Verdict.valid().withStats(Map.of("skipped", skipped));
     }
     var begin = EndPhase.begin(history);
@@ -50,12 +50,14 @@ final class DecidedTransactions implements Checker {
     Op heal = history.get(begin.getAsInt());
     var last = heardAfter(history, heal.index());
     if (last.isEmpty()) {
-      return Verdict.unknown("no node said after the heal which transactions are in doubt");
+      return Verdict.unknown("no doubts request succeeded after the final heal");
     }
     return judge(history, heal, last);
   }
 
-  /** What is decided when the history stops needs no end, if no fault was left in force. */
+  /**
+   * Checks a history without a final heal. It passes if no fault is active and no doubt remains.
+   */
   private static Verdict withoutEnd(History history) {
     if (!EndPhase.isCalm(history)) {
       return EndPhase.untold("whether every transaction is decided");
@@ -67,7 +69,7 @@ final class DecidedTransactions implements Checker {
         .orElseGet(EndPhase::skipped);
   }
 
-  /** A process that is retired cannot ask again, so it counts only where its node is known. */
+  /** A retired process cannot poll again, so its responses count only if its node is known. */
   private static Map<String, Map<Object, Spell>> heardAfter(History history, int position) {
     var finals = new FinalReads(history, -1);
     var last = new TreeMap<String, Map<Object, Spell>>();
@@ -96,7 +98,7 @@ final class DecidedTransactions implements Checker {
     if (answer.value() instanceof Map<?, ?> map && map.get("txns") instanceof List<?> txns) {
       txns.forEach(id -> ids.add(Objects.requireNonNullElse(id, "nil")));
     } else {
-      ids.add("an answer without txns: " + answer.value());
+      ids.add("a response without txns: " + answer.value());
     }
     return ids;
   }
@@ -126,7 +128,7 @@ final class DecidedTransactions implements Checker {
       return Verdict.of(anomalies).withStats(stats);
     }
     if (undecided > 0) {
-      return Verdict.unknown(undecided + " transactions were in doubt when the time was over")
+      return Verdict.unknown(undecided + " transactions were still in doubt when the run ended")
           .withStats(stats);
     }
     String reason = last.size() + " nodes or clients report no transaction in doubt";
@@ -136,7 +138,7 @@ final class DecidedTransactions implements Checker {
   private static Anomaly inDoubt(History history, Op heal, Object id, Op first, Op last) {
     return new Anomaly(
         "in-doubt-for-ever",
-        "transaction %s is in doubt at p%d's node from %s to %s, after everything was healed"
+        ("transaction %s is in doubt at p%d's node from %s to %s, after the final heal")
             .formatted(
                 id, first.process(), Notation.moment(first.time()), Notation.moment(last.time())),
         List.of(heal, history.invocation(first), first, history.invocation(last), last).stream()

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Adds durability to a checker of isolation. Most levels allow a read to be arbitrarily stale, so
- * by themselves they accept a database that loses committed transactions.
+ * Adds a durability check to an isolation checker. Most levels allow a read to be arbitrarily
+ * stale, so by themselves they accept a database that loses committed transactions.
  */
 final class Durability {
   private static final String PART = "durable";
@@ -66,7 +66,9 @@ final class Durability {
             .orElse(verdict);
   }
 
-  /** Where both report an anomaly, the durability check has the count and the crash. */
+  /**
+   * Joins two verdicts. If both have an anomaly, the durability verdict's count and crash are kept.
+   */
   private static Verdict joined(Verdict durable, Verdict isolation) {
     var parts = new LinkedHashMap<>(isolation.parts());
     parts.put(PART, durable);

@@ -9,46 +9,71 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a database promises of transactions that run at the same time.
+ * An isolation level: the guarantee that a database gives to concurrent transactions.
  *
  * <p>The definitions are those of Adya (1999), Cerone, Bernardi and Gotsman (2015), and Biswas and
- * Enea (2019). Where clients count, each sees what it did before; where time counts, each
- * transaction sees all that had ended when it began.
+ * Enea (2019). A level with <em>session order</em> requires that each transaction sees the earlier
+ * transactions of the same client. A level with <em>real-time order</em> requires that each
+ * transaction sees all transactions that completed before it began.
  */
 public enum Isolation {
-  /** Writes do not get mixed up; all else may happen. */
+  /** Read uncommitted (Adya's PL-1): forbids only dirty writes (G0). */
   READ_UNCOMMITTED(Rule.WRITES, Order.NONE, "pl-1"),
-  /** Only what was committed is read: Adya's PL-2, the least that is called read committed. */
+  /** Adya's PL-2, the weakest form of read committed: transactions read only committed data. */
   READ_COMMITTED_ONLY(Rule.COMMITTED, Order.NONE, "pl-2"),
-  /** Whoever saw a transaction reads nothing after that which it had replaced. */
+  /**
+   * Monotonic atomic view: once a transaction has read one write of another transaction, it reads
+   * no value that the other transaction overwrote.
+   */
   MONOTONIC_ATOMIC_VIEW(Rule.MONOTONIC, Order.NONE),
-  /** The same, and each client sees what it did before. */
+  /** Read committed: {@link #MONOTONIC_ATOMIC_VIEW} with session order. */
   READ_COMMITTED(Rule.MONOTONIC, Order.CLIENTS),
-  /** Of a transaction all is seen or nothing. Clients count. */
+  /** Read atomic, with session order: a transaction sees all or none of another one's writes. */
   READ_ATOMIC(Rule.ATOMIC, Order.CLIENTS),
-  /** Whoever sees a transaction sees all that it could have seen. Clients count. */
+  /**
+   * Causal consistency, with session order: a transaction that sees another one also sees all of
+   * that transaction's causal predecessors.
+   */
   CAUSAL(Rule.CAUSAL, Order.CLIENTS, "causal-consistency"),
-  /** Whoever sees a transaction sees all that were committed before it. */
+  /** Prefix consistency: each transaction sees a prefix of one global commit order. */
   PREFIX(Rule.PREFIX, Order.NONE, "prefix-consistency"),
-  /** The same, and each client sees what it did before. */
+  /** {@link #PREFIX} with session order: each client sees its own earlier transactions. */
   SESSION_PREFIX(Rule.PREFIX, Order.CLIENTS),
-  /** Snapshots that may differ in what they hold, but no update is lost. */
+  /**
+   * Parallel snapshot isolation: no update is lost, but snapshots may disagree on the commit order.
+   */
   PARALLEL_SNAPSHOT(Rule.PARALLEL, Order.NONE, "psi"),
-  /** The same, and each client sees what it did before. */
+  /**
+   * {@link #PARALLEL_SNAPSHOT} with session order: each client sees its own earlier transactions.
+   */
   SESSION_PARALLEL_SNAPSHOT(Rule.PARALLEL, Order.CLIENTS),
-  /** Each transaction reads from one moment, and of two that write the same one sees the other. */
+  /**
+   * Snapshot isolation: each transaction reads from one snapshot, and of two transactions that
+   * write the same key, one sees the other.
+   */
   SNAPSHOT(Rule.SNAPSHOT, Order.NONE, "si"),
-  /** The same, and each client sees what it did before. */
+  /** {@link #SNAPSHOT} with session order: each client sees its own earlier transactions. */
   SESSION_SNAPSHOT(Rule.SNAPSHOT, Order.CLIENTS, "strong-session-snapshot-isolation"),
-  /** The same, and each transaction sees all that had ended when it began. */
+  /**
+   * {@link #SNAPSHOT} with real-time order: each transaction sees all transactions that completed
+   * before it began.
+   */
   STRONG_SNAPSHOT(Rule.SNAPSHOT, Order.TIME),
-  /** Adya's PL-2.99: among rows that exist, which is all that is judged, {@link #SERIALIZABLE}. */
+  /**
+   * Repeatable read (Adya's PL-2.99). It differs from {@link #SERIALIZABLE} only for predicate
+   * reads, which are not checked, so the two levels give the same verdicts.
+   */
   REPEATABLE_READ(Rule.SERIAL, Order.NONE, "pl-2.99"),
-  /** All is as if one transaction had run after the other, in some order. */
+  /** Serializability: transactions appear to execute one at a time, in some order. */
   SERIALIZABLE(Rule.SERIAL, Order.NONE, "pl-3"),
-  /** The same, in an order that each client sees. */
+  /**
+   * {@link #SERIALIZABLE} with session order: the serial order respects the order of each client.
+   */
   SESSION_SERIALIZABLE(Rule.SERIAL, Order.CLIENTS, "strong-session-serializable"),
-  /** The same, in an order in which whatever ended first comes first. */
+  /**
+   * Strict serializability: transactions appear to execute one at a time, and a transaction that
+   * completed before another one began comes first.
+   */
   STRICT_SERIALIZABLE(Rule.SERIAL, Order.TIME, "strong-serializable");
 
   private final Rule rule;
@@ -69,7 +94,10 @@ public enum Isolation {
     return order;
   }
 
-  /** The name that is written on a command line, and in verdicts. */
+  /**
+   * Returns the name of this level on the command line and in verdicts, such as {@code
+   * snapshot-isolation}.
+   */
   public String word() {
     return name().endsWith("SNAPSHOT") ? kebab() + "-isolation" : kebab();
   }
@@ -78,14 +106,15 @@ public enum Isolation {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Whether whoever keeps this level keeps the other one, too. */
+  /** Returns whether this level is at least as strong as {@code other}. */
   public boolean includes(Isolation other) {
     return rule.includes(other.rule) && order.includes(other.order);
   }
 
   /**
-   * The level of this name: {@code snapshot-isolation}, {@code SI}, {@code PL-2}, or what a product
-   * calls it, after its name: {@code PostgreSQL repeatable read} is {@link #SNAPSHOT}.
+   * Returns the level with the given name, ignoring case, or empty if there is none. The name may
+   * be a level such as {@code snapshot-isolation}, {@code SI} or {@code PL-2}, or a product
+   * followed by its own name for a level: {@code PostgreSQL repeatable read} is {@link #SNAPSHOT}.
    */
   public static Optional<Isolation> named(String name) {
     String plain = name.strip().toLowerCase(Locale.ROOT).replaceAll("[\\s_]+", "-");
@@ -100,10 +129,12 @@ public enum Isolation {
   }
 
   /**
-   * What the SQL standard calls a level of {@code java.sql.Connection}. Products promise other
-   * things by the same names: {@link #named} knows some.
+   * Returns the level that has the SQL standard's name for an isolation constant of {@code
+   * java.sql.Connection}. Many products give different guarantees under these names; use {@link
+   * #named} to look those up.
    *
-   * @throws IllegalArgumentException if it is none of them, or {@code TRANSACTION_NONE}
+   * @throws IllegalArgumentException if {@code level} is {@code TRANSACTION_NONE} or is not an
+   *     isolation constant
    */
   public static Isolation ofJdbc(int level) {
     return switch (level) {
@@ -113,11 +144,13 @@ public enum Isolation {
       case 8 -> SERIALIZABLE;
       default ->
           throw new IllegalArgumentException(
-              level + " is no isolation level of java.sql.Connection that promises anything");
+              "level must be an isolation level of java.sql.Connection other than TRANSACTION_NONE,"
+                  + " but was "
+                  + level);
     };
   }
 
-  /** The words of all levels, for messages. */
+  /** Returns the names of all levels, separated by commas, for use in messages. */
   public static String words() {
     return Arrays.stream(values()).map(Isolation::word).collect(Collectors.joining(", "));
   }

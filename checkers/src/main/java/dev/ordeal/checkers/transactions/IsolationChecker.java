@@ -22,9 +22,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Judges whether transactions keep a level, and tells which other levels they keep. */
+/**
+ * Checks that transactions satisfy an isolation level, and reports which other levels they satisfy.
+ */
 final class IsolationChecker {
-  /** Of more transactions no other level is judged than the one promised. */
+  /** With more transactions than this, only the requested level is checked. */
   private static final int MOST_FOR_ALL_LEVELS = 50_000;
 
   private final Isolation promised;
@@ -43,7 +45,7 @@ final class IsolationChecker {
       return Verdict.unknown(ambiguity.get());
     }
     if (judge.transactions() == 0) {
-      return Verdict.unknown("there is no operation that succeeded, so there is nothing to judge");
+      return Verdict.unknown("no operation succeeded, so there is nothing to check");
     }
     Verdict verdict = new IsolationChecker(promised, judge).verdict();
     boolean isOrdered =
@@ -51,21 +53,24 @@ final class IsolationChecker {
     return isOrdered ? replayed(judge, verdict) : verdict;
   }
 
-  /** An order of all is a certificate that anybody can check, so it is checked at once. */
+  /** Replays the serial order that was found, as an independent check of the result. */
   private static Verdict replayed(IsolationJudge judge, Verdict verdict) {
     if (!judge.isReplayed()) {
-      return Verdict.unknown("an order was found that does not replay: a bug of this checker");
+      return Verdict.unknown(
+          "a serial order was found but could not be replayed; this is a bug in the checker");
     }
     var stats = new LinkedHashMap<String, @Nullable Object>(verdict.stats());
     stats.put("model", new TransactionStore().name());
     stats.put("linearized", (long) judge.transactions());
-    String reason = "an order of " + judge.transactions() + " transactions was found, and replayed";
+    String reason =
+        "a serial order of " + judge.transactions() + " transactions was found and replayed";
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
   }
 
   /**
-   * What laws have told of a history that is not strictly serializable, and besides the levels that
-   * it keeps, and the kinds of anomalies that no law tells and no order of time would mend.
+   * Returns the verdict for a history in which the direct checks found violations of strict
+   * serializability. It adds the levels that the history satisfies, and any other kinds of anomaly
+   * that violate plain serializability.
    */
   static Verdict besides(List<Anomaly> told, History history) {
     if (history.invocations().limit(MOST_FOR_ALL_LEVELS + 1L).count() > MOST_FOR_ALL_LEVELS) {
@@ -86,7 +91,7 @@ final class IsolationChecker {
     return Verdict.of(all).withStats(checker.levels());
   }
 
-  /** By which names laws tell the plainest anomalies of a kind. */
+  /** Returns the names under which the direct checks report the simplest cases of an anomaly. */
   private static Set<String> toldAs(String kind) {
     return switch (kind) {
       case "read-skew" -> Set.of("fractured-commit", "internal");
@@ -96,7 +101,7 @@ final class IsolationChecker {
   }
 
   private Verdict verdict() {
-    // Most databases keep more than they promise, and if they keep this, all is said.
+    // Most databases exceed their guarantee, and strict serializability implies every other level.
     boolean isWorthIt =
         judge.transactions() <= MOST_FOR_ALL_LEVELS || !promised.rule().isSoonDecided();
     boolean isStrict = isWorthIt && keeps(Isolation.STRICT_SERIALIZABLE).orElse(false);
@@ -109,7 +114,9 @@ final class IsolationChecker {
     return new Verdict(validity, anomalies, reason(validity), Evidence.none(), levels(), Map.of());
   }
 
-  /** The figures of a verdict: which levels are kept, and the cycles of what was found. */
+  /**
+   * Returns the statistics of a verdict: the satisfied and violated levels, and the cycles found.
+   */
   private Map<String, @Nullable Object> levels() {
     var stats = new LinkedHashMap<String, @Nullable Object>();
     stats.put("algorithm", "dependency-graph");
@@ -135,7 +142,7 @@ final class IsolationChecker {
     return answer;
   }
 
-  /** What other levels tell of this one. */
+  /** Returns whether a level is satisfied, if the results for other levels already imply it. */
   private Optional<Boolean> implied(Isolation level) {
     if (isKnown(other -> other.includes(level), true)) {
       return Optional.of(true);
@@ -148,7 +155,7 @@ final class IsolationChecker {
         .anyMatch(one -> one.getValue().equals(Optional.of(asKept)) && which.test(one.getKey()));
   }
 
-  /** The levels kept that no other kept one includes. */
+  /** Returns the satisfied levels that no other satisfied level implies. */
   private List<String> strongest() {
     return words(
         level ->
@@ -156,7 +163,7 @@ final class IsolationChecker {
                 && others(level).noneMatch(o -> o.includes(level) && keeps(o).orElse(false)));
   }
 
-  /** The levels broken that include no other broken one. */
+  /** Returns the violated levels that imply no other violated level. */
   private List<String> weakest() {
     return words(
         level ->
@@ -164,7 +171,7 @@ final class IsolationChecker {
                 && others(level).noneMatch(o -> level.includes(o) && !keeps(o).orElse(true)));
   }
 
-  /** Two of the same meaning do not count as others. */
+  /** Returns the levels that are not equivalent to the given one. */
   private static Stream<Isolation> others(Isolation level) {
     return Arrays.stream(Isolation.values())
         .filter(other -> !other.includes(level) || !level.includes(other));
@@ -181,10 +188,11 @@ final class IsolationChecker {
   private String reason(Validity validity) {
     return switch (validity) {
       case VALID ->
-          "%d transactions keep %s%s".formatted(judge.transactions(), promised.word(), more());
+          "%d transactions satisfy %s%s".formatted(judge.transactions(), promised.word(), more());
       case INVALID -> "";
       case UNKNOWN ->
-          "whether %d transactions keep %s was not decided within the steps allowed; they keep %s"
+          ("the search budget ran out before deciding whether %d transactions satisfy %s; they"
+                  + " satisfy %s")
               .formatted(judge.transactions(), promised.word(), String.join(" and ", strongest()));
     };
   }

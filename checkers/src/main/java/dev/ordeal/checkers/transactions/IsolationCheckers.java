@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 
 /**
- * Whether transactions keep the level of isolation that was promised, and not a stronger one. All
- * kinds of anomalies that the level forbids are told, each by the fewest transactions that show it.
+ * Checkers for a given isolation level. They report only anomalies that the level forbids, and show
+ * each kind with a minimal set of transactions.
  */
 public final class IsolationCheckers {
   private static final String TXN = "txn";
@@ -22,19 +22,19 @@ public final class IsolationCheckers {
 
   private IsolationCheckers() {}
 
-  /** Returns a checker of transactions on lists, for this level and for durability. */
+  /** Returns a checker for list-append transactions that checks the given level and durability. */
   public static Checker appends(Isolation level) {
     return Durability.ofKeys(isolatedAppends(level), level);
   }
 
-  /** Returns a checker of transactions on registers, for this level and for durability. */
+  /** Returns a checker for register transactions that checks the given level and durability. */
   public static Checker registers(Isolation level) {
     return Durability.ofKeys(isolatedRegisters(level), level);
   }
 
   /**
-   * Returns a checker of a bank, for this level and for durability. Every read of all accounts
-   * finds their total, and none of them below zero.
+   * Returns a checker for a bank that checks the given level and durability. Every read of all
+   * accounts must return the initial total and no negative balance.
    *
    * @throws IllegalArgumentException if the level allows lost updates, which change the total
    */
@@ -58,9 +58,9 @@ public final class IsolationCheckers {
     if (!level.includes(Isolation.PARALLEL_SNAPSHOT)) {
       throw new IllegalArgumentException(
           level.word()
-              + " promises nothing of a bank, for updates may be lost: ask for "
+              + " allows lost updates, so it cannot be checked with a bank: use "
               + Isolation.PARALLEL_SNAPSHOT.word()
-              + " or more, or try it with appends or registers");
+              + " or a stronger level, or use Appends or Registers");
     }
     if (level == Isolation.STRICT_SERIALIZABLE) {
       return TransactionCheckers.strictBank();
@@ -77,8 +77,8 @@ public final class IsolationCheckers {
   }
 
   /**
-   * Returns a checker of this level alone, for transactions on lists, on registers or on both.
-   * Committed writes that the last reads miss are a note unless the level forbids that.
+   * Returns a checker for only the given level, for transactions on lists, registers or both. If
+   * the last reads miss committed writes and the level allows that, the verdict has a note.
    */
   public static Checker any(Isolation level) {
     var words = words("r", "w", APPEND);
@@ -101,7 +101,10 @@ public final class IsolationCheckers {
     return Checker.compose(parts);
   }
 
-  /** The name of a checker with a level, as a run stores it: {@code list-append-read-committed}. */
+  /**
+   * Returns the name under which a run stores a checker with a level, such as {@code
+   * list-append-read-committed}. Strict serializability adds no suffix.
+   */
   public static String name(String checker, Isolation level) {
     return level == Isolation.STRICT_SERIALIZABLE ? checker : checker + "-" + level.word();
   }

@@ -8,29 +8,32 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which levels of isolation the transactions of a history keep, and which they break, by {@link
- * Isolation#word}. A verdict carries them among its {@link Verdict#stats}.
+ * The isolation levels that a history satisfies and violates, named by {@link Isolation#word}. A
+ * verdict carries them in its {@link Verdict#stats}.
  *
- * @param strongest those kept that no other kept one includes
- * @param weakest those broken that include no other broken one
+ * @param strongest the satisfied levels that no other satisfied level implies
+ * @param weakest the violated levels that imply no other violated level
  */
 public record KeptLevels(List<String> strongest, List<String> weakest) {
   private static final String KEEPS = "keeps";
   private static final String BREAKS = "breaks";
 
-  /** Copies its parts. */
+  /** Creates an instance with immutable copies of the lists. */
   public KeptLevels {
     strongest = List.copyOf(strongest);
     weakest = List.copyOf(weakest);
   }
 
-  /** Notes them among the figures of a verdict. */
+  /** Adds these levels to the statistics of a verdict. */
   void addTo(Map<String, @Nullable Object> stats) {
     stats.put(KEEPS, strongest);
     stats.put(BREAKS, weakest);
   }
 
-  /** Those of a verdict, or of the first of its parts that has any. */
+  /**
+   * Returns the levels recorded in a verdict or in the first of its parts that has any, or empty if
+   * there are none.
+   */
   public static Optional<KeptLevels> in(Verdict verdict) {
     if (verdict.stats().get(KEEPS) instanceof List<?> keeps
         && verdict.stats().get(BREAKS) instanceof List<?> breaks) {

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What products promise by the names of their levels, as their manuals and published tests have it.
+ * Maps the isolation level names of database products to the guarantees that they actually give,
+ * according to their manuals and to published tests.
  */
 final class ProductLevels {
   private static final Map<String, Isolation> LEVELS = new LinkedHashMap<>();
@@ -17,14 +18,15 @@ final class ProductLevels {
     promise("postgresql", "read-committed", Isolation.READ_COMMITTED);
     promise("postgresql", "repeatable-read", Isolation.SNAPSHOT);
     promise("postgresql", "serializable", Isolation.SERIALIZABLE);
-    // Writes see what is committed now, reads do not: neither repeatable nor a snapshot.
+    // Writes see the latest committed data but reads do not, so this is neither repeatable read nor
+    // snapshot isolation.
     for (String product : List.of("mysql", "mariadb")) {
       promise(product, "read-uncommitted", Isolation.READ_UNCOMMITTED);
       promise(product, "read-committed", Isolation.READ_COMMITTED);
       promise(product, "repeatable-read", Isolation.READ_COMMITTED_ONLY);
       promise(product, "serializable", Isolation.SERIALIZABLE);
     }
-    // What Oracle calls serializable refuses no write skew.
+    // Oracle's serializable level allows write skew.
     promise("oracle", "read-committed", Isolation.READ_COMMITTED);
     promise("oracle", "serializable", Isolation.SNAPSHOT);
     promise("sql-server", "read-committed", Isolation.READ_COMMITTED_ONLY);
@@ -48,7 +50,9 @@ final class ProductLevels {
     LEVELS.put(product + "-" + name, level);
   }
 
-  /** The level of a product and its name for it, in kebab case. */
+  /**
+   * Returns the level for a product name and level name in kebab case, or empty if it is unknown.
+   */
   static Optional<Isolation> named(String name) {
     return Optional.ofNullable(LEVELS.get(name.replace("postgres-", "postgresql-")));
   }

@@ -33,26 +33,26 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stores with transactions promise: strict serializability, told by the fewest transactions
- * that break it; that every client is served, and every transaction decided, once the faults are
- * healed.
+ * Checkers for strict serializability. Each shows a violation with a minimal set of transactions.
+ * Each also checks that, after the final heal, every client is served and no transaction remains in
+ * doubt.
  *
- * <p>Each looks for a broken law first, since that names the anomaly and needs two or three
- * transactions to show it. If none is broken, the search has the last word: it finds an order of
- * all, or there is none.
+ * <p>A checker first tests simple invariants, because a violated invariant names the anomaly and
+ * needs only two or three transactions as a witness. If all invariants hold, a search for a serial
+ * order decides the verdict.
  */
 public final class TransactionCheckers {
 
   private static final String DOUBTS = "doubts";
 
-  /** Of a bank more steps seldom help: what a transfer did shows in sums alone. */
+  /** A larger budget rarely helps for a bank, because transfers are visible only in sums. */
   private static final long BANK_BUDGET_STEPS = 20_000;
 
   private TransactionCheckers() {}
 
   /**
-   * {@code bank}: accounts that are opened once, transfers between them, and reads of all ({@link
-   * Bank}).
+   * Returns {@code bank}, which checks accounts that are opened once, transfers between them, and
+   * reads of all accounts ({@link Bank}).
    */
   public static Checker bank() {
     return Durability.ofBank(strictBank());
@@ -63,9 +63,10 @@ public final class TransactionCheckers {
   }
 
   /**
-   * {@code multi-register}: {@code txn} reads and writes several registers at once, and no value is
-   * written twice to one ({@link TransactionStore}); {@code read} and {@code write} of one register
-   * each, which transactions do not touch, are judged apart ({@link RegisterStore}).
+   * Returns {@code multi-register}, which checks {@code txn} operations that read and write several
+   * registers ({@link TransactionStore}). No value may be written to the same register twice.
+   * Single {@code read} and {@code write} operations must use other registers, and are checked
+   * separately for linearizability ({@link RegisterStore}).
    */
   public static Checker registers() {
     return Durability.ofKeys(strictRegisters(), Isolation.STRICT_SERIALIZABLE);
@@ -80,14 +81,14 @@ public final class TransactionCheckers {
         judging(new RegisterStore().vocabulary(), TransactionCheckers::singleVerdict));
     parts.putAll(settled("txn"));
     var all = Checker.compose(parts);
-    // Some name a transaction by what it does, as Jepsen's long-fork does.
+    // Some histories name a transaction after what it does, as Jepsen's long-fork test does.
     var named = txn.besides(DOUBTS).renaming("read", "txn").renaming("write", "txn");
     return Checker.reading(all.vocabulary().or(named), all::judge);
   }
 
   /**
-   * {@code list-append}: {@code txn} appends to lists and reads them, and no element is appended
-   * twice to one ({@link TransactionStore}).
+   * Returns {@code list-append}, which checks {@code txn} operations that append to and read lists
+   * ({@link TransactionStore}). No element may be appended to the same list twice.
    */
   public static Checker appends() {
     return Durability.ofKeys(strictAppends(), Isolation.STRICT_SERIALIZABLE);
@@ -119,7 +120,7 @@ public final class TransactionCheckers {
     return parts;
   }
 
-  /** What reads of all accounts show, whatever order they had. */
+  /** Checks the total and the balances in each read of all accounts, regardless of order. */
   static Verdict totals(History history, boolean allowsStaleReads) {
     var ledger = new Ledger(history);
     return ledger
@@ -130,7 +131,7 @@ public final class TransactionCheckers {
                     ? BankLaws.allowingStaleReads(history, ledger, total)
                     : new BankLaws(history, ledger, total))
         .map(laws -> Verdict.of(laws.brokenAtAnyTime()))
-        .orElseGet(() -> Verdict.unknown("nobody can tell what the accounts held at first"));
+        .orElseGet(() -> Verdict.unknown("the initial total of the accounts is unknown"));
   }
 
   private static Verdict bankVerdict(History history) {
@@ -140,7 +141,7 @@ public final class TransactionCheckers {
       return Verdict.unknown(
           ledger.isOpened()
               ? "the accounts were not always opened with the same total"
-              : "the accounts were never opened, and nobody read them all");
+              : "the accounts were never opened, and no read returned all of them");
     }
     var laws = new BankLaws(history, ledger, total.get());
     List<Anomaly> broken = laws.broken();
@@ -164,25 +165,28 @@ public final class TransactionCheckers {
   }
 
   private static String totalsAlone(Ledger ledger) {
-    return "No account was ever opened, so only totals were judged: %d reads of all found the same."
+    return ("The accounts were never opened, so only totals were checked: %d reads had the same"
+            + " total.")
         .formatted(ledger.reads().size());
   }
 
   /**
-   * What a bank promises first, the laws say, and they hold; whether there is one order of all,
-   * nobody knows, and the verdict tells.
+   * Returns a valid verdict for a bank whose invariants hold but whose search was undecided. The
+   * reason states that serializability is undecided.
    */
   private static Verdict lawful(Verdict undecided, Ledger ledger) {
     var stats = new LinkedHashMap<String, @Nullable Object>(undecided.stats());
     stats.put("undecided", undecided.reason());
     String reason =
-        "%d reads of all accounts found the total; whether all have one order is undecided"
+        ("%d reads of all accounts had the correct total; serializability is undecided")
             .formatted(ledger.reads().size());
     return new Verdict(
         Validity.VALID, List.of(), reason, undecided.evidence(), stats, undecided.parts());
   }
 
-  /** An order in which what the reads tell holds, if one is found soon. */
+  /**
+   * Returns a valid verdict if guessing the indeterminate outcomes quickly yields a serial order.
+   */
   private static Optional<Verdict> guessed(History history, Snapshots reads) {
     var certainty = new Certainty(history);
     return Optional.of(certainty)
@@ -191,7 +195,7 @@ public final class TransactionCheckers {
         .filter(verdict -> verdict.validity() == Validity.VALID);
   }
 
-  /** Where there are none, the transactions are all there is to judge. */
+  /** Checks the operations on single registers, or skips the check if there are none. */
   private static Verdict singleVerdict(History history) {
     var model = new RegisterStore();
     return history.clientOps().anyMatch(op -> model.knows(op.f()))
@@ -213,22 +217,23 @@ public final class TransactionCheckers {
     return txnVerdict(history, txns, lists.twice(), laws);
   }
 
-  /** Looks for what is broken. */
+  /** A check of simple invariants. */
   private interface Laws {
     List<Anomaly> broken();
   }
 
-  /** The laws tell first what they can; then an order is sought. */
+  /** Checks the simple invariants first, and then searches for a serial order. */
   private static Verdict txnVerdict(
       History history, List<Txn> txns, Optional<Version> twice, Laws laws) {
     Optional<Txn> malformed = txns.stream().filter(Txn::isOk).filter(Txn::isMalformed).findFirst();
     if (malformed.isPresent()) {
-      String because = "the answer has other steps than the transaction";
+      String because = "the steps in the response differ from the steps in the request";
       return Verdict.of(List.of(Witness.of(history, "malformed-answer", because, malformed.get())));
     }
     if (twice.isPresent()) {
       return Verdict.unknown(
-          "%s was written twice to %s, so nobody can tell who was read: write each value once"
+          ("%s was written to %s twice, so the writer of a read is ambiguous: write each value only"
+                  + " once")
               .formatted(twice.get().value(), twice.get().key()));
     }
     // The laws take nil for the initial value; the isolation checker reports if that is ambiguous.

@@ -1,4 +1,7 @@
-/** Judges of transactions: what a bank, a store of registers and lists that append promise. */
+/**
+ * Checkers for transactions on bank accounts, registers and lists: isolation levels, durability,
+ * and the resolution of in-doubt transactions.
+ */
 @NullMarked
 package dev.ordeal.checkers.transactions;
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param unseen how many indeterminate dequeues may have removed a job for good
  */
 public record Backlog(Guarantee guarantee, BitSet outstanding, long unseen) {
-  /** A week of the workload's jobs. */
+  /** The highest job number that is tracked. The workload needs about a week to reach it. */
   private static final long MOST_JOBS = 1L << 26;
 
   /** When a job stops being outstanding. */

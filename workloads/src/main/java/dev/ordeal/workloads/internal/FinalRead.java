@@ -7,20 +7,24 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One read of the final phase, and the responses that end its polling.
+ * One read of the final phase, and the condition that ends its polling.
  *
- * <p>The checker decides the verdict, not {@code isSettled}. So that must be false whenever the
- * checker would report the responses, and may be false more often, which only costs time.
+ * <p>The checker decides the verdict, not {@code isSettled}. The predicate must therefore be false
+ * whenever the checker would report a violation. It may be false more often, which only costs time.
  *
  * @param op the read
  * @param isSettled whether the latest successful responses, one per node, show a complete state
  */
 public record FinalRead(Op op, Predicate<List<Op>> isSettled) {
 
-  /** Throws {@code IllegalArgumentException} if the op is not an invocation. */
+  /**
+   * Creates a final read.
+   *
+   * @throws IllegalArgumentException if {@code op} is not an invocation
+   */
   public FinalRead {
     if (op.type() != Op.Type.INVOKE) {
-      throw new IllegalArgumentException("a read must be made with Op.invoke, but was " + op);
+      throw new IllegalArgumentException("a read must be created with Op.invoke, but was " + op);
     }
   }
 

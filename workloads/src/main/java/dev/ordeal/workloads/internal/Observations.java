@@ -11,10 +11,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each node has returned for each final read so far, and which reads are due. Immutable.
+ * The responses of each node to each final read so far, and the reads that are due. Instances are
+ * immutable.
  *
- * <p>A node has <em>confirmed</em> a read when the read is settled, and the node has returned a
- * response a whole stability period after it settled and after the node's first response.
+ * <p>A node has <em>confirmed</em> a read when the read is settled, and the node has responded
+ * again a whole stability period after both the time at which the read settled and the node's first
+ * response.
  */
 final class Observations {
   private static final long NEVER = Long.MIN_VALUE;

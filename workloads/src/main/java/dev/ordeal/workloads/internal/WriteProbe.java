@@ -14,15 +14,17 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Shows that a system accepts writes again, which final reads cannot. It runs after them, and only
- * if some node's writes were still failing when the load ended.
+ * A generator that verifies that the system accepts writes again, which the final reads cannot
+ * show. It runs after those reads, and only if writes to some node were still failing when the load
+ * ended.
  *
- * <p>It repeats a write on every node until one node has succeeded, and until each node that once
- * accepted writes has succeeded or has rejected one. A standby may reject all writes, but a node
- * that accepted them side by side with others must succeed.
+ * <p>It retries a write on every node until one has succeeded, and until each node that accepted
+ * writes earlier has accepted or rejected one. A standby may reject all writes, but a node that
+ * accepted writes concurrently with other nodes must accept one.
  *
- * @param write returns a write for a number that no other operation has
- * @param waiting the nodes that once accepted writes and have not yet succeeded or rejected one
+ * @param write returns a write for a number that no other operation uses
+ * @param waiting the nodes that accepted writes earlier and have not yet accepted or rejected a
+ *     probe
  * @param active the nodes at which a rejection does not end the probe
  * @param notBefore when each node may be tried next; {@link Long#MAX_VALUE} while it is busy
  */
@@ -35,7 +37,7 @@ public record WriteProbe(
     Set<Integer> active,
     Map<Integer, Long> notBefore)
     implements Generator {
-  /** Beyond the numbers of the load, and still an {@code int} for systems that store one. */
+  /** Greater than the numbers that the load uses, but within the range of an {@code int}. */
   private static final long FIRST_NUMBER = 2_000_000_000L;
 
   /** Returns a final generator that performs the final reads, and then probes if necessary. */

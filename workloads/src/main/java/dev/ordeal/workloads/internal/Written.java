@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The updates before the final phase, by key: what a complete final read must show. */
+/**
+ * The updates before the final phase, by key. They determine what a complete final read must
+ * return.
+ */
 public final class Written {
   /** The key of a workload that has only one object. */
   public static final Object ONLY = "";

@@ -5,9 +5,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Where connections come from.
+ * A source of JDBC connections.
  *
- * @param isPool whether a connection goes back after each operation
+ * @param isPool whether a connection is returned to the pool after each operation
  */
 record ConnectionSource(Opener opener, boolean isPool) {
 

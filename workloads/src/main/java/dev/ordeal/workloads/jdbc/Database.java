@@ -12,29 +12,31 @@ import java.util.Properties;
 import javax.sql.DataSource;
 
 /**
- * Clients of a database over JDBC. They know what {@link dev.ordeal.workloads.Appends}, {@link
- * dev.ordeal.workloads.Registers} and {@link dev.ordeal.workloads.Bank} ask for, and make the table
- * for it, {@code ordeal_...}, a new one for each run. Immutable.
+ * A connector for JDBC databases. Its clients implement the operations of {@link
+ * dev.ordeal.workloads.Appends}, {@link dev.ordeal.workloads.Registers} and {@link
+ * dev.ordeal.workloads.Bank}, and create a new table named {@code ordeal_...} for each run.
+ * Instances are immutable.
  *
  * <pre>{@code
  * Appends.of(Database.at("jdbc:postgresql://{node}/postgres?user=postgres")).strictlySerializable()
  * }</pre>
  *
- * <p>Each operation is one transaction. What fails before the commit is sent did not happen. Of a
- * commit that fails, the SQLState tells: of class 40 it was rolled back, but for 40003; anything
- * else, such as a lost connection (08), a server that shuts down (57P01) or a time-out, leaves
- * nobody knowing, unless the transaction only read. Each process has a connection of its own, and a
- * new one after a fault.
+ * <p>Each operation is one transaction. A failure before the commit is sent is recorded as {@code
+ * fail}. If the commit fails, its SQLState decides. Class 40 (except 40003) and other definite
+ * rejections, such as a constraint violation, are recorded as {@code fail}. Anything else, such as
+ * a lost connection (08), a server shutdown (57P01) or a timeout, is indeterminate ({@code info}),
+ * unless the transaction was read-only. Each process has its own connection, and opens a new one if
+ * that breaks.
  */
 public final class Database implements RunConnector {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** Stands for the host and port of the node that a process talks to. */
+  /** The placeholder for the host and port of a client's node. */
   private static final String NODE = "{node}";
 
   private final JdbcSettings settings;
 
-  /** For whoever opens clients without a trial that says that a run begins. */
+  /** Used when clients are opened outside a trial, so that {@link #forRun} is never called. */
   private final Client.Connector standing;
 
   private Database(JdbcSettings settings) {
@@ -43,16 +45,21 @@ public final class Database implements RunConnector {
   }
 
   /**
-   * The database at a JDBC URL, in which {@code {node}} stands for the host and port of a node:
-   * serializable transactions, each of which has 2 s.
+   * Returns a connector for the database at a JDBC URL. In the URL, the placeholder {@code {node}}
+   * stands for the host and port of the client's node. By default, transactions are serializable
+   * and time out after 2 seconds.
    *
-   * @throws IllegalArgumentException if there is no driver for it
+   * @throws IllegalArgumentException if no JDBC driver accepts the URL
    */
   public static Database at(String url) {
     return at(url, new Properties());
   }
 
-  /** The same for a user with a password. */
+  /**
+   * Returns a connector like {@link #at(String)} that logs in with a user name and a password.
+   *
+   * @throws IllegalArgumentException if no JDBC driver accepts the URL
+   */
   public static Database at(String url, String user, String password) {
     var properties = new Properties();
     properties.setProperty("user", user);
@@ -67,7 +74,10 @@ public final class Database implements RunConnector {
             node -> DriverManager.getConnection(at(node, url), properties), false));
   }
 
-  /** The database of a pool, which lends a connection for each operation. */
+  /**
+   * Returns a connector that borrows a connection from the given pool for each operation. By
+   * default, transactions are serializable and time out after 2 seconds.
+   */
   public static Database of(DataSource pool) {
     return of(new ConnectionSource(node -> pool.getConnection(), true));
   }
@@ -89,58 +99,70 @@ public final class Database implements RunConnector {
       var unused = DriverManager.getDriver(url.replace(NODE, "localhost:1"));
     } catch (SQLException none) {
       throw new IllegalArgumentException(
-          "no JDBC driver takes " + url + ": add that of your database to the test dependencies",
+          "no JDBC driver accepts " + url + ": add your database's driver to the test dependencies",
           none);
     }
   }
 
-  /** At this isolation level: {@link Connection#TRANSACTION_REPEATABLE_READ}, for example. */
+  /**
+   * Returns a copy that uses the given JDBC isolation level, such as {@link
+   * Connection#TRANSACTION_REPEATABLE_READ}. The default is {@link
+   * Connection#TRANSACTION_SERIALIZABLE}.
+   */
   public Database isolation(int level) {
     return new Database(settings.withIsolation(level));
   }
 
   /**
-   * Returns a copy with this timeout for a whole operation, from getting a connection to the
-   * commit. The default is 2 s. After it the operation completes, and its connection is aborted.
+   * Returns a copy with the given timeout for a whole operation, from obtaining a connection to the
+   * commit. The default is 2 seconds. When an operation times out, its connection is aborted.
    */
   public Database timeout(Duration timeout) {
     return new Database(settings.withTimeout(timeout));
   }
 
-  /** Writes rows like this; unless said, as the name of the database tells. */
+  /**
+   * Returns a copy that uses the given SQL dialect. By default, the dialect is chosen by the
+   * product name that the driver reports.
+   */
   public Database dialect(Dialect dialect) {
     return new Database(settings.withDialect(dialect));
   }
 
-  /** Locks what it reads: {@code select .. for update}. */
+  /**
+   * Returns a copy that reads with {@code select ... for update}. By default, it uses a plain
+   * select.
+   */
   public Database lockingReads() {
     return new Database(settings.locking());
   }
 
   /**
-   * Inserts rows, empty, long before a transaction needs them: so none ever looks for a row that is
-   * not there.
+   * Returns a copy that inserts empty rows in advance, so that no transaction looks for a row that
+   * does not exist. By default, the first write of a key inserts its row.
    */
   public Database rowsFirst() {
     return new Database(settings.filled());
   }
 
   /**
-   * Waits so long between two steps of a transaction, as an application does that reckons or asks
-   * others meanwhile: so transactions are under way together however fast the database is.
+   * Returns a copy that pauses between the steps of a transaction, to simulate an application's
+   * think time. This makes transactions overlap however fast the database is. The default is no
+   * pause.
    */
   public Database thinking(Duration pause) {
     return new Database(settings.thinking(pause));
   }
 
-  /** Carries out {@code f} with this transaction. */
+  /** Returns a copy that performs operations named {@code f} with the given transaction. */
   public Database on(String f, Transaction transaction) {
     return new Database(settings.with(f, new Work(transaction, false)));
   }
 
   /**
-   * Carries out {@code f} with this one statement, which commits itself: if it fails, only what the
-   * database says that it refused did not happen.
+   * Returns a copy that performs operations named {@code f} with a single statement in autocommit
+   * mode. If the statement throws, the operation is indeterminate unless the SQLState is a definite
+   * rejection.
    */
   public Database onStatement(String f, Transaction statement) {
     return new Database(settings.with(f, new Work(statement, true)));

@@ -1,24 +1,25 @@
 package dev.ordeal.workloads.jdbc;
 
 /**
- * How a database writes a row that may not be there yet. {@code {table}} stands for a table with
- * the columns {@code k}, its key, and {@code v}, a text; {@code {key}} and {@code {value}} for what
- * is to be written. Where a statement changes no row, a plain insert follows.
+ * The SQL with which a database writes a row that may not exist yet. The placeholder {@code
+ * {table}} stands for a table with a key column {@code k} and a text column {@code v}. The
+ * placeholders {@code {key}} and {@code {value}} stand for the data to write. If a statement
+ * changes no row, a plain insert follows.
  *
- * @param text the type of a text of some thousand characters
- * @param write sets the text of a row
- * @param append adds to the text of a row
+ * @param text the column type for a text of several thousand characters
+ * @param write the statement that sets the text of a row
+ * @param append the statement that appends to the text of a row
  */
 public record Dialect(String text, String write, String append) {
 
-  /** Any database that follows the SQL standard: updates, and inserts if there was no row. */
+  /** Standard SQL: an update, followed by an insert if the row did not exist. */
   public static final Dialect STANDARD =
       new Dialect(
           "varchar(16000)",
           "update {table} set v = {value} where k = {key}",
           "update {table} set v = v || {value} where k = {key}");
 
-  /** PostgreSQL, and what speaks like it. */
+  /** PostgreSQL and compatible databases. */
   public static final Dialect POSTGRESQL =
       new Dialect(
           "text",
@@ -44,7 +45,7 @@ public record Dialect(String text, String write, String append) {
       new Dialect(
           "varchar(max)", STANDARD.write, "update {table} set v = v + {value} where k = {key}");
 
-  /** The one of a database by the name that its driver tells. */
+  /** Returns the dialect for the product name that a driver reports. */
   static Dialect of(String product) {
     return switch (product) {
       case "PostgreSQL" -> POSTGRESQL;

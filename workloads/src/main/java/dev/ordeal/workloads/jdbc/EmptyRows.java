@@ -11,17 +11,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Inserts empty rows before a transaction needs them, in transactions of their own: those of keys
- * that end in a number by the hundred, of which one is always ahead.
+ * Inserts empty rows, in separate transactions, before a workload transaction needs them. Keys that
+ * end in a number are inserted in blocks of 100, always one block ahead.
  */
 final class EmptyRows {
   private static final int HUNDRED = 100;
   private static final Pattern NUMBERED = Pattern.compile("(\\D*)(\\d{1,9})");
 
-  /** The class of states of which "there is such a row" is one. */
+  /** The SQLState class of constraint violations, which include duplicate keys. */
   private static final String DUPLICATE = "23";
 
-  /** Some rows with one name and a number, or one without. */
+  /** A block of 100 numbered keys with a common prefix, or a single key without a number. */
   private record Block(String name, int hundred) {
     private static final int NONE = -1;
 
@@ -43,7 +43,7 @@ final class EmptyRows {
 
   private final Set<Block> done = new HashSet<>();
 
-  /** The rows of these keys are there when it returns. */
+  /** Ensures that the rows of the given keys exist. */
   synchronized void fill(Connection connection, Table rows, Stream<String> keys)
       throws SQLException {
     for (Block block : keys.flatMap(Block::of).distinct().toList()) {
@@ -63,7 +63,7 @@ final class EmptyRows {
       connection.commit();
     } catch (SQLException failure) {
       connection.rollback();
-      // They are there already if nobody was told how the commit before ended.
+      // The rows already exist if an earlier indeterminate commit succeeded.
       if (!String.valueOf(failure.getSQLState()).startsWith(DUPLICATE)) {
         throw failure;
       }

@@ -9,15 +9,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a database is used.
+ * The settings of a {@link Database}.
  *
- * @param isolation a constant of {@link Connection}
- * @param timeout how long an operation may take
- * @param dialect unless the database tells it
- * @param isLocking whether what a transaction reads is locked
- * @param isFilled whether a row is there before a transaction needs it
- * @param thinking how long a transaction waits before each step but the first
- * @param own what the user's own operations do, by their f
+ * @param isolation an isolation constant of {@link Connection}
+ * @param timeout the timeout of one operation
+ * @param dialect the SQL dialect, or null to detect it
+ * @param isLocking whether reads lock their rows
+ * @param isFilled whether rows are inserted before a transaction needs them
+ * @param thinking the pause between the steps of a transaction
+ * @param own the user-defined operations, by function name
  */
 record JdbcSettings(
     ConnectionSource source,
@@ -67,7 +67,7 @@ record JdbcSettings(
         source, isolation, timeout, dialect, isLocking, isFilled, thinking, Map.copyOf(more));
   }
 
-  /** Opens clients that share a new table. */
+  /** Returns a connector whose clients share a new table. */
   Client.Connector connector() {
     var rows = new Rows(dialect, isLocking, isFilled, thinking);
     var works = new HashMap<String, Work>();

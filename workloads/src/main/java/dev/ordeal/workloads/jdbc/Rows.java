@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What workloads ask of a database, done on the rows of a table that each run has of its own. A
- * number is its digits; a list is its elements, each with a blank behind.
+ * Implements the operations of the transactional workloads on a table that belongs to one run. A
+ * number is stored as its digits, and a list as its elements, each followed by a space.
  */
 final class Rows implements Transaction {
   private static final Wording WORDS = TransactionClient.wording();
 
-  /** The operations that it knows. */
+  /** The supported function names. */
   static final Set<String> FS = Set.of("txn", "read", "write", "open", "transfer", "doubts");
 
   private final @Nullable EmptyRows emptyRows;
@@ -38,12 +38,12 @@ final class Rows implements Transaction {
   private @Nullable Table table;
 
   /**
-   * Rows of a new table.
+   * Prepares a new table.
    *
-   * @param said the dialect, unless the database tells it
-   * @param isLocking whether what is read is locked
-   * @param isFilled whether a row is there before a transaction needs it
-   * @param thinking how long to wait between two steps
+   * @param said the SQL dialect, or null to detect it
+   * @param isLocking whether reads lock their rows
+   * @param isFilled whether rows are inserted before a transaction needs them
+   * @param thinking the pause between the steps of a transaction
    */
   Rows(@Nullable Dialect said, boolean isLocking, boolean isFilled, Duration thinking) {
     this.said = said;
@@ -95,11 +95,13 @@ final class Rows implements Transaction {
         case "add" -> {
           long sum = rows.read(connection, key).map(Long::valueOf).orElse(0L) + (Long) value;
           if (sum < 0) {
-            return op.fail("too little on " + key);
+            return op.fail("insufficient balance in " + key);
           }
           rows.write(connection, key, String.valueOf(sum));
         }
-        default -> throw new IllegalArgumentException("a database does not know how to " + step);
+        default ->
+            throw new IllegalArgumentException(
+                "a step must be r, w, append or add, but was " + step);
       }
       done.add(Arrays.asList(step.get(0), key, value));
     }
@@ -123,7 +125,10 @@ final class Rows implements Transaction {
         : Long.valueOf(text);
   }
 
-  /** The first who needs the table makes it; if nobody knows whether it is there, another one. */
+  /**
+   * Creates the table on first use. If the creation is indeterminate, the next call uses a new
+   * name.
+   */
   private synchronized Table table(Connection connection) throws SQLException {
     if (table == null) {
       Dialect dialect =

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class Session implements Client {
   private static final ExecutorService THREADS = Executors.newCachedThreadPool(Session::daemon);
 
-  /** What carries out an operation, and whether its only statement commits itself. */
+  /** The implementation of an operation, and whether it is a single autocommit statement. */
   record Work(Transaction transaction, boolean isAutocommit) {}
 
   private final Node node;

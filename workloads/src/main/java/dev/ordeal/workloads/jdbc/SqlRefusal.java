@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the SQLState of an exception says of a transaction that was being committed.
+ * Classifies the SQLState of an exception that a commit threw.
  *
- * <p>The classes are those of the SQL standard as PostgreSQL lists them (its documentation,
- * appendix A, "PostgreSQL Error Codes"). By them a server says that it refused: of class 40 it
- * rolled the transaction back; of the others, a constraint or a value did not hold, or the
- * statement made no sense. But 40003 is {@code statement_completion_unknown}. Anything else, be it
- * a lost connection (08), a server that shuts down (57P01) or a time-out, can come after the commit
- * as well as before.
+ * <p>The classes are those of the SQL standard, as listed in appendix A, "PostgreSQL Error Codes",
+ * of the PostgreSQL documentation. Class 40 means that the server rolled the transaction back,
+ * except for 40003, which is {@code statement_completion_unknown}. The other definite classes mean
+ * that a constraint was violated, or that a value or the statement was invalid. Anything else, such
+ * as a lost connection (08), a server shutdown (57P01) or a timeout, can occur before or after the
+ * commit takes effect.
  */
 final class SqlRefusal {
   private static final Set<String> CLASSES = Set.of("0A", "21", "22", "23", "40", "42", "44");
@@ -33,7 +33,7 @@ final class SqlRefusal {
 
   private SqlRefusal() {}
 
-  /** Whether the server says that it did not do it. */
+  /** Returns whether the server definitely rejected the transaction. */
   static boolean isCertain(SQLException failure) {
     String state = failure.getSQLState();
     return state != null

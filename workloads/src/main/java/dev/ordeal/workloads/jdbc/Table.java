@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The rows of one run. What the statements do is up to the transaction that they are in.
+ * The table of one run. Its statements run in the caller's transaction.
  *
- * @param lock what a select ends with, to keep others from what it read
+ * @param lock the locking clause that is appended to each select; may be empty
  */
 record Table(String name, Dialect dialect, String lock) {
   private static final int KEY_LENGTH = 100;
@@ -26,7 +26,7 @@ record Table(String name, Dialect dialect, String lock) {
     }
   }
 
-  /** The text of a row, unless there is none or it is empty. */
+  /** Returns the text of a row, or empty if the row is missing or its text is empty. */
   Optional<String> read(Connection connection, String key) throws SQLException {
     try (PreparedStatement select =
         connection.prepareStatement("select v from " + name + " where k = ?" + lock)) {

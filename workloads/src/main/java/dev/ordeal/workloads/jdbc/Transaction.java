@@ -4,17 +4,24 @@ import dev.ordeal.history.Op;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** What one operation does in a transaction, which is begun before and committed after it. */
+/**
+ * The body of the transaction that performs one operation. The client begins the transaction before
+ * it calls the body, and commits it afterwards.
+ */
 @FunctionalInterface
 public interface Transaction {
 
   /**
-   * Does it, and answers how the operation ends if the commit succeeds: {@code op.ok(..)}. What is
-   * answered {@code op.fail(..)} is rolled back, and so is what throws.
+   * Performs the operation on the given connection. Return {@code op.ok(..)} to commit; that is the
+   * result if the commit succeeds. If this method returns {@code op.fail(..)} or throws, the
+   * transaction is rolled back.
    */
   Op run(Connection connection, Op op) throws SQLException;
 
-  /** Whether this operation only reads: then it certainly did nothing, however it ended. */
+  /**
+   * Returns whether the operation is read-only. An error in a read-only operation is recorded as
+   * {@code fail}, never as indeterminate. The default is false.
+   */
   default boolean changesNothing(Op op) {
     return false;
   }

@@ -1,4 +1,4 @@
-/** Databases over JDBC: a transaction as an operation, and ready clients for workloads. */
+/** JDBC clients for the transactional workloads and for user-defined transactions. */
 @NullMarked
 package dev.ordeal.workloads.jdbc;
 

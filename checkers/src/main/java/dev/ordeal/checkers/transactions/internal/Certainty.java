@@ -15,12 +15,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history in which nobody wonders any more about operations that nobody saw end: some are left
- * out, and some happened before somebody saw what they did.
+ * A rewritten history in which indeterminate operations are resolved: some are omitted, and the
+ * others complete before the read that observed them.
  *
- * <p>A search has to try each operation that may happen at any later time, or never, at each of
- * these times. What somebody saw the effect of has happened when that reader ended; what nobody saw
- * any effect of need not have happened. It has an order if and only if the original has one.
+ * <p>This speeds up the search, which would otherwise have to try each indeterminate operation at
+ * every later point. An operation whose effect was observed had taken effect when that reader
+ * completed. An operation whose effect was never observed need not have happened. The rewritten
+ * history has a valid order if and only if the original has one.
  */
 public final class Certainty {
   private final History original;
@@ -28,10 +29,10 @@ public final class Certainty {
   private final Map<Integer, List<Op>> byDeadline = new HashMap<>();
 
   /**
-   * What is known of an operation that nobody saw end.
+   * The resolution of an indeterminate operation.
    *
-   * @param deadline the completion of who saw its effect; -1 if it is left out
-   * @param value what of it has an effect, as its input and its answer
+   * @param deadline the position of the completion that observed its effect; -1 if it is omitted
+   * @param value the part of it that took effect, used as both its input and its result
    */
   private record Certain(int deadline, @Nullable Object value) {}
 
@@ -39,12 +40,14 @@ public final class Certainty {
     this.original = original;
   }
 
-  /** It need not have happened. */
+  /** Omits an operation that need not have taken effect. */
   public void leaveOut(Op invocation) {
     certain.put(invocation.index(), new Certain(-1, null));
   }
 
-  /** It has happened when this completion comes, and only this part of it has an effect. */
+  /**
+   * Records that {@code effect} of an operation took place before the position {@code deadline}.
+   */
   public void happened(Op invocation, int deadline, @Nullable Object effect) {
     certain.put(invocation.index(), new Certain(deadline, effect));
     byDeadline
@@ -52,7 +55,7 @@ public final class Certainty {
         .add(invocation.withValue(effect));
   }
 
-  /** A checker's verdict on it, told of the original. */
+  /** Checks the rewritten history, and returns the verdict with the positions of the original. */
   public Verdict judge(Checker checker) {
     var ops = new ArrayList<Op>();
     var places = new ArrayList<Integer>();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The faults of a history in which a node lost its memory or its disk. */
 public final class Crashes {
-  /** In the order in which they were applied. */
+  /** The crashes, in the order in which they were injected. */
   private final List<AppliedFault> faults;
 
   /** Selects the crashes from the fault timeline of a history. */

@@ -12,17 +12,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction of a history, with the values that its reads answered if somebody saw them.
+ * A transaction in a history, with the results of its reads if it succeeded.
  *
- * @param operation the invocation and how it ended
- * @param steps as they were answered, if it is ok; else as they were asked for
+ * @param operation the invocation and its completion
+ * @param steps the steps of the response if it succeeded; otherwise those of the request
  */
 public record Txn(Operation operation, List<Step> steps) {
   private static final String F = "txn";
   private static final int STEP_LENGTH = 3;
   private static final Set<String> WRITES = Set.of("w", "write", "put", "set", "append");
 
-  /** The transactions of a history, in the order of their invocations. */
+  /** Returns the transactions of a history, in invocation order. */
   public static List<Txn> of(History history) {
     return history.operations().filter(any -> any.f().equals(F)).map(Txn::of).toList();
   }
@@ -31,14 +31,14 @@ public record Txn(Operation operation, List<Step> steps) {
    * One step of a transaction.
    *
    * @param f {@code r}, {@code w} or {@code append}
-   * @param value what was read, is written, or is appended
+   * @param value the value that is read, written or appended
    */
   public record Step(String f, Object key, @Nullable Object value) {
     public boolean isRead() {
       return f.equals("r");
     }
 
-    /** What is written where. */
+    /** Returns the key and the value of this step. */
     public Version version() {
       return new Version(key, value);
     }
@@ -80,7 +80,7 @@ public record Txn(Operation operation, List<Step> steps) {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "a transaction is a list of [f key value], not "
+                        "a transaction must be a list of [f key value], but was "
                             + operation.invoke().value()));
     var answered =
         operation.outcome() == Type.OK
@@ -106,7 +106,7 @@ public record Txn(Operation operation, List<Step> steps) {
     return Optional.of(steps);
   }
 
-  /** Whether it was answered with other steps than were asked for. */
+  /** Returns whether the steps of the response differ from those of the request. */
   public boolean isMalformed() {
     var asked = steps(operation.invoke().value()).orElseThrow();
     if (asked.size() != steps.size()) {
@@ -128,7 +128,10 @@ public record Txn(Operation operation, List<Step> steps) {
     return operation.outcome() == Type.FAIL;
   }
 
-  /** Whether it had ended before the other began: endpoints that touch are concurrent. */
+  /**
+   * Returns whether this transaction was acknowledged before the other began. Transactions of
+   * different processes whose endpoints have equal times are concurrent.
+   */
   public boolean precedes(Txn other) {
     return isOk() && precede(operation, other.operation);
   }
@@ -146,12 +149,12 @@ public record Txn(Operation operation, List<Step> steps) {
     return operation.invoke().time();
   }
 
-  /** When somebody learned that it was ok. */
+  /** Returns the completion time. */
   public long end() {
     return operation.completion().orElseThrow().time();
   }
 
-  /** The process and what it asked for, as a sentence begins. */
+  /** Returns the name of the process for messages, such as {@code p3}. */
   public String who() {
     return "p" + operation.process();
   }

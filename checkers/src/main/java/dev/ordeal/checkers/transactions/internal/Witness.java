@@ -12,18 +12,18 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Operations that prove something, shown with what the nemesis did to the first of them. */
+/** Builds anomalies whose witness includes the faults around its first operation. */
 public final class Witness {
   private static final int SHOWN_FAULTS = 2;
 
   private Witness() {}
 
-  /** The anomaly that these transactions show. */
+  /** Returns an anomaly with these transactions as its witness. */
   public static Anomaly of(History history, String name, String because, Txn... txns) {
     return of(history, name, because, Stream.of(txns).map(Txn::operation).toList());
   }
 
-  /** The anomaly that the operations show which begin at these positions. */
+  /** Returns an anomaly with the operations invoked at these positions as its witness. */
   public static Anomaly of(History history, String name, String because, IntStream invocations) {
     return of(
         history,
@@ -35,7 +35,7 @@ public final class Witness {
             .toList());
   }
 
-  /** The anomaly that these operations show; the faults are those around the first one. */
+  /** Returns an anomaly with these operations, and the faults around the first, as its witness. */
   public static Anomaly of(
       History history, String name, String because, List<Operation> operations) {
     var shown = new TreeSet<Op>(Comparator.comparing(Op::index));
@@ -48,7 +48,7 @@ public final class Witness {
     return new Anomaly(name, because, List.copyOf(shown), List.of(), breaks);
   }
 
-  /** The first that were done while it was open; if none was, the last that was done before. */
+  /** Returns the first faults during an operation or, if there are none, the last one before it. */
   private static List<Op> faults(History history, Operation operation) {
     var faults = new ArrayList<Op>();
     int begin = operation.invoke().index();

@@ -1,4 +1,7 @@
-/** What the checkers of transactions share, a folder for each kind of object; not API. */
+/**
+ * The implementation of the transaction checkers, with a subpackage for each kind of object. Not
+ * part of the public API.
+ */
 @NullMarked
 package dev.ordeal.checkers.transactions.internal;
 

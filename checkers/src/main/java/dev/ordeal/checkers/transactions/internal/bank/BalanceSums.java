@@ -5,8 +5,8 @@ import dev.ordeal.checkers.transactions.internal.bank.Ledger.Transfer;
 import java.util.Map;
 
 /**
- * Balances of all accounts as one number, and what a transfer adds to it: see {@link Weights}.
- * Nothing is convicted on what fits by number.
+ * Hashes the balances of all accounts, and the effect of a transfer, to a weighted sum; see {@link
+ * Weights}. Equal sums alone never cause a violation to be reported.
  */
 final class BalanceSums {
 
@@ -24,12 +24,12 @@ final class BalanceSums {
     return debit(transfer) + credit(transfer);
   }
 
-  /** The half of a transfer that takes money away. */
+  /** Returns the effect of the debit half of a transfer. */
   static long debit(Transfer transfer) {
     return -transfer.amount() * Weights.of(transfer.from());
   }
 
-  /** The other half. */
+  /** Returns the effect of the credit half of a transfer. */
   static long credit(Transfer transfer) {
     return transfer.amount() * Weights.of(transfer.to());
   }

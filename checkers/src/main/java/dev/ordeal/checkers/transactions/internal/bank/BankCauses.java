@@ -4,12 +4,12 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.history.History;
 import java.util.Optional;
 
-/** Says which transfer is to blame for balances that cannot be, whoever found that they cannot. */
+/** Identifies the transfer that caused impossible balances, whichever algorithm detected them. */
 public final class BankCauses {
 
   private BankCauses() {}
 
-  /** The first law of a bank that a history breaks, with the operations that break it. */
+  /** Returns the first bank invariant that a history violates, with a witness. */
   public static Optional<Anomaly> of(History history) {
     var ledger = new Ledger(history);
     return ledger

@@ -86,7 +86,7 @@ public final class BankDurability {
     }
     if (wrong.isEmpty()) {
       String because =
-          "the accounts were opened, but the last read at %s (%s) finds none of them"
+          ("the accounts were opened, but the last read at %s (%s) returned none of them")
               .formatted(node(wrong), when(wrong));
       return verdict("lost-write", because, ledger.lastOpen(), wrong);
     }
@@ -102,7 +102,7 @@ public final class BankDurability {
     return lostInCrashes(wrong).orElseGet(() -> withOtherCause(wrong));
   }
 
-  /** The hypothesis counts only if it explains the final balances, too. */
+  /** Blames the transfers just before each crash, if losing them explains the final balances. */
   private Optional<Verdict> lostInCrashes(Read wrong) {
     List<Tail> tails = LostTails.of(ledger, ledger.repeatedOpening().orElseThrow(), crashes.all());
     var balances = new HashMap<>(wrong.balances());
@@ -113,8 +113,8 @@ public final class BankDurability {
     }
     Op crash = tails.get(0).crash();
     String because =
-        ("%d acknowledged %s lost: the final balances are explained without the last %d before"
-                + " %s%s, and not with them; the first is %s")
+        ("%d acknowledged %s lost: the final balances add up only without the last %d before %s%s;"
+                + " the first is %s")
             .formatted(
                 lost.size(),
                 lost.size() == 1 ? "transfer is" : "transfers are",
@@ -136,13 +136,13 @@ public final class BankDurability {
     }
     if (wrong.total() != total) {
       String because =
-          "the accounts hold %d in the end, and held %d when they were opened%s"
+          "the final total is %d, but the accounts were opened with %d%s"
               .formatted(wrong.total(), total, wrong.vanished());
       return verdict("wrong-total", because, ledger.lastOpen(), wrong);
     }
     String because =
-        ("the total is right, but no subset of the indeterminate transfers explains the last read"
-             + " at %s (%s): acknowledged transfers were lost, or some took effect that should not")
+        ("the total is correct, but no subset of the indeterminate transfers explains the last read"
+                + " at %s (%s): acknowledged transfers were lost, or others wrongly took effect")
             .formatted(node(wrong), when(wrong));
     return verdict("wrong-balances", because, ledger.lastOpen(), wrong);
   }

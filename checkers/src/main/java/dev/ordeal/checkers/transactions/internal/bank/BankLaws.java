@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The laws of a bank that one or two reads suffice to break: the total never changes, no account is
- * below zero, and in the end the balances are those that the transfers explain.
+ * Checks the bank invariants that one or two reads can violate: the total never changes, no balance
+ * is negative, and the transfers explain the final balances.
  */
 public final class BankLaws {
   private final History history;
@@ -26,12 +26,12 @@ public final class BankLaws {
   private final Optional<Snapshots> snapshots;
   private final List<Anomaly> found = new ArrayList<>();
 
-  /** Of accounts whose opening says a total. */
+  /** Prepares to check accounts that were opened with the given total. */
   public BankLaws(History history, Ledger ledger, long total) {
     this(history, ledger, total, ledger.reads());
   }
 
-  /** Returns the laws for a level at which a stale read may show the state before the opening. */
+  /** Returns the checks for a level at which a stale read may show the state before the opening. */
   public static BankLaws allowingStaleReads(History history, Ledger ledger, long total) {
     var reads = ledger.reads().stream().filter(read -> !read.isEmpty()).toList();
     return new BankLaws(history, ledger, total, reads);
@@ -59,17 +59,17 @@ public final class BankLaws {
     return reads.get(reads.size() - 1);
   }
 
-  /** What the balances in the end say of the transfers; empty if nobody read them in the quiet. */
+  /** Returns the reconciliation of the final balances; empty if no read followed all transfers. */
   public Optional<Reconciliation> reconciliation() {
     return reconciliation;
   }
 
-  /** What the reads say of the transfers; empty if it is unknown what the accounts began with. */
+  /** Returns the analysis of all reads; empty if the opening balances are unknown. */
   public Optional<Snapshots> snapshots() {
     return snapshots;
   }
 
-  /** What is broken, each law once. */
+  /** Returns one anomaly for each violated invariant. */
   public List<Anomaly> broken() {
     if (reads.isEmpty()) {
       return List.of();
@@ -83,7 +83,7 @@ public final class BankLaws {
     return found;
   }
 
-  /** What is broken even if reads may be of an earlier moment than they were made in. */
+  /** Returns the violations that remain even if reads may be stale. */
   public List<Anomaly> brokenAtAnyTime() {
     if (!reads.isEmpty()) {
       totals();
@@ -101,10 +101,12 @@ public final class BankLaws {
     return found;
   }
 
-  /** In the end a transfer has happened by half, or twice, or not at all, and only this one can. */
+  /**
+   * Reports a transfer whose partial, repeated or missing effect alone explains the final balances.
+   */
   private void deviations(Reconciliation end, Read read) {
     if (!read.absent().isEmpty() && read.total() != total) {
-      // The money went with its account, even if half of some transfer has the same amount.
+      // The money vanished with its account, even if half of some transfer has the same amount.
       return;
     }
     for (Deviation deviation : end.deviations()) {
@@ -112,13 +114,11 @@ public final class BankLaws {
         Transfer transfer = deviation.transfer();
         add(
             deviation.how().anomaly,
-            "%s %s: no other single cause explains the balances in the end%s"
+            "%s %s: no other single cause explains the final balances%s"
                 .formatted(
                     words(transfer),
                     deviation.how().words(transfer),
-                    deviation.isRetry()
-                        ? "; nobody saw it end, so most likely it was retried"
-                        : ""),
+                    deviation.isRetry() ? "; it is indeterminate, so it was probably retried" : ""),
             transfer.operation(),
             read.operation());
       }
@@ -130,8 +130,8 @@ public final class BankLaws {
     if (found.isEmpty() && !end.isExplained() && last().total() == total) {
       add(
           "wrong-balances",
-          "the total is right, but no choice of the transfers whose end nobody saw explains the"
-              + " balances in the end",
+          "the total is correct, but no subset of the indeterminate transfers explains the final"
+              + " balances",
           ledger.transfers().stream()
               .map(Transfer::operation)
               .reduce((a, b) -> b)
@@ -140,13 +140,13 @@ public final class BankLaws {
     }
   }
 
-  /** What one read shows can be no state in which all is that was acknowledged before. */
+  /** Reports a read that matches no state containing all previously acknowledged transfers. */
   private void unexplained(Snapshots.Unexplained wrong) {
     Read read = wrong.read();
     if (wrong.missing().isEmpty()) {
       add(
           "wrong-balances",
-          "no choice of the transfers under way explains the balances that p%d reads"
+          ("no subset of the in-flight transfers explains the balances that p%d read")
               .formatted(read.operation().process()),
           read.operation());
       return;
@@ -158,13 +158,13 @@ public final class BankLaws {
             .shown()
             .map(
                 shown ->
-                    ("%s was acknowledged before %s began, and p%d reads balances that have only"
+                    ("%s was acknowledged before %s began, but p%d read balances that include only"
                             + " the later one")
                         .formatted(words(missing), words(shown), reader))
             .orElseGet(
                 () ->
-                    ("%s was acknowledged, and p%d, who began after that, reads balances that are"
-                            + " explained without it, and not with it")
+                    ("%s was acknowledged before p%d began a read, but the balances add up only"
+                            + " without it")
                         .formatted(words(missing), reader));
     Transfer later = wrong.shown().orElse(missing);
     add("stale-read", because, missing.operation(), later.operation(), read.operation());
@@ -176,7 +176,7 @@ public final class BankLaws {
             transfer.operation().process(), transfer.amount(), transfer.from(), transfer.to());
   }
 
-  /** Half of what was acknowledged may also be missing since a transfer beside it overwrote it. */
+  /** Returns whether a concurrent transfer may have overwritten the missing half of this one. */
   private boolean isPerhapsOverwritten(Deviation deviation) {
     Transfer half = deviation.transfer();
     return half.isOk()
@@ -187,7 +187,7 @@ public final class BankLaws {
             .anyMatch(other -> other.touches(half.from()) || other.touches(half.to()));
   }
 
-  /** A wrong total that stays is money made or lost; one that comes right again is no snapshot. */
+  /** Reports a permanently wrong total as wrong-total, and a temporarily wrong one as read skew. */
   private void totals() {
     int lastRight = -1;
     int firstWrong = -1;
@@ -204,12 +204,12 @@ public final class BankLaws {
           lastRight < 0 ? Stream.empty() : Stream.of(reads.get(lastRight).operation());
       add(
           "wrong-total",
-          "the accounts hold %d from here on, and held %d when they were opened: %d %s%s"
+          ("the total is %d from here on, but the accounts were opened with %d: %d %s%s")
               .formatted(
                   last().total(),
                   total,
                   Math.abs(last().total() - total),
-                  last().total() < total ? "are lost" : "came from nowhere",
+                  last().total() < total ? "lost" : "gained",
                   last().vanished()),
           Stream.concat(before, Stream.of(wrong.operation(), last().operation()))
               .toArray(Operation[]::new));
@@ -218,7 +218,8 @@ public final class BankLaws {
       Read wrong = reads.get(firstWrong);
       add(
           "read-skew",
-          "what p%d reads adds up to %d, and what is read later to %d again: that was no snapshot"
+          ("p%d read a total of %d, but a later read has %d again: the first read was not a"
+                  + " snapshot")
               .formatted(wrong.operation().process(), wrong.total(), total),
           wrong.operation(),
           reads.get(lastRight).operation());
@@ -231,7 +232,7 @@ public final class BankLaws {
         if (balance.getValue() < 0) {
           add(
               "negative-balance",
-              "account %s has %d".formatted(balance.getKey(), balance.getValue()),
+              "account %s has a balance of %d".formatted(balance.getKey(), balance.getValue()),
               read.operation());
         }
       }

@@ -6,30 +6,30 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds what was chosen of each item, when only the sum of it all is known: the cheapest choice,
- * and whether it is the only one as cheap.
+ * Chooses one option per item so that the options add up to a given sum. It finds the cheapest such
+ * choice, and whether that choice is unique.
  *
- * <p>Meet in the middle (Horowitz and Sahni, 1974): the sums of one half of the items are kept, and
- * what the other half leaves is looked up among them.
+ * <p>It uses meet in the middle (Horowitz and Sahni, 1974): the sums of one half of the items are
+ * stored, and the remainder for each sum of the other half is looked up among them.
  */
 final class CheapestChoice {
-  /** So many choices of one half are kept. */
+  /** The maximum number of choices in one half. */
   private static final long MOST = 1 << 18;
 
   /**
-   * One possibility for an item.
+   * One option for an item.
    *
-   * @param sum what it adds
-   * @param cost how unlikely it is
+   * @param sum its contribution to the sum
+   * @param cost its cost; less likely options cost more
    */
   record Option(long sum, int cost) {}
 
   /**
    * The cheapest choice.
    *
-   * @param cost what its options cost together
-   * @param isOnly whether no other choice costs as little
-   * @param options per item the number of its option
+   * @param cost the total cost of its options
+   * @param isOnly whether every other choice costs more
+   * @param options the index of the chosen option for each item
    */
   record Choice(int cost, boolean isOnly, int[] options) {}
 
@@ -39,7 +39,7 @@ final class CheapestChoice {
   private final int middle;
   private final Map<Long, Half> first = new HashMap<>();
 
-  /** Places of all sums in {@link #first}: most that are looked up are not there. */
+  /** A hash filter over the sums in {@link #first}, because most lookups miss. */
   private final BitSet places = new BitSet();
 
   private final int bits;
@@ -56,7 +56,7 @@ final class CheapestChoice {
     enumerate(0, middle, 0, 0, 0, 1, this::keep);
   }
 
-  /** Whether so many items can be chosen from. */
+  /** Returns whether the items have few enough combinations to search. */
   static boolean isFeasible(List<List<Option>> items) {
     int middle = items.size() / 2;
     return size(items.subList(0, middle)) <= MOST
@@ -71,12 +71,12 @@ final class CheapestChoice {
     return size;
   }
 
-  /** Of these items; {@link #reaching} asks. */
+  /** Indexes the items for queries with {@link #reaching}. */
   static CheapestChoice of(List<List<Option>> items) {
     return new CheapestChoice(items);
   }
 
-  /** Takes one choice of a half: its sum, its cost, and which it is. */
+  /** Receives the sum, the cost and the encoding of each choice for one half. */
   private interface Taker {
     void take(long sum, int cost, long code);
   }
@@ -116,7 +116,10 @@ final class CheapestChoice {
                 : a.cost < b.cost ? a : b);
   }
 
-  /** The cheapest choice whose sum this is; its cost is {@link Integer#MAX_VALUE} if none is. */
+  /**
+   * Returns the cheapest choice with this sum. Its cost is {@link Integer#MAX_VALUE} if none
+   * exists.
+   */
   Choice reaching(long target) {
     bestCost = Integer.MAX_VALUE;
     bestCount = 0;

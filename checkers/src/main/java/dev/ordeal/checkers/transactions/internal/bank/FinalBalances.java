@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The balances that a bank may have in the end: the opening balances, changed by all acknowledged
- * transfers and by any of the indeterminate ones.
+ * The possible final balances of a bank: the opening balances, changed by all acknowledged
+ * transfers and by any subset of the indeterminate ones.
  */
 public final class FinalBalances {
   private final Map<String, Long> acknowledged;
@@ -23,7 +23,9 @@ public final class FinalBalances {
     indeterminate = new IndeterminateTransfers(unknown);
   }
 
-  /** Returns those after all transfers of a ledger; empty if its opening balances are unknown. */
+  /**
+   * Returns the possible balances after all transfers; empty if the opening balances are unknown.
+   */
   public static Optional<FinalBalances> of(Ledger ledger) {
     List<Transfer> all = ledger.transfers();
     return ledger

@@ -84,8 +84,9 @@ final class IndeterminateTransfers {
   }
 
   /**
-   * Fixes all but a pseudorandom few so that the rest of the changes is close to half of the sum of
-   * these few, where most of their subsets lie. Then tries all of those subsets.
+   * Fixes the outcomes of all but a few pseudorandomly chosen transfers, so that the remaining
+   * changes are close to half of the sum of those few, where most of their subsets lie. Then tries
+   * all of those subsets.
    */
   private boolean attempt(Map<String, Long> changes, int number) {
     var shuffled = new ArrayList<>(transfers);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What clients asked a bank for, and what they read there. */
+/** The opens, transfers and reads of a bank history. */
 public final class Ledger {
   private final List<Operation> opens = new ArrayList<>();
   private final List<Transfer> transfers = new ArrayList<>();
@@ -22,7 +22,7 @@ public final class Ledger {
   private final List<Read> readsOfAll;
   private final List<Read> reads;
 
-  /** Money that goes from one account to another. */
+  /** A transfer of money from one account to another. */
   record Transfer(Operation operation, String from, String to, long amount) {
     boolean touches(String account) {
       return account.equals(from) || account.equals(to);
@@ -32,7 +32,7 @@ public final class Ledger {
       return operation.invoke().index();
     }
 
-    /** The position of its completion; only of one that somebody saw end. */
+    /** Returns the position of the completion, which must exist. */
     int completion() {
       return operation.completion().orElseThrow().index();
     }
@@ -63,7 +63,7 @@ public final class Ledger {
 
     /** Returns a clause that names the absent accounts; empty if there are none. */
     String vanished() {
-      return absent.isEmpty() ? "" : "; the read finds no account " + String.join(", ", absent);
+      return absent.isEmpty() ? "" : "; the read is missing account " + String.join(", ", absent);
     }
 
     int completion() {
@@ -117,14 +117,14 @@ public final class Ledger {
     if (operation.outcome() == Type.FAIL) {
       return Optional.empty();
     }
-    throw new IllegalArgumentException("a transfer is {from, to, amount}, not " + input);
+    throw new IllegalArgumentException("a transfer must be {from, to, amount}, but was " + input);
   }
 
   private static @Nullable Object result(Operation read) {
     return read.completion().orElseThrow().value();
   }
 
-  /** The request decides this. A result may omit an account because that account has vanished. */
+  /** Returns whether a read requested all accounts. Its result may omit one that has vanished. */
   private static boolean isOfAll(Operation read, Set<String> accounts) {
     return !(read.invoke().value() instanceof List<?> asked)
         || asked.isEmpty()
@@ -160,7 +160,7 @@ public final class Ledger {
     return Optional.of(balances);
   }
 
-  /** The balances of the opening, if it happened once: then money only moves. */
+  /** Returns the opening balances, if exactly one open may have taken effect. */
   Optional<Map<String, Long>> opening() {
     var mayHave = opens.stream().filter(open -> open.outcome() != Type.FAIL).toList();
     return mayHave.size() == 1 ? balances(mayHave.get(0).invoke().value()) : Optional.empty();
@@ -182,21 +182,21 @@ public final class Ledger {
     return opens.get(opens.size() - 1);
   }
 
-  /** Whether the accounts were all opened before a read began. */
+  /** Returns whether all opens that did not fail completed before a read began. */
   boolean isAfterOpening(Read read) {
     return opens.stream()
         .filter(open -> open.outcome() != Type.FAIL)
         .allMatch(open -> Txn.precede(open, read.operation()));
   }
 
-  /** Whether clients opened any account; else nobody knows what the first held. */
+  /** Returns whether the history has an open. Without one, the initial balances are unknown. */
   public boolean isOpened() {
     return !opens.isEmpty();
   }
 
   /**
-   * The sum of what the accounts were opened with, as often as they were; empty if it varies. Of
-   * accounts that nobody opened, that of the first read of all.
+   * Returns the total with which the accounts were opened, or empty if the opens disagree. Without
+   * an open, returns the total of the first read of all accounts.
    */
   public Optional<Long> total() {
     if (!isOpened()) {
@@ -211,7 +211,7 @@ public final class Ledger {
     return totals.size() == 1 ? Optional.of(totals.get(0)) : Optional.empty();
   }
 
-  /** Returns the reads of all accounts as they began, but for those that preceded the opening. */
+  /** Returns the reads of all accounts in invocation order, except those before the opening. */
   public List<Read> reads() {
     return reads;
   }
@@ -229,14 +229,14 @@ public final class Ledger {
     return transfers;
   }
 
-  /** Whether whoever may have read after this read found the same balances. */
+  /** Returns whether every concurrent or later read returned the same balances as this one. */
   boolean isStillSoAfter(Read end) {
     return answered.stream()
         .filter(read -> !Txn.precede(read, end.operation()))
         .allMatch(read -> balances(result(read)).orElseThrow().equals(end.balances()));
   }
 
-  /** Whether everything that is known to have happened had happened before a read began. */
+  /** Returns whether every acknowledged transfer completed before a read began. */
   boolean isQuietAt(Read read) {
     return transfers.stream()
         .filter(Transfer::isOk)

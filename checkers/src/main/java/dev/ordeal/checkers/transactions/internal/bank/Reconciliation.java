@@ -12,21 +12,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Explains the balances in the end by the transfers: those that are ok happened, those that failed
- * did not, and of those that nobody saw end some did. Balances are compared as {@link BalanceSums}.
+ * Reconciles the final balances with the transfers: all acknowledged transfers took effect, no
+ * failed one did, and any subset of the indeterminate ones may have. Balances are compared as
+ * {@link BalanceSums}.
  */
 public final class Reconciliation {
   private static final long MOST_TRIES = 20_000_000;
 
-  /** What became of a transfer, other than it should. */
+  /** The ways in which a transfer can go wrong. */
   enum How {
-    LOST("lost-transfer", "was acknowledged and left no trace"),
-    REPEATED("repeated-transfer", "happened twice"),
-    ABORTED("aborted-transfer", "had failed and happened all the same"),
-    DEBIT_ONLY("fractured-commit", "was taken from %s and never reached %s"),
-    CREDIT_ONLY("fractured-commit", "reached %2$s and was never taken from %1$s"),
-    DEBIT_TWICE("repeated-transfer", "was taken from %s twice"),
-    CREDIT_TWICE("repeated-transfer", "reached %2$s twice");
+    LOST("lost-transfer", "was acknowledged but had no effect"),
+    REPEATED("repeated-transfer", "was applied twice"),
+    ABORTED("aborted-transfer", "failed but was applied"),
+    DEBIT_ONLY("fractured-commit", "was debited from %s but never credited to %s"),
+    CREDIT_ONLY("fractured-commit", "was credited to %2$s but never debited from %1$s"),
+    DEBIT_TWICE("repeated-transfer", "was debited from %s twice"),
+    CREDIT_TWICE("repeated-transfer", "was credited to %2$s twice");
 
     final String anomaly;
     private final String words;
@@ -41,7 +42,7 @@ public final class Reconciliation {
     }
   }
 
-  /** A transfer that did not happen as it should. */
+  /** A transfer that went wrong. */
   record Deviation(Transfer transfer, How how) {
     boolean isRetry() {
       return how == How.REPEATED && transfer.isOpen();
@@ -59,7 +60,7 @@ public final class Reconciliation {
   private List<Deviation> deviations = List.of();
   private boolean isExplained;
 
-  /** Of what the accounts had in the beginning, and have when all is quiet. */
+  /** Reconciles the opening balances with a read that began after all acknowledged transfers. */
   Reconciliation(Ledger ledger, Map<String, Long> opening, Read end) {
     this.end = end;
     transfers = ledger.transfers();
@@ -74,15 +75,18 @@ public final class Reconciliation {
     explain();
   }
 
-  /** Whether there is an explanation without any deviation, or too much is unknown to tell. */
+  /**
+   * Returns whether the balances need no deviation, or too many transfers are indeterminate to
+   * tell.
+   */
   boolean isExplained() {
     return isExplained;
   }
 
   /**
-   * Tells what became of those that nobody saw end, if only one answer fits: some happened before
-   * the end. The others did not, and whoever read after that found the same, so an order in which
-   * they come later is one without them.
+   * Resolves the indeterminate transfers, if exactly one subset explains the balances. That subset
+   * took effect before the final read. The others can be omitted, because all later reads returned
+   * the same balances.
    */
   public void tell(Certainty certainty) {
     int deadline = end.operation().completion().orElseThrow().index();
@@ -97,8 +101,9 @@ public final class Reconciliation {
   }
 
   /**
-   * The only smallest set of deviations that explains it, or the likeliest of several transfers
-   * that may have gone wrong in the same way; empty if there are others, or none.
+   * Returns the unique smallest set of deviations that explains the balances, or the most likely of
+   * several transfers that could have gone wrong in the same way. Returns an empty list if there is
+   * no explanation or the explanations differ in kind.
    */
   List<Deviation> deviations() {
     return deviations;
@@ -121,7 +126,7 @@ public final class Reconciliation {
     }
   }
 
-  /** What nobody saw end is what clients try again. */
+  /** Prefers an indeterminate transfer, because clients retry those. */
   private static List<Deviation> likeliest(List<Deviation> each) {
     boolean isOneKind = each.stream().map(one -> one.how().anomaly).distinct().count() == 1;
     return isOneKind
@@ -136,7 +141,7 @@ public final class Reconciliation {
     return List.of(new Option(0, 0), new Option(BalanceSums.of(transfer), 0));
   }
 
-  /** Each single transfer that explains it by deviating; one that nobody saw end may be retried. */
+  /** Returns each single deviation that explains the balances. */
   private List<Deviation> one(CheapestChoice choices) {
     var found = new ArrayList<Deviation>();
     long tries = 0;
@@ -155,7 +160,9 @@ public final class Reconciliation {
     return found;
   }
 
-  /** What a deviation adds to what should be; 0 if a transfer cannot deviate so. */
+  /**
+   * Returns the effect of a deviation on the sum, or 0 if the transfer cannot deviate in that way.
+   */
   private static long excess(Transfer transfer, How how) {
     if (transfer.isOpen()) {
       return how == How.REPEATED ? BalanceSums.of(transfer) : 0;
@@ -172,7 +179,7 @@ public final class Reconciliation {
     };
   }
 
-  /** As few as possible of those that nobody saw end happened by half. */
+  /** Returns the fewest indeterminate transfers whose partial effects explain the balances. */
   private List<Deviation> halves() {
     List<List<Option>> items =
         unknown.stream()

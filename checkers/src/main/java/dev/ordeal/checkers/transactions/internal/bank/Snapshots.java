@@ -15,19 +15,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * What each read of all accounts tells of the transfers: it shows the opening and those that had
- * happened.
+ * Infers from each read of all accounts which transfers had taken effect.
  *
- * <p>Of these it is certain that they include all that were acknowledged before the read began, and
- * none that failed or began after it ended. Open are only those that were under way meanwhile, and
- * those that nobody saw end: mostly one choice of so few explains what was read ({@link
- * CheapestChoice}).
+ * <p>A read must include all transfers that were acknowledged before it began, and none that failed
+ * or began after it ended. Only concurrent and indeterminate transfers are undetermined. There are
+ * usually so few of them that exactly one subset explains the read ({@link CheapestChoice}).
  */
 public final class Snapshots {
-  /** Of more that is open, first only the latest are looked at. */
+  /** If more transfers than this are undetermined, only the latest are tried at first. */
   private static final int FEW = 20;
 
-  /** The most that choices are made of. */
+  /** The maximum number of undetermined transfers in one search. */
   private static final int MANY = 34;
 
   private final Ledger ledger;
@@ -35,10 +33,10 @@ public final class Snapshots {
   private final List<Read> reads;
 
   /**
-   * A read that nothing explains, and the acknowledged transfers that it seems to lack.
+   * A read without an explanation, and the acknowledged transfers that it appears to miss.
    *
-   * @param shown a transfer that it has, though it began when the missing one was acknowledged; if
-   *     any
+   * @param shown a transfer that the read includes, although it began after a missing one was
+   *     acknowledged
    */
   record Unexplained(Read read, List<Transfer> missing, Optional<Transfer> shown) {}
 
@@ -53,9 +51,9 @@ public final class Snapshots {
   }
 
   /**
-   * A read that no choice of what is open explains, or only one that has a later transfer without
-   * an earlier one; reads of which too much is open are passed over. This is certain, since sums
-   * that differ are of different balances.
+   * Returns a read that no subset of the undetermined transfers explains, or whose only explanation
+   * includes a later transfer without an earlier one. Reads with too many undetermined transfers
+   * are skipped. The result is definite, because different sums imply different balances.
    */
   Optional<Unexplained> unexplained() {
     var seen = new IdentityHashMap<Transfer, Read>();
@@ -79,7 +77,9 @@ public final class Snapshots {
     return Optional.empty();
   }
 
-  /** Whoever sees a transfer must see all that was acknowledged before it began. */
+  /**
+   * A read that includes a transfer must include all that were acknowledged before that one began.
+   */
   private static Optional<Unexplained> reversed(Read read, List<Transfer> open, Choice choice) {
     List<Transfer> shown = chosen(open, choice, true);
     for (Transfer missing : chosen(open, choice, false)) {
@@ -94,7 +94,7 @@ public final class Snapshots {
     return Optional.empty();
   }
 
-  /** Those that a choice says happened, or those that it says did not. */
+  /** Returns the transfers that took effect according to a choice, or those that did not. */
   private static List<Transfer> chosen(List<Transfer> open, Choice choice, boolean happened) {
     return IntStream.range(0, open.size())
         .filter(i -> choice.options()[i] > 0 == happened)
@@ -102,7 +102,7 @@ public final class Snapshots {
         .toList();
   }
 
-  /** What a read has besides the opening and all that is known to have happened before it. */
+  /** Returns the sum of a read, minus the opening and all transfers known to precede the read. */
   private long left(Read read, Map<Transfer, Read> seen) {
     long left = BalanceSums.of(read.balances()) - opening;
     for (Transfer transfer : ledger.transfers()) {
@@ -115,7 +115,7 @@ public final class Snapshots {
     return open(read).stream().filter(one -> !isKnownBefore(one, read, seen)).toList();
   }
 
-  /** The fewest of the last acknowledged that the read can be explained without. */
+  /** Returns the fewest recently acknowledged transfers whose absence explains the read. */
   private List<Transfer> missing(Read read, List<Transfer> open, long left) {
     var last =
         ledger.transfers().stream()
@@ -137,11 +137,11 @@ public final class Snapshots {
   }
 
   /**
-   * Guesses of the transfers that nobody saw end which of them happened, and who was the first to
-   * see it: what explains each read with the fewest that nobody had seen before. An order of what
-   * is then left to order is one of the history; that there is none proves nothing.
+   * Guesses which indeterminate transfers took effect, and which read first observed each. It
+   * explains each read with the fewest transfers not yet observed. A serial order of the resulting
+   * history is also one of the original, but the lack of one proves nothing.
    *
-   * @return false if nothing is guessed
+   * @return false if no guess was made
    */
   public boolean guess(Certainty certainty) {
     var seen = new IdentityHashMap<Transfer, Read>();
@@ -190,7 +190,7 @@ public final class Snapshots {
     return true;
   }
 
-  /** Whether it was acknowledged before a read, or seen by an earlier one. */
+  /** Returns whether a transfer was acknowledged before a read, or observed by an earlier read. */
   private static boolean isKnownBefore(Transfer transfer, Read read, Map<Transfer, Read> seen) {
     Read first = seen.get(transfer);
     return isBefore(transfer, read)
@@ -201,7 +201,7 @@ public final class Snapshots {
     return transfer.isOk() && Txn.precede(transfer.operation(), read.operation());
   }
 
-  /** What may or may not have happened when a read happened, the latest first. */
+  /** Returns the transfers that a read may or may not include, the latest first. */
   private List<Transfer> open(Read read) {
     return ledger.transfers().stream()
         .filter(transfer -> transfer.isOk() || transfer.isOpen())

@@ -1,4 +1,4 @@
-/** Tells by what is read of accounts whether all transfers add up. */
+/** Checks that the transfers of a bank explain the balances that were read. */
 @NullMarked
 package dev.ordeal.checkers.transactions.internal.bank;
 

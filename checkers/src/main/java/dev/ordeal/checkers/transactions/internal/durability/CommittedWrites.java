@@ -19,10 +19,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of transactions on lists and registers, and which of them a read must show.
+ * The writes of transactions on lists and registers, and the subset of them that a read must show.
  *
- * <p>A transaction is committed if it was acknowledged. Above read uncommitted, an indeterminate
- * transaction is also committed if a successful one read any of its writes.
+ * <p>A transaction is committed if it was acknowledged. At levels above read uncommitted, an
+ * indeterminate transaction also counts as committed if a successful transaction read one of its
+ * writes.
  */
 public final class CommittedWrites {
   private static final long NEVER = Long.MAX_VALUE;

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a successful transaction read from a key before it wrote that key itself.
+ * The value that a successful transaction read from a key before it wrote that key itself.
  *
  * @param txn the position of the transaction's invocation
- * @param isUpdate whether the transaction went on to write the key
+ * @param isUpdate whether the transaction then wrote the key
  */
 record KeyRead(int txn, Object key, @Nullable Object value, boolean isUpdate) {
   private static final Set<String> SINGLES = Set.of("read", "write");

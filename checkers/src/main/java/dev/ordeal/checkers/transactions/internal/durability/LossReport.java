@@ -78,7 +78,7 @@ final class LossReport {
     Loss example = lost.get(0);
     Write kept = survivor(example).orElseThrow();
     String because =
-        "%s and %s to %s in one transaction; the second is there in the end, but %s"
+        "%s and %s to %s in one transaction; the second write survived, but %s"
             .formatted(did(example.write()), kept.value(), kept.key(), missed(example));
     var proof = IntStream.of(losses.showing(kept).get(0).txn());
     add("fractured-commit", count(lost), because, example, proof);
@@ -167,7 +167,9 @@ final class LossReport {
     String found =
         committed.isList(read.key())
             ? "lacks " + loss.write().value()
-            : read.value() == null ? "finds nothing" : "finds the older value " + read.value();
+            : read.value() == null
+                ? "returned no value"
+                : "returned the older value " + read.value();
     return read.isUpdate()
         ? "p%d's later update of %s %s".formatted(invocation.process(), read.key(), found)
         : "the last read of %s at %s (%s) %s"

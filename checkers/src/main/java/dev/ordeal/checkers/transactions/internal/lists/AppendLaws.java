@@ -21,14 +21,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The laws of lists that transactions append to which a few of them suffice to break, after
- * Kingsbury and Alvaro, <i>Elle</i> (2020): what is read of a list tells the order of all that was
- * appended before, so that one read next to another shows what was lost, torn or undone.
+ * Checks the invariants of list-append transactions that a few transactions can violate, following
+ * Kingsbury and Alvaro, <i>Elle</i> (2020). A read of a list reveals the order of all earlier
+ * appends, so comparing reads shows which appends were lost, partially applied or undone.
  *
- * <p>Each holds in every strictly serializable history, whatever became of transactions whose end
- * nobody saw: a list never loses an element, so one that is read is there for whoever reads later,
- * and of what one transaction appended, whoever sees a part from outside sees all. The other way
- * round is left to the search: what breaks no law here may still have no order.
+ * <p>Each invariant holds in every strictly serializable history, whatever the outcomes of
+ * indeterminate transactions. A list never loses an element, so an element that was read must
+ * appear in all later reads. A transaction that sees one append of another transaction must see all
+ * of them. A history that satisfies these invariants may still have no serial order; the search
+ * decides that.
  */
 public final class AppendLaws {
   private final History history;
@@ -41,7 +42,7 @@ public final class AppendLaws {
     this.lists = lists;
   }
 
-  /** What is broken, each law once. */
+  /** Returns one anomaly for each violated invariant. */
   public static List<Anomaly> broken(History history, ListTransactions lists) {
     var laws = new AppendLaws(history, lists);
     laws.torn();
@@ -64,7 +65,7 @@ public final class AppendLaws {
     }
   }
 
-  /** Of one transaction's appends, some are there and some are not. */
+  /** Reports a transaction of which only some appends are visible. */
   private void torn() {
     for (Txn txn : lists.txns()) {
       List<Version> appended = ListTransactions.appends(txn);
@@ -100,7 +101,7 @@ public final class AppendLaws {
         boolean isOneKey = there.key().equals(other.key());
         add(
             isOneKey ? "intermediate-read" : forEver ? "fractured-commit" : "read-skew",
-            "%s appended %s to %s and %s to %s in one transaction, and %s sees the first, %s"
+            ("%s appended %s to %s and %s to %s in one transaction; %s saw the first, %s")
                 .formatted(
                     txn.who(),
                     there.value(),
@@ -108,7 +109,7 @@ public final class AppendLaws {
                     other.value(),
                     other.key(),
                     seen.txn().who(),
-                    forEver ? "but nobody ever sees the second" : missing(seen, read)),
+                    forEver ? "but no read ever saw the second" : missing(seen, read)),
             txn,
             seen.txn(),
             forEver ? lists.last(other.key()).map(Read::txn).orElse(read.txn()) : read.txn());
@@ -119,17 +120,17 @@ public final class AppendLaws {
   private static String missing(Read seen, Read read) {
     return seen.txn() == read.txn()
         ? "but not the second"
-        : read.txn().who() + ", who began after that, does not see the second";
+        : read.txn().who() + ", which began after that, did not see the second";
   }
 
-  /** What one read shows by itself. */
+  /** Checks a single read. */
   private void one(Read read) {
     var once = new HashSet<@Nullable Object>();
     for (Object element : read.list()) {
       if (!once.add(element)) {
         add(
             "duplicate-element",
-            "%s is read twice in the list of %s, and was appended once%s"
+            "%s appears twice in list %s, but was appended once%s"
                 .formatted(element, read.key(), retried(read, element)),
             lists.writer(read.key(), element).orElse(null),
             read.txn());
@@ -138,19 +139,19 @@ public final class AppendLaws {
       if (writer.isEmpty()) {
         add(
             "thin-air-read",
-            "%s is read in the list of %s, and nobody appended it".formatted(element, read.key()),
+            "%s appears in list %s, but was never appended".formatted(element, read.key()),
             read.txn());
       } else if (writer.get().isFailed()) {
         add(
             "aborted-read",
-            "%s reads %s in the list of %s, and the transaction that appended it had failed"
+            "%s read %s in list %s, but the transaction that appended it failed"
                 .formatted(read.txn().who(), element, read.key()),
             writer.get(),
             read.txn());
       } else if (read.txn().precedes(writer.get())) {
         add(
             "future-read",
-            "%s reads %s in the list of %s, and the transaction that appended it began only later"
+            "%s read %s in list %s before the transaction that appended it began"
                 .formatted(read.txn().who(), element, read.key()),
             read.txn(),
             writer.get());
@@ -159,17 +160,20 @@ public final class AppendLaws {
     internal(read);
   }
 
-  /** What nobody saw end is what clients try again. */
+  /** Returns a hint if the append was indeterminate, because clients retry those. */
   private String retried(Read read, @Nullable Object element) {
     return lists
         .writer(read.key(), element)
         .filter(writer -> !writer.isOk() && !writer.isFailed())
         .map(
-            writer -> ", by " + writer.who() + ": nobody saw it end, so most likely it was retried")
+            writer ->
+                ", by "
+                    + writer.who()
+                    + "; that append is indeterminate, so it was probably retried")
         .orElse("");
   }
 
-  /** A transaction sees its own appends, and nothing else changes under its hands. */
+  /** Checks that a transaction sees its own appends, and that its reads are repeatable. */
   private void internal(Read read) {
     var expected = new ArrayList<@Nullable Object>(read.list().subList(0, read.foreign()));
     for (Step step : read.txn().steps()) {
@@ -181,14 +185,14 @@ public final class AppendLaws {
       } else if (!expected.equals(step.value() == null ? List.of() : step.value())) {
         add(
             "internal",
-            "%s reads of %s in one transaction what neither stood there nor was appended by itself"
+            ("%s's read of %s contradicts the earlier reads and appends of the same transaction")
                 .formatted(read.txn().who(), read.key()),
             read.txn());
       }
     }
   }
 
-  /** Of two reads of a list, one begins with the other. */
+  /** Checks that, of any two reads of a list, one is a prefix of the other. */
   private void orders() {
     for (var entry : lists.reads().entrySet()) {
       Read last = lists.last(entry.getKey()).orElseThrow();
@@ -209,7 +213,7 @@ public final class AppendLaws {
     if (last.list().contains(element)) {
       add(
           "incompatible-order",
-          "%s and %s read the list of %s in orders of which neither begins with the other"
+          ("%s and %s read list %s in incompatible orders: neither result is a prefix of the other")
               .formatted(read.txn().who(), last.txn().who(), read.key()),
           read.txn(),
           last.txn());
@@ -220,7 +224,7 @@ public final class AppendLaws {
       boolean wasOk = writer.get().isOk();
       add(
           wasOk ? "lost-append" : "dirty-read",
-          "%s reads %s in the list of %s, and whoever reads it last does not find it there"
+          "%s read %s in list %s, but it is missing from the last read"
               .formatted(read.txn().who(), element, read.key()),
           writer.get(),
           read.txn(),
@@ -228,7 +232,7 @@ public final class AppendLaws {
     }
   }
 
-  /** What was acknowledged is there for whoever begins after that. */
+  /** Checks that an acknowledged append is visible to every transaction that begins later. */
   private void lost() {
     for (Txn txn : lists.txns()) {
       if (txn.isOk() && !tornApart.contains(txn)) {
@@ -247,7 +251,7 @@ public final class AppendLaws {
     if (place < 0 && txn.precedes(last.txn())) {
       add(
           "lost-append",
-          "%s was appended to %s and acknowledged, and whoever reads it last does not find it"
+          ("%s was appended to %s and acknowledged, but is missing from the last read")
               .formatted(appended.value(), appended.key()),
           txn,
           last.txn());
@@ -260,7 +264,7 @@ public final class AppendLaws {
           && read.txn() != txn) {
         add(
             "stale-read",
-            "%s appended %s to %s, and %s, who began after that, does not find it there"
+            "%s appended %s to %s, but %s, which began after that, did not see it"
                 .formatted(txn.who(), appended.value(), appended.key(), read.txn().who()),
             txn,
             read.txn());
@@ -269,7 +273,7 @@ public final class AppendLaws {
     }
   }
 
-  /** Two who read the same list and both append to it: one of them did not see the other. */
+  /** Reports two transactions that read the same state of a list and both appended to it. */
   private void updates() {
     for (var entry : lists.reads().entrySet()) {
       Map<List<?>, Txn> byState = new HashMap<>();
@@ -284,9 +288,9 @@ public final class AppendLaws {
         if (twin != null) {
           add(
               "lost-update",
-              "%s and %s both read the same list of %s and appended to it, and both were"
+              "%s and %s both read the same state of list %s, appended to it and"
                       .formatted(twin.who(), read.txn().who(), entry.getKey())
-                  + " acknowledged: neither saw the other's append",
+                  + " committed: neither saw the other's append",
               twin,
               read.txn());
         }
@@ -294,14 +298,14 @@ public final class AppendLaws {
     }
   }
 
-  /** What somebody had read is there for whoever begins after that. */
+  /** Checks that an element that was read is visible to every transaction that begins later. */
   private void stale(List<Read> reads) {
     for (Read longer : reads) {
       for (Read read : reads) {
         if (read.list().size() < longer.list().size() && longer.txn().precedes(read.txn())) {
           add(
               "stale-read",
-              "%s reads %d elements in the list of %s, but %s, who had ended before that, read %d"
+              ("%s read %d elements in list %s, but %s, which completed earlier, read %d")
                   .formatted(
                       read.txn().who(),
                       read.list().size(),

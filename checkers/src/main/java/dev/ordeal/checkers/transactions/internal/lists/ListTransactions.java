@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Who appended what to which list, and who read it; each element is appended to a key once. */
+/** An index of the appends and reads of lists. Each element is appended to a key at most once. */
 public final class ListTransactions {
 
   /**
-   * What one transaction read of a list first, before it appended to it itself.
+   * The first read of a list in a transaction.
    *
-   * @param own how many elements it had appended itself by then; they end the list
-   * @param list as it was answered
+   * @param own the number of elements that the transaction had appended by then; they end the list
+   * @param list the list that was returned
    */
   record Read(Txn txn, Object key, int own, List<?> list) {
-    /** How many elements others had appended. */
+    /** Returns the number of elements that other transactions appended. */
     int foreign() {
       return list.size() - own;
     }
@@ -86,37 +86,37 @@ public final class ListTransactions {
     return txns;
   }
 
-  /** Something that clients appended twice, so that nobody can tell who was read. */
+  /** Returns an element that was appended to one key twice, which makes its reads ambiguous. */
   public Optional<Version> twice() {
     return Optional.ofNullable(twice);
   }
 
-  /** Who appended an element, if anybody did. */
+  /** Returns the transaction that appended an element, if there is one. */
   Optional<Txn> writer(Object key, @Nullable Object element) {
     return Optional.ofNullable(writers.get(new Version(key, element)));
   }
 
-  /** The reads by key, in the order in which their transactions began. */
+  /** Returns the reads of each key, in the invocation order of their transactions. */
   Map<Object, List<Read>> reads() {
     return reads;
   }
 
-  /** The reads of a key. */
+  /** Returns the reads of a key. */
   List<Read> reads(Object key) {
     return reads.getOrDefault(key, List.of());
   }
 
-  /** The read of a key that began last. */
+  /** Returns the read of a key that began last. */
   Optional<Read> last(Object key) {
     return Optional.ofNullable(last.get(key));
   }
 
-  /** The place of an element in the list that was read last, or -1. */
+  /** Returns the index of an element in the last read of its list, or -1. */
   int place(Version version) {
     return places.getOrDefault(version, -1);
   }
 
-  /** Whether a read finds an element that its own transaction did not append before. */
+  /** Returns whether a read contains an element, ignoring the appends of its own transaction. */
   boolean shows(Read read, Version version) {
     if (astray.contains(read)) {
       return read.list().subList(0, read.foreign()).contains(version.value());
@@ -125,17 +125,17 @@ public final class ListTransactions {
     return place >= 0 && place < read.foreign();
   }
 
-  /** Whether a read is no beginning of what is read of the key last. */
+  /** Returns whether a read is not a prefix of the last read of its key. */
   boolean isAstray(Read read) {
     return astray.contains(read);
   }
 
-  /** What a transaction appended, in its order. */
+  /** Returns the appends of a transaction, in order. */
   static List<Version> appends(Txn txn) {
     return txn.steps().stream().filter(s -> s.f().equals("append")).map(Step::version).toList();
   }
 
-  /** The length of what two lists begin with alike. */
+  /** Returns the length of the common prefix of two lists. */
   static int alike(List<?> one, List<?> other) {
     int most = Math.min(one.size(), other.size());
     for (int i = 0; i < most; i++) {

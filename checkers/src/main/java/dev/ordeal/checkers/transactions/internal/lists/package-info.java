@@ -1,6 +1,6 @@
 /**
- * Tells by the order of appended elements which transaction came before which: {@code ListOrder}
- * finds an order, or the cycle that forbids one.
+ * Detects isolation anomalies in list-append transactions from the order of the elements that were
+ * read.
  */
 @NullMarked
 package dev.ordeal.checkers.transactions.internal.lists;

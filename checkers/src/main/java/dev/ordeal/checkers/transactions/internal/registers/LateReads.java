@@ -12,16 +12,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether anybody read too old a value of one register after some instant, in the time of a binary
- * search. Without it, each write would be held against each read.
+ * An index that tells by binary search whether a register may have a stale read after a given time.
+ * Without it, each write would have to be compared with each read.
  *
- * <p>It misses none, but operations that touch may count as one after the other: where it says yes,
- * look at the reads themselves.
+ * <p>It has no false negatives. It may treat operations whose endpoints have equal times as
+ * sequential, so a positive result must be confirmed against the reads.
  */
 final class LateReads {
   private final List<Read> reads;
 
-  /** From each read on, the first end of a writer whose value is read. */
+  /** For each suffix of the reads, the earliest completion of a writer whose value they return. */
   private final long[] oldest;
 
   private final Map<Version, Integer> last = new HashMap<>();
@@ -37,7 +37,7 @@ final class LateReads {
     }
   }
 
-  /** When a value was there at the latest, if anybody was told. */
+  /** Returns the time by which a value was definitely written, or the maximum if it is unknown. */
   private static long written(Version version, Optional<Txn> writer) {
     if (writer.isEmpty()) {
       return version.value() == null ? Long.MIN_VALUE : Long.MAX_VALUE;
@@ -54,9 +54,10 @@ final class LateReads {
   }
 
   /**
-   * Whether who began at an instant or later may have read what a transaction had replaced.
+   * Returns whether a read that began at or after {@code since} may have returned a value that
+   * {@code replacing} had overwritten.
    *
-   * @param found what that transaction itself had read there
+   * @param found the value that {@code replacing} itself read from the register, or null
    */
   boolean mayBeStale(long since, Txn replacing, @Nullable Version found) {
     int first = firstSince(since);

@@ -18,9 +18,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The laws of registers that transactions read and write which a few of them suffice to break,
- * named as in Adya's thesis (1999): each holds in every strictly serializable history in which no
- * value is written twice to a key. What breaks none may still have no order: the search tells.
+ * Checks the invariants of register transactions that a few transactions can violate. Anomalies are
+ * named as in Adya's thesis (1999). Each invariant holds in every strictly serializable history in
+ * which no value is written to a key twice. A history that satisfies them all may still have no
+ * serial order; the search decides that.
  */
 public final class RegisterLaws {
   private static final String READ_SKEW = "read-skew";
@@ -37,7 +38,7 @@ public final class RegisterLaws {
     crashes = new Crashes(history);
   }
 
-  /** What is broken, each law once. */
+  /** Returns one anomaly for each violated invariant. */
   public static List<Anomaly> broken(History history, RegisterTransactions registers) {
     var laws = new RegisterLaws(history, registers);
     laws.torn();
@@ -58,7 +59,7 @@ public final class RegisterLaws {
     }
   }
 
-  /** Of one transaction's writes, one was read, and another was not there for that reader. */
+  /** Reports a transaction of which one write was read while another was missing. */
   private void torn() {
     for (Txn txn : registers.txns()) {
       var left = RegisterTransactions.left(txn);
@@ -98,7 +99,10 @@ public final class RegisterLaws {
     }
   }
 
-  /** The write that was seen may be gone too: it is later missed, or not read after a crash. */
+  /**
+   * Returns whether the observed write may be lost too: it is later missed, or unread after a
+   * crash.
+   */
   private boolean mayBeLostWhole(Txn txn, Read seen, Read missing) {
     if (seen.txn() == missing.txn()) {
       return false;
@@ -115,7 +119,7 @@ public final class RegisterLaws {
     }
     add(
         name,
-        "%s wrote %s to %s and %s to %s in one transaction; %s sees the first, %s still reads"
+        ("%s wrote %s to %s and %s to %s in one transaction; %s saw the first write, %s still read")
                 .formatted(
                     txn.who(),
                     seen.version().value(),
@@ -124,22 +128,23 @@ public final class RegisterLaws {
                     other.key(),
                     seen.txn().who(),
                     later(txn, seen, read))
-            + " %s of %s, which the second replaced".formatted(read.version().value(), other.key()),
+            + " %s from %s, which the second overwrote"
+                .formatted(read.version().value(), other.key()),
         txn,
         seen.txn(),
         read.txn());
   }
 
-  /** Who reads what is no longer there, if it is another than who sees what is. */
+  /** Returns the phrase that introduces the reader of the overwritten value. */
   private static String later(Txn writer, Read seen, Read read) {
     if (seen.txn() == read.txn()) {
       return "but";
     }
     boolean isItself = read.txn().who().equals(writer.who());
-    return "and " + read.txn().who() + (isItself ? " itself, later," : ", who began after that,");
+    return "and " + read.txn().who() + (isItself ? " itself, later," : ", which began after that,");
   }
 
-  /** What one read shows by itself. */
+  /** Checks a single read. */
   private void one(Read read) {
     if (read.version().value() == null) {
       return;
@@ -148,20 +153,20 @@ public final class RegisterLaws {
     if (writer.isEmpty()) {
       add(
           "thin-air-read",
-          "%s is read of key %s, and nobody wrote it"
+          "%s was read from key %s, but was never written"
               .formatted(read.version().value(), read.version().key()),
           read.txn());
     } else if (writer.get().isFailed()) {
       add(
           "aborted-read",
-          "%s reads %s of key %s, and the transaction that wrote it had failed"
+          "%s read %s from key %s, but the transaction that wrote it failed"
               .formatted(read.txn().who(), read.version().value(), read.version().key()),
           writer.get(),
           read.txn());
     } else if (read.txn().precedes(writer.get())) {
       add(
           "future-read",
-          "%s reads %s of key %s, and the transaction that wrote it began only later"
+          "%s read %s from key %s before the transaction that wrote it began"
               .formatted(read.txn().who(), read.version().value(), read.version().key()),
           read.txn(),
           writer.get());
@@ -170,14 +175,14 @@ public final class RegisterLaws {
             .equals(RegisterTransactions.left(writer.get()).get(read.version().key()))) {
       add(
           "intermediate-read",
-          "%s reads %s of key %s, which the transaction that wrote it had overwritten itself"
+          ("%s read %s from key %s, but the transaction that wrote it also overwrote it")
               .formatted(read.txn().who(), read.version().value(), read.version().key()),
           writer.get(),
           read.txn());
     }
   }
 
-  /** A transaction sees its own writes, and nothing else changes under its hands. */
+  /** Checks that a transaction sees its own writes, and that its reads are repeatable. */
   private void internal(Txn txn) {
     var known = new HashMap<Object, Step>();
     for (Step step : txn.steps()) {
@@ -185,14 +190,14 @@ public final class RegisterLaws {
       if (step.isRead() && before != null && !Objects.equals(before.value(), step.value())) {
         add(
             "internal",
-            "%s reads %s of key %s where it had itself found or written %s"
+            ("%s read %s from key %s after it had read or written %s in the same transaction")
                 .formatted(txn.who(), step.value(), step.key(), before.value()),
             txn);
       }
     }
   }
 
-  /** Two who read the same value of a register and both write it: one did not see the other. */
+  /** Reports two transactions that read the same value of a register and both overwrote it. */
   private void updates() {
     registers.reads().forEach(this::updates);
   }
@@ -207,7 +212,7 @@ public final class RegisterLaws {
       if (twin != null) {
         add(
             "lost-update",
-            "%s and %s both read %s of key %s and overwrote it, and both were acknowledged: neither"
+            ("%s and %s both read %s from key %s, overwrote it and committed: neither")
                     .formatted(twin.who(), read.txn().who(), read.version().value(), key)
                 + " saw the other's write",
             twin,
@@ -216,7 +221,7 @@ public final class RegisterLaws {
     }
   }
 
-  /** Who knows of a value no longer reads one that was there before it. */
+  /** Reports a read of an old value that began after a newer value was acknowledged or read. */
   private void stale(Object key, List<Read> reads) {
     registers
         .firstSigns(key)
@@ -238,7 +243,7 @@ public final class RegisterLaws {
   private void stale(Read read, Version newer, Txn writer, Txn sign) {
     add(
         STALE_READ,
-        "%s reads %s of key %s, which %s had overwritten with %s%s"
+        "%s read %s from key %s, which %s had overwritten with %s%s"
             .formatted(
                 read.txn().who(),
                 read.version().value(),
@@ -246,8 +251,8 @@ public final class RegisterLaws {
                 writer.who(),
                 newer.value(),
                 sign == writer
-                    ? " before that transaction began"
-                    : ": " + sign.who() + " had read that before it began"),
+                    ? " before the read began"
+                    : ": " + sign.who() + " had already read the newer value"),
         Stream.concat(
                 registers.writer(read.version()).stream(), Stream.of(writer, sign, read.txn()))
             .distinct()

@@ -14,10 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Who wrote what to which register, and who read it; each value is written to a key once. */
+/** An index of the writes and reads of registers. Each value is written to a key at most once. */
 public final class RegisterTransactions {
 
-  /** What one transaction read of a register before it wrote it itself. */
+  /** The value that a transaction read from a register before it wrote that register itself. */
   record Read(Txn txn, Version version) {}
 
   private final List<Txn> txns;
@@ -71,7 +71,7 @@ public final class RegisterTransactions {
     return txns;
   }
 
-  /** Something that clients wrote twice, so that nobody can tell who was read. */
+  /** Returns a value that was written to one key twice, which makes its reads ambiguous. */
   public Optional<Version> twice() {
     return Optional.ofNullable(twice);
   }
@@ -80,7 +80,7 @@ public final class RegisterTransactions {
     return Optional.ofNullable(writers.get(version));
   }
 
-  /** The reads by key, in the order in which their transactions began. */
+  /** Returns the reads of each key, in the invocation order of their transactions. */
   Map<Object, List<Read>> reads() {
     return reads;
   }
@@ -89,25 +89,25 @@ public final class RegisterTransactions {
     return reads.getOrDefault(key, List.of());
   }
 
-  /** Who was the first to begin of those that read a value which another had written. */
+  /** Returns the earliest read of a version by a transaction other than its writer. */
   Optional<Read> firstRead(Version version) {
     return Optional.ofNullable(firstReads.get(version));
   }
 
-  /** What a transaction had read of a register before it wrote it, if it did. */
+  /** Returns the value that a transaction read from a register before writing it, or null. */
   private @Nullable Version found(Txn txn, Object key) {
     return found.getOrDefault(txn, Map.of()).get(key);
   }
 
-  /** Whether a transaction itself read what another had replaced. */
+  /** Returns whether {@code reader} read a value that {@code replacing} overwrote. */
   boolean isStale(Txn reader, Object key, Txn replacing) {
     Version version = found(reader, key);
     return version != null && isOverwritten(version, replacing);
   }
 
   /**
-   * Whether it is worth looking for somebody who began after a transaction had ended, and still
-   * read what another had replaced.
+   * Returns whether a transaction that began after {@code ended} completed may have read a value
+   * that {@code replacing} overwrote.
    */
   boolean mayBeStaleAfter(Txn ended, Object key, Txn replacing) {
     LateReads late = lateReads.get(key);
@@ -124,7 +124,7 @@ public final class RegisterTransactions {
     return late != null && late.isRead(version);
   }
 
-  /** What a transaction leaves behind: the last that it wrote to each key. */
+  /** Returns the last value that a transaction wrote to each key. */
   static Map<Object, Version> left(Txn txn) {
     var left = new LinkedHashMap<Object, Version>();
     for (Step step : txn.steps()) {
@@ -136,8 +136,8 @@ public final class RegisterTransactions {
   }
 
   /**
-   * Whether a value was there before a transaction that writes its key: that one reads it there
-   * itself, or its writer had ended before.
+   * Returns whether a version precedes a transaction's write of its key: the transaction read that
+   * version, or its writer completed before the transaction began.
    */
   boolean isOverwritten(Version version, Txn by) {
     Txn writer = writers.get(version);
@@ -145,7 +145,9 @@ public final class RegisterTransactions {
         || version.equals(found(by, version.key()));
   }
 
-  /** Per value that somebody left in a register, who was the first to end knowing of it. */
+  /**
+   * Returns, for each value of a register, the first transaction to complete that wrote or read it.
+   */
   Map<Version, Txn> firstSigns(Object key) {
     var signs = new LinkedHashMap<>(left.getOrDefault(key, Map.of()));
     for (Read read : reads(key)) {

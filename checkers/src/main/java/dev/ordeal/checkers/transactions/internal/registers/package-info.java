@@ -1,4 +1,4 @@
-/** Tells by who wrote what is read which laws of isolation are broken. */
+/** Detects isolation anomalies in register transactions by tracing each read to its writer. */
 @NullMarked
 package dev.ordeal.checkers.transactions.internal.registers;
 

@@ -11,19 +11,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The completeness tests of the durability checks of transactions. The final phase polls until they
- * hold, so it cannot end early on a state that the checker reports.
+ * The completeness tests of the durability checks for transactions. The final phase polls until
+ * they hold, so it cannot end early on a state that the checker would report.
  */
 public final class CommittedState {
   private CommittedState() {}
 
-  /** Returns whether the value of a list or register shows all that a history has committed. */
+  /** Returns a test of whether the value of a key shows all writes committed in a history. */
   public static BiPredicate<Object, @Nullable Object> ofKeys(History history, Isolation level) {
     Rule rule = level == Isolation.READ_UNCOMMITTED ? Rule.WRITES : Rule.COMMITTED;
     return new CommittedWrites(history, rule)::isComplete;
   }
 
-  /** Returns whether a read of all accounts shows all transfers that a history has committed. */
+  /**
+   * Returns a test of whether a read of all accounts shows all transfers committed in a history.
+   */
   public static Predicate<@Nullable Object> ofBank(History history) {
     var possible = FinalBalances.of(new Ledger(history));
     return result -> possible.isEmpty() || possible.get().include(result);

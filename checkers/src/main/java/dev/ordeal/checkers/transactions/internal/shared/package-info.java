@@ -1,4 +1,4 @@
-/** What the workloads of transactions share with their checkers; not public API. */
+/** Code that the transactional workloads share with their checkers. Not part of the public API. */
 @NullMarked
 package dev.ordeal.checkers.transactions.internal.shared;
 
