@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Runs one node of a system under test until it is killed.
+ * Runs one node of a system under test until the process is killed.
  *
- * <p>It prints {@code n1 ready on 127.0.0.1:4001} once it serves. It ends with status 2 if it was
- * called wrongly, with 1 if it could not start or its disk failed.
+ * <p>The node prints {@code n1 ready on 127.0.0.1:4001} once it accepts requests. The exit code is
+ * 2 if the arguments are invalid, and 1 if the node could not start or its disk failed.
  */
 public final class Main {
   private static final int MISUSE = 2;
@@ -19,9 +19,10 @@ public final class Main {
 
   private Main() {}
 
-  /** Starts the node that the arguments describe; they are explained by calling it without any. */
+  /** Starts the node that the arguments describe. Run it without arguments to print the usage. */
   public static void main(String[] args) throws InterruptedException {
-    Thread.setDefaultUncaughtExceptionHandler((thread, why) -> fail("broke down", why));
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, why) -> fail("failed with an uncaught exception", why));
     NodeOptions options;
     NodeProgram program;
     try {
@@ -55,20 +56,20 @@ public final class Main {
   }
 
   private static void fail(String what, Throwable why) {
-    System.out.println(Instant.now() + " this node ends, for it " + what + ": " + why);
+    System.out.println(Instant.now() + " this node exits because it " + what + ": " + why);
     why.printStackTrace();
     System.out.flush();
     Runtime.getRuntime().halt(FAILED);
   }
 
-  /** Whoever holds the other end of stdin may die in any way: the end of the stream tells. */
+  /** Halts the JVM when the stream ends, which happens however the parent process dies. */
   private static void haltAtEndOf(InputStream in) {
     try {
       while (in.read() >= 0) {
-        // What is said there does not matter.
+        // The input is discarded.
       }
     } catch (IOException e) {
-      // An unreadable stdin has ended.
+      // An unreadable stdin counts as closed.
     }
     Runtime.getRuntime().halt(0);
   }

@@ -11,12 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the command line of {@link Main} says.
+ * The parsed command line of {@link Main}.
  *
  * @param system the system's name
- * @param place where the node has its place
- * @param options the system's own options
- * @param untilStdinEnds whether the node ends when its stdin does
+ * @param place the node's name, addresses and data directory
+ * @param options the system-specific options
+ * @param untilStdinEnds whether the node exits when its standard input is closed
  */
 record NodeOptions(
     String system, NodeServer.Place place, Map<String, String> options, boolean untilStdinEnds) {
@@ -29,9 +29,9 @@ record NodeOptions(
   }
 
   /**
-   * Reads the arguments.
+   * Parses the command-line arguments.
    *
-   * @throws IllegalArgumentException if one is unknown, missing or malformed
+   * @throws IllegalArgumentException if an argument is unknown, missing or malformed
    */
   static NodeOptions parse(String[] args) {
     var given = new HashMap<String, String>();
@@ -91,7 +91,8 @@ record NodeOptions(
       int end = comma < 0 ? text.length() : comma;
       String[] pair = pair("--peers", text.substring(start, end));
       if (pair[0].equals(self)) {
-        throw new IllegalArgumentException("--peers names this node itself: " + self);
+        throw new IllegalArgumentException(
+            "--peers must not include this node, but includes " + self);
       }
       peers.put(pair[0], Address.parse(pair[1]));
       start = end + 1;

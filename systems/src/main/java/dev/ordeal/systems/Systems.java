@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The systems under test by name. */
+/** Looks up the example systems under test by name. */
 public final class Systems {
   private static final List<Family> FAMILIES =
       List.of(
@@ -44,17 +44,17 @@ public final class Systems {
 
   private Systems() {}
 
-  /** The names of all systems. */
+  /** Returns the names of all systems. */
   public static List<String> names() {
     return FAMILIES.stream().flatMap(family -> family.names().stream()).toList();
   }
 
   /**
-   * What makes the nodes of a system: a fresh program for every start of a node.
+   * Returns a factory that creates a new program for the given system each time a node starts.
    *
    * @param name one of {@link #names}
-   * @param options by name, as the system's family describes them
-   * @throws IllegalArgumentException if there is no such system or option
+   * @param options the option values by name; each {@link Family} documents its options
+   * @throws IllegalArgumentException if the system or an option is unknown
    */
   public static Supplier<NodeProgram> named(String name, Map<String, String> options) {
     for (Family family : FAMILIES) {
@@ -66,6 +66,6 @@ public final class Systems {
       }
     }
     throw new IllegalArgumentException(
-        "no system is called " + name + "; there are " + String.join(", ", names()));
+        "unknown system " + name + "; the systems are " + String.join(", ", names()));
   }
 }

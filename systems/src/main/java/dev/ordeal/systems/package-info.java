@@ -1,4 +1,7 @@
-/** Systems under test, each as naively described and sound. */
+/**
+ * Example systems under test. Each family has naive, buggy variants and at least one correct
+ * variant.
+ */
 @NullMarked
 package dev.ordeal.systems;
 

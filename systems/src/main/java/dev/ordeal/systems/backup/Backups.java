@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Primaries with backups by name. Options, in milliseconds: {@code heartbeat-ms} (50: how often a
- * primary is heard), {@code suspect-ms} (300: for how long a node may be silent before others go on
- * without it), {@code timeout-ms} (1000: how long a request is tried to be served).
+ * The family of primary-backup replication systems. Options, in milliseconds: {@code heartbeat-ms}
+ * (the primary's heartbeat interval, default 50), {@code suspect-ms} (how long a node may be silent
+ * before the others continue without it, default 300) and {@code timeout-ms} (the request timeout,
+ * default 1000).
  */
 public final class Backups implements Family {
 
@@ -28,7 +29,7 @@ public final class Backups implements Family {
     return switch (name) {
       case "backup-later" -> () -> new LateBackup(timings);
       case "backup-views" -> () -> new ViewedBackup(timings);
-      default -> throw new IllegalArgumentException("no backup is called " + name);
+      default -> throw new IllegalArgumentException("unknown primary-backup system " + name);
     };
   }
 }

@@ -9,14 +9,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A primary and its backups as articles tell it: the primary answers at once and copies later; when
- * it has been silent for a while, the next node in the order of their names takes over.
+ * Naive primary-backup replication with asynchronous copying. The primary responds first and
+ * replicates later. When the primary has been silent for a while, the next node in name order takes
+ * over.
  *
- * <p><b>Its flaws</b>: what was answered and not yet copied is gone with the primary. And nobody
- * tells a primary that it was replaced: after a pause or a partition there are two, each with
- * clients and with writes that the other one lacks.
+ * <p><b>Bugs:</b> writes that were acknowledged but not yet replicated are lost with the primary.
+ * In addition, a primary never learns that it was replaced. After a pause or a network partition
+ * there are two primaries (split brain), each with clients and with writes that the other lacks.
  *
- * <p>All that a node has is on its disk before it says so.
+ * <p>A node does make its own data durable before it responds.
  */
 final class LateBackup extends StoreNode {
   private final Timings timings;
@@ -43,7 +44,10 @@ final class LateBackup extends StoreNode {
     }
   }
 
-  /** The first waits for the shortest time, so that not all take over at once. */
+  /**
+   * Returns the takeover timeout. It grows with the node's index, so that the nodes do not all take
+   * over at once.
+   */
   private long patience() {
     return timings.suspect().toNanos() * (1 + host().nodes().indexOf(host().name()));
   }

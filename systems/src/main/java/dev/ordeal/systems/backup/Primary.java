@@ -18,23 +18,23 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node while it is primary: it answers what all members have on their disks, goes on without
- * those that are silent, and takes in those that have caught up.
+ * The primary role of a node. The primary acknowledges an entry once it is durable on all members
+ * of the view, removes silent members, and adds nodes that have caught up.
  */
 final class Primary {
 
-  /** What a primary has of its node. */
+  /** The services that the primary needs from its node. */
   interface Node {
-    /** The latest view that the node knows. */
+    /** Returns the latest view that the node knows. */
     View view();
 
-    /** Sends something in this view. */
+    /** Sends a message tagged with the current view. */
     void sendInView(String node, Map<String, @Nullable Object> body);
 
-    /** Sends an answer to who asked. */
+    /** Sends a response to the node that made the request. */
     void send(String node, Map<String, @Nullable Object> body);
 
-    /** Wants other members. */
+    /** Proposes a new view with the given members. */
     void propose(List<String> members);
   }
 
@@ -49,18 +49,25 @@ final class Primary {
   private final Set<Ask> asked = new HashSet<>();
 
   /**
-   * The members, and whoever this node has ever wanted to take in since the view began. The view
-   * with them may be in force before this node knows, and one of them may already act on it.
+   * The members, plus every node that this primary has proposed to add since the view began. A view
+   * that includes such a node may be chosen before the primary learns of it, and that node may
+   * already act on it.
    */
   private final Set<String> counted = new HashSet<>();
 
-  /** The first view in which this node was primary without a break. */
+  /** The first of the consecutive views in which this node has been primary. */
   private final long since;
 
-  /** Once this entry is everywhere, all that earlier primaries answered is applied here. */
+  /**
+   * The index of this primary's first entry. Once it is on all members, everything that earlier
+   * primaries acknowledged has been applied here.
+   */
   private final long begin;
 
-  /** Nobody can be called silent whom this node did not listen to, as in a pause. */
+  /**
+   * When this node last resumed after a pause. Silence before that time is not held against other
+   * nodes.
+   */
   private long listensSince;
 
   private long lastTick;
@@ -86,13 +93,13 @@ final class Primary {
     tick();
   }
 
-  /** Another node is primary now. */
+  /** Stops acting as primary, because another node has taken over. */
   void end() {
     over = true;
     sender.end();
   }
 
-  /** This node is primary in the next view, too. */
+  /** Continues as primary in the next view. */
   void goOn() {
     counted.clear();
     counted.addAll(node.view().members());
@@ -128,7 +135,7 @@ final class Primary {
     return sender.append(Bodies.with(entry, "term", node.view().number()));
   }
 
-  /** Somebody has answered what the log sender sent. */
+  /** Handles a backup's response to a message of the log sender. */
   void answered(String other, long view, Map<String, @Nullable Object> answer) {
     if (view < since) {
       return;
@@ -160,7 +167,7 @@ final class Primary {
     }
   }
 
-  /** An entry is on the disks of all members, and applied here. */
+  /** Called when an entry is durable on all members and has been applied here. */
   void applied(long index, Map<String, @Nullable Object> answer) {
     if (index == begin) {
       failover.serves();

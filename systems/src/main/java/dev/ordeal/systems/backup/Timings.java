@@ -4,15 +4,15 @@ import dev.ordeal.systems.replicated.Agent;
 import java.time.Duration;
 
 /**
- * How long a node waits.
+ * The timeouts of a primary-backup node.
  *
- * @param heartbeat between two messages of a primary
- * @param suspect until it goes on without a silent node
- * @param timeout for a request to be served
+ * @param heartbeat the interval between the primary's heartbeats
+ * @param suspect how long a node may be silent before the others continue without it
+ * @param timeout the request timeout
  */
 record Timings(Duration heartbeat, Duration suspect, Duration timeout) {
 
-  /** How long the agent of clients waits. */
+  /** Returns the timeouts of the agent that forwards client requests. */
   Agent.Patience patience() {
     return new Agent.Patience(heartbeat, suspect, timeout);
   }

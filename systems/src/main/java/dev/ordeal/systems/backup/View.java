@@ -6,11 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who does what from now on.
+ * A view: the assignment of the primary and backup roles to nodes.
  *
- * @param number grows by one with each view; the primary's term in the log
- * @param primary serves all clients
- * @param members the primary, and the backups that must have all that it answers
+ * @param number increases by one with each view, and serves as the primary's term in the log
+ * @param primary the node that serves all clients
+ * @param members the primary, and the backups that must store every write before it is acknowledged
  */
 record View(long number, String primary, List<String> members) {
 

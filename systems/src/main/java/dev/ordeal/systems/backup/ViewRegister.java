@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The latest view, which a majority of all nodes decides on. */
+/** A CASPaxos register that holds the latest view. Changing it requires a majority of all nodes. */
 final class ViewRegister {
   private static final String KEY = "view";
 
@@ -22,10 +22,10 @@ final class ViewRegister {
   }
 
   /**
-   * Replaces a view, if it is still the latest. One change at a time: whoever has another one in
-   * mind comes back.
+   * Replaces the view with the given number, if it is still the latest. The call is ignored while
+   * another change is in flight, so the caller must retry.
    *
-   * @param latest told of the latest view after that, if a majority answered
+   * @param latest receives the resulting latest view, if a majority responded
    */
   void replace(long number, UnaryOperator<View> next, Consumer<View> latest) {
     if (busy) {
@@ -49,7 +49,7 @@ final class ViewRegister {
     return wanted.equals(latest) ? new Change.Keep(body) : new Change.Become(body, body);
   }
 
-  /** Takes a message between registers. */
+  /** Handles a CASPaxos message from another node. */
   void receive(String src, Map<String, @Nullable Object> body) {
     registers.receive(src, body);
   }

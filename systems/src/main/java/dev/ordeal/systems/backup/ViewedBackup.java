@@ -15,19 +15,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sound one, after Lin and others, PacificA: Replication in Log-Based Distributed Storage
- * Systems (MSR-TR-2008-25). All members of a view have a write on their disks before it is
- * answered, so each of them can take over. Views have numbers, and a majority of all nodes decides
- * on the next one.
+ * Correct primary-backup replication, after Lin et al., PacificA: Replication in Log-Based
+ * Distributed Storage Systems (MSR-TR-2008-25). A write is durable on all members of the view
+ * before it is acknowledged, so any member can take over. Views are numbered, and a majority of all
+ * nodes chooses the next view.
  *
- * <p>A primary that was replaced cannot go on: whoever replaced it was a member, and takes nothing
- * of an older view any more; without that member the old one answers neither a write nor a read.
- * Whoever was away gets the log, and is a member again when it has all of it.
+ * <p>A replaced primary cannot continue. Its successor was a member of its view and now rejects
+ * messages from older views, and without that member the old primary can complete neither writes
+ * nor reads. A node that was removed receives the log, and becomes a member again once it has
+ * caught up.
  */
 final class ViewedBackup extends StoreNode implements Primary.Node {
   private static final String RECORD = "latest-view";
 
-  /** After how many entries a snapshot replaces them. */
+  /** The number of log entries after which a snapshot replaces them. */
   private static final int SNAPSHOT_AFTER = 1_000;
 
   private final Timings timings;
@@ -72,7 +73,9 @@ final class ViewedBackup extends StoreNode implements Primary.Node {
     return started(view);
   }
 
-  /** Answers a primary, who will rely on it. */
+  /**
+   * Responds to a primary once all local writes are durable, because the primary relies on them.
+   */
   private void answer(String primary, Map<String, @Nullable Object> body) {
     Map<String, @Nullable Object> inView = inView(body);
     storage().whenDurable(() -> send(primary, inView));
@@ -95,8 +98,9 @@ final class ViewedBackup extends StoreNode implements Primary.Node {
   }
 
   /**
-   * The view in which this node takes over. One that was primary before a restart does so, too: it
-   * has forgotten whom it wanted to take in, and a new number settles that.
+   * Returns the view in which this node takes over. A restarted primary also starts a new view: it
+   * has forgotten which nodes it proposed to add, and a new view number invalidates those
+   * proposals.
    */
   private View withoutPrimary(View latest) {
     String self = host().name();
@@ -116,7 +120,7 @@ final class ViewedBackup extends StoreNode implements Primary.Node {
         .replace(view().number(), latest -> latest.next(host().name(), members), this::adopt);
   }
 
-  /** Takes up the latest view. What a node does in it must wait until no crash can undo that. */
+  /** Adopts a newer view. The node acts in the view only after the view is durable. */
   private void adopt(View latest) {
     if (latest.number() <= view().number()) {
       return;

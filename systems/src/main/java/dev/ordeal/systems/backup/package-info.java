@@ -1,8 +1,8 @@
 /**
- * A primary that serves a key-value store, and backups that can take its place. {@code
- * backup-later} copies after it has answered, and lets a silent primary go on; {@code backup-views}
- * copies before, and has a majority of all nodes agree on who is primary and who is backup. That
- * the primary answers every request, reads too, is decided in {@code replicated.StoreNode}.
+ * Primary-backup replication of a key-value store. {@code backup-later} (buggy) replicates after it
+ * has responded, and does not stop a replaced primary. {@code backup-views} (correct) replicates
+ * before it responds, and has a majority of all nodes agree on the primary and its backups. In
+ * both, {@code replicated.StoreNode} routes every request to the primary, including reads.
  */
 @NullMarked
 package dev.ordeal.systems.backup;

@@ -8,14 +8,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks whether the result of a transaction can be right, which takes less than to do it again: of
- * a number it checks the sum, of a list only the length.
+ * The acceptance test of a recovery block: a plausibility check of a transaction's result that is
+ * cheaper than executing the transaction again. It checks the sum for a number, and only the length
+ * for a list.
  */
 final class AcceptanceTest {
   private final List<TxnOp> ops;
   private final Map<Object, Long> expected = new HashMap<>();
 
-  /** To be made before the transaction is done. */
+  /** Records the initial values, and must therefore be called before the transaction executes. */
   AcceptanceTest(List<TxnOp> ops, Memory memory) {
     this.ops = ops;
     ops.forEach(op -> expected.put(op.key(), measure(memory.get(op.key()))));
@@ -30,7 +31,10 @@ final class AcceptanceTest {
     return value instanceof List<?> list ? list.size() : value.hashCode();
   }
 
-  /** Whether each read fits the writes before it, and the memory all of them. */
+  /**
+   * Returns whether each read is consistent with the preceding writes, and the memory with all
+   * writes.
+   */
   boolean accepts(Execution.Done done, Memory memory) {
     for (int i = 0; i < ops.size(); i++) {
       TxnOp op = ops.get(i);

@@ -12,9 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A store in the memory of one node: a routine does its transactions, and a keeper keeps them. */
+/**
+ * An in-memory store on one node. A {@link Routine} executes its transactions, and a {@link Keeper}
+ * makes them durable.
+ */
 final class BlockStore extends HostedStore {
-  /** What a disk cannot give now, it may give later. */
+  /** The delay before damaged blocks are read again, because a read error may be transient. */
   private static final Duration AGAIN = Duration.ofMillis(100);
 
   private final Function<Host, Keeper> keepers;
@@ -38,7 +41,7 @@ final class BlockStore extends HostedStore {
       keeper = keepers.apply(host());
       keeper.load(memory, this::serve);
     } catch (DamagedException damaged) {
-      closed = damaged.getMessage() + " is damaged, and there is no whole copy";
+      closed = damaged.getMessage() + " is damaged, and there is no intact copy";
       host().log(closed);
       host().after(AGAIN, this::open);
     }

@@ -11,11 +11,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Blocks as articles tell them: each is saved by itself when it has changed, and read by itself
- * after a crash. A transaction is answered when all blocks that it changed are saved.
+ * Naive block storage: each changed block is saved separately, and each block is read separately
+ * after a crash. A transaction is acknowledged when all blocks that it changed have been saved.
  *
- * <p><b>Its flaws</b>: a crash between two blocks leaves one of now beside one of before, a state
- * that there never was. And what a block holds is believed, also when its disk has damaged it.
+ * <p><b>Bugs:</b> a crash between two block writes leaves a new block next to an old one, which is
+ * a state that never existed. In addition, blocks have no checksums, so data that the disk has
+ * corrupted is used.
  */
 final class BlocksApart implements Keeper {
   private final Host host;
@@ -43,7 +44,9 @@ final class BlocksApart implements Keeper {
     loaded.run();
   }
 
-  /** Who comes while blocks are saved waits for the next round. */
+  /**
+   * Schedules the changed blocks for saving. If a save is in progress, they wait for the next one.
+   */
   @Override
   public void keep(Values changes, Runnable answer) {
     changed.addAll(Memory.blocks(changes));

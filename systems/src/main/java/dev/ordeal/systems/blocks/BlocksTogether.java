@@ -16,15 +16,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Blocks that are restored together: Lorie, Physical integrity in a large segmented database, ACM
- * TODS 1977.
+ * Block storage with shadow paging, which restores all blocks to one point in time (Lorie, Physical
+ * integrity in a large segmented database, ACM TODS 1977).
  *
- * <p>A block that has changed is saved beside the one that counts, its shadow. When all are on
- * disk, one record says which version of each block counts from now on. So a crash finds the blocks
- * of one moment, whenever it comes. What was answered after that moment is in a log, whose head
- * this record is, and is done again.
+ * <p>A changed block is saved next to its current version, the shadow. When all changed blocks are
+ * durable, a single record switches to the new versions. Recovery therefore always finds a
+ * consistent set of blocks. Transactions acknowledged since then are replayed from a log, whose
+ * snapshot is that record.
  *
- * <p>All of it lies in {@link StableStorage}, which mends what a disk has damaged, or says so.
+ * <p>All data is kept in {@link StableStorage}, which repairs or reports corruption.
  */
 final class BlocksTogether implements Keeper {
   private static final String VERSIONS = "versions";
@@ -38,13 +38,13 @@ final class BlocksTogether implements Keeper {
   private final Set<Integer> changed = new TreeSet<>();
   private Memory memory = new Memory();
 
-  /** Of each block the one that counts; 0 if it was never saved. */
+  /** The current version of each block, or 0 if the block was never saved. */
   private List<Long> versions = Collections.nCopies(Memory.BLOCKS, 0L);
 
   /**
-   * What the disk of a node has.
+   * Opens the blocks and the log on the node's disk.
    *
-   * @param every the time between two saves
+   * @param every the interval between saves
    * @throws DamagedException if the log cannot be read
    */
   BlocksTogether(Host host, Duration every) {
@@ -55,7 +55,10 @@ final class BlocksTogether implements Keeper {
     this.log = new DurableLog(storage, "log", host.random());
   }
 
-  /** There is room for two versions: the one that counts, and the next one or the one before. */
+  /**
+   * Returns the storage key of a block version. Each block has two slots: one for the current
+   * version, and one for the next or previous version.
+   */
   private static String name(int block, long version) {
     return "block/" + block + "/" + version % 2;
   }
@@ -86,7 +89,10 @@ final class BlocksTogether implements Keeper {
         .orElseThrow(() -> new DamagedException(name));
   }
 
-  /** Reads wait, too: a crash must not take back what somebody was shown. */
+  /**
+   * Logs the changes. Reads also wait for the fsync, so that a crash cannot undo data that a client
+   * has seen.
+   */
   @Override
   public void keep(Values changes, Runnable answer) {
     if (!changes.isEmpty()) {

@@ -4,7 +4,10 @@ import dev.ordeal.systems.transaction.Execution;
 import dev.ordeal.systems.transaction.TxnOp;
 import java.util.List;
 
-/** The simple way: works on copies, and puts them into the memory when all is done. */
+/**
+ * The simple alternate routine: it works on copies of the values, and writes them to the memory
+ * when the transaction is complete.
+ */
 final class CarefulRoutine implements Routine {
 
   @Override

@@ -1,13 +1,13 @@
 package dev.ordeal.systems.blocks;
 
-/** What was kept is damaged, and nothing is left to mend it with. */
+/** Thrown when a stored record is corrupt and no intact copy is left to repair it from. */
 final class DamagedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Damage.
+   * Creates the exception.
    *
-   * @param what the record that is damaged
+   * @param what the key of the corrupt record
    */
   DamagedException(String what) {
     super(what, null, false, false);

@@ -10,11 +10,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast way: does what follows each other on one key in a register, which it then writes
- * straight into the memory.
+ * The fast primary routine: it executes consecutive operations on one key in a register, and then
+ * writes the register directly to the memory.
  *
- * <p>This is where it has a mistake of design: when it is interrupted before it goes to the next
- * key, it goes on as if the register had been written. It takes two keys, and chance.
+ * <p>It has a deliberate design fault. If it is interrupted before it moves to the next key, it
+ * continues as if the register had been written. The interruption is random, and can only affect a
+ * transaction with at least two keys.
  */
 final class HurriedRoutine implements Routine {
   private static final int SELDOM = 50;

@@ -2,22 +2,22 @@ package dev.ordeal.systems.blocks;
 
 import dev.ordeal.systems.transaction.Values;
 
-/** Brings the memory back after a crash. */
+/** Makes the contents of a {@link Memory} durable, and restores them after a crash. */
 interface Keeper {
 
   /**
-   * Fills an empty memory with what was kept.
+   * Loads the stored state into an empty memory.
    *
-   * @param loaded called when nothing can take that back
-   * @throws DamagedException if it cannot be known any more
+   * @param loaded called when the loaded state is durable
+   * @throws DamagedException if the stored state is corrupt beyond repair
    */
   void load(Memory memory, Runnable loaded);
 
   /**
-   * Called when a transaction is done.
+   * Called after a transaction has executed.
    *
-   * @param changes what it has changed in the memory
-   * @param answer to be called when no crash can take back what it changed, or what it saw
+   * @param changes the values that the transaction changed in the memory
+   * @param answer to be called once everything that the transaction wrote or read is durable
    */
   void keep(Values changes, Runnable answer);
 }

@@ -7,14 +7,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a store holds, in blocks of some keys each.
+ * The contents of a store, partitioned by key into blocks.
  *
- * <p>Until a transaction is {@linkplain #commit committed}, what it has overwritten is kept, so
- * that it can be {@linkplain #rollBack rolled back}: the recovery cache of Horning, Lauer,
+ * <p>The values that a transaction overwrites are kept until it {@linkplain #commit commits}, so
+ * that it can be {@linkplain #rollBack rolled back}. This is the recovery cache of Horning, Lauer,
  * Melliar-Smith and Randell, A program structure for error detection and recovery, 1974.
  */
 final class Memory {
-  /** How many blocks there are. */
+  /** The number of blocks. */
   static final int BLOCKS = 8;
 
   private final Values values = new Values();
@@ -24,14 +24,14 @@ final class Memory {
     return Math.floorMod(key.hashCode(), BLOCKS);
   }
 
-  /** The blocks that some keys are in. */
+  /** Returns the blocks that contain the given keys. */
   static Set<Integer> blocks(Values some) {
     var blocks = new TreeSet<Integer>();
     some.keys().forEach(key -> blocks.add(block(key)));
     return blocks;
   }
 
-  /** What a key holds; null if nothing. */
+  /** Returns the value of a key, or null if it has none. */
   @Nullable Object get(Object key) {
     return values.get(key);
   }
@@ -43,13 +43,13 @@ final class Memory {
     values.put(key, value);
   }
 
-  /** Makes it as it was at the last commit. */
+  /** Restores the state of the last commit. */
   void rollBack() {
     values.putAll(overwritten);
     overwritten = new Values();
   }
 
-  /** Ends a transaction; returns what it has changed. */
+  /** Commits the current transaction and returns its changes. */
   Values commit() {
     var changes = new Values();
     overwritten.keys().forEach(key -> changes.put(key, values.get(key)));
@@ -57,12 +57,12 @@ final class Memory {
     return changes;
   }
 
-  /** A block as a record. */
+  /** Returns a block as a storage record. */
   Map<String, @Nullable Object> record(int block) {
     return values.record(key -> block(key) == block);
   }
 
-  /** Takes up what a record says; returns the blocks that it changes. */
+  /** Loads the values in a storage record, and returns the blocks that they belong to. */
   Set<Integer> load(Map<String, @Nullable Object> record) {
     var loaded = new Values();
     loaded.load(record);

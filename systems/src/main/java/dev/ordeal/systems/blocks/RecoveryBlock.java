@@ -7,10 +7,10 @@ import dev.ordeal.systems.transaction.TxnOp;
 import java.util.List;
 
 /**
- * Work that survives the mistakes of those who designed it: <i>ensure</i> an acceptance test
- * <i>by</i> a fast routine, <i>else by</i> a simple one, <i>else error</i>.
+ * A recovery block, which tolerates design faults in software: <i>ensure</i> an acceptance test
+ * <i>by</i> a fast routine, <i>else by</i> a simple routine, <i>else error</i>.
  *
- * <p>Of each hundred transactions it tells how many needed the simple one.
+ * <p>After every 100 transactions, it reports as a metric how many needed the simple routine.
  */
 abstract class RecoveryBlock implements Routine {
   private static final int TOLD = 100;
@@ -26,7 +26,7 @@ abstract class RecoveryBlock implements Routine {
     this.primary = new HurriedRoutine(host.random());
   }
 
-  /** Called when a routine has done something that does not count. */
+  /** Called after a routine has failed or its result has been rejected. */
   abstract void recover(Memory memory);
 
   @Override
@@ -59,6 +59,6 @@ abstract class RecoveryBlock implements Routine {
     recover(memory);
     return execution instanceof Execution.Refused
         ? execution
-        : new Execution.Refused(ErrorCode.ABORT, "no routine had a result that was accepted");
+        : new Execution.Refused(ErrorCode.ABORT, "no routine passed the acceptance test");
   }
 }

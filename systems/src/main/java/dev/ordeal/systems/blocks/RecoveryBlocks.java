@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Stores with recovery blocks by name. Options, in milliseconds: {@code save-ms} (300: the time
- * between two times that the blocks are saved together), {@code timeout-ms} (1000: how long a node
- * waits for the one that has the store).
+ * The family of stores with recovery blocks. Options, in milliseconds: {@code save-ms} (the
+ * interval at which the blocks are saved together, default 300) and {@code timeout-ms} (how long a
+ * node waits for the node that hosts the store, default 1000).
  */
 public final class RecoveryBlocks implements Family {
 
@@ -32,7 +32,7 @@ public final class RecoveryBlocks implements Family {
           () -> new BlockStore(timeout, together, host -> new CarefulRoutine());
       case "blocks-retried" -> () -> new BlockStore(timeout, together, Retried::new);
       case "blocks-rolled-back" -> () -> new BlockStore(timeout, together, RolledBack::new);
-      default -> throw new IllegalArgumentException("no recovery blocks are called " + name);
+      default -> throw new IllegalArgumentException("unknown recovery-block system " + name);
     };
   }
 }

@@ -3,10 +3,11 @@ package dev.ordeal.systems.blocks;
 import dev.ordeal.systems.port.Host;
 
 /**
- * A recovery block as articles tell it: if the result is not accepted, it is done another way.
+ * A naive recovery block: if the acceptance test rejects a result, the alternate routine runs
+ * without a rollback.
  *
- * <p><b>Its flaw</b>: the other way begins with what the first one has left behind, and does again
- * what that had done already.
+ * <p><b>Bug:</b> the alternate routine starts from the state that the primary routine left behind,
+ * and applies some changes a second time.
  */
 final class Retried extends RecoveryBlock {
 
@@ -16,6 +17,6 @@ final class Retried extends RecoveryBlock {
 
   @Override
   void recover(Memory memory) {
-    // Nobody thinks of it.
+    // The deliberate bug: nothing is rolled back.
   }
 }

@@ -3,9 +3,9 @@ package dev.ordeal.systems.blocks;
 import dev.ordeal.systems.port.Host;
 
 /**
- * A recovery block after Randell, System structure for software fault tolerance, IEEE Transactions
- * on Software Engineering, 1975: before it is done another way, all is as if it had never been
- * tried.
+ * A correct recovery block, after Randell, System structure for software fault tolerance, IEEE
+ * Transactions on Software Engineering, 1975. The state is rolled back before the alternate routine
+ * runs.
  */
 final class RolledBack extends RecoveryBlock {
 

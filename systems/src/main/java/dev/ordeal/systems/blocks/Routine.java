@@ -4,9 +4,11 @@ import dev.ordeal.systems.transaction.Execution;
 import dev.ordeal.systems.transaction.TxnOp;
 import java.util.List;
 
-/** A way to do transactions. */
+/** An algorithm that executes transactions. */
 interface Routine {
 
-  /** Does one in the memory, if what is there allows it. */
+  /**
+   * Executes a transaction against the memory, or rejects it if the current values do not allow it.
+   */
   Execution run(List<TxnOp> ops, Memory memory);
 }

@@ -9,12 +9,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each record in two copies with checksums: one that is damaged is mended from the other. This is
+ * Stores each record in two checksummed copies, and repairs a corrupt copy from the other. This is
  * the stable storage of Lampson and Sturgis, Crash recovery in a distributed data storage system,
  * 1979.
  *
- * <p>They write one copy after the other, since a crash may tear what is being written. Here a
- * crash leaves each copy as it was or as it is to be, so both are written at once.
+ * <p>The paper writes the copies one after the other, because a crash may tear a write. Here a
+ * crash leaves each copy either old or new, so both are written at once.
  */
 final class StableStorage implements Storage {
   private static final List<String> COPIES = List.of("/a", "/b");
@@ -26,10 +26,11 @@ final class StableStorage implements Storage {
   }
 
   /**
-   * The record of a whole copy, which the other one is made equal to: they may differ since a
-   * crash, and the next damage must not bring back what this one did not say.
+   * Returns the record from an intact copy, and makes the other copy equal to it. The copies may
+   * differ after a crash, and later corruption must not expose a value other than the one returned
+   * here.
    *
-   * @throws DamagedException if there is no whole copy
+   * @throws DamagedException if neither copy is intact
    */
   @Override
   public Optional<Map<String, @Nullable Object>> read(String key) {

@@ -1,6 +1,7 @@
 /**
- * Two ideas that both are called recovery blocks: a state that is kept in blocks and restored from
- * them, and work that is tested when it is done, undone if it is wrong, and done another way.
+ * Two techniques that are both called recovery blocks. In the first, state is stored in blocks and
+ * restored from them after a crash. In the second (Randell's), a result must pass an acceptance
+ * test, or else it is rolled back and computed by an alternate routine.
  */
 @NullMarked
 package dev.ordeal.systems.blocks;

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Stores with checkpoints by name. Options, in milliseconds: {@code checkpoint-ms} (300: the time
- * between two), {@code timeout-ms} (1000: how long a node waits for the one that has the store).
+ * The family of stores with checkpoints. Options, in milliseconds: {@code checkpoint-ms} (the
+ * interval between checkpoints, default 300) and {@code timeout-ms} (how long a node waits for the
+ * node that hosts the store, default 1000).
  */
 public final class Checkpoints implements Family {
 
@@ -24,7 +25,7 @@ public final class Checkpoints implements Family {
     return switch (name) {
       case "checkpoint-overwritten" -> () -> new OverwrittenCheckpoint(every, timeout);
       case "checkpoint-log" -> () -> new LoggedCheckpoint(every, timeout);
-      default -> throw new IllegalArgumentException("no store with checkpoints is called " + name);
+      default -> throw new IllegalArgumentException("unknown checkpoint system " + name);
     };
   }
 }

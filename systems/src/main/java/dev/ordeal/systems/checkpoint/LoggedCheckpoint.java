@@ -6,10 +6,11 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checkpoints that only save time: each transaction is in a log on disk before it is answered, and
- * a checkpoint replaces the head of that log, whole or not at all.
+ * A correct store with checkpoints and a write-ahead log. Each transaction is durable in the log
+ * before it is acknowledged. A checkpoint atomically replaces a prefix of the log, and only
+ * shortens recovery.
  *
- * <p>After a crash the state is the last checkpoint and, in their order, the transactions after it
+ * <p>After a crash, the store loads the last checkpoint and replays the later transactions in order
  * (Gray and Reuter, Transaction Processing, 1993, chapter 9).
  */
 final class LoggedCheckpoint extends MemoryNode {
@@ -29,7 +30,10 @@ final class LoggedCheckpoint extends MemoryNode {
     log = found;
   }
 
-  /** Reads wait, too: a crash must not take back what somebody was shown. */
+  /**
+   * Logs the writes. Reads also wait for the fsync, so that a crash cannot undo data that a client
+   * has seen.
+   */
   @Override
   void done(Values writes, Runnable answer) {
     if (!writes.isEmpty()) {

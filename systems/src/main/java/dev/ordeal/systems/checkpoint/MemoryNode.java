@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What both kinds of store do alike: all transactions in the memory of one node, one after the
- * other, and a checkpoint now and then.
+ * The base class of both checkpoint stores. It executes transactions serially in the memory of one
+ * node, and writes a checkpoint periodically.
  */
 abstract class MemoryNode extends HostedStore {
   private final Duration every;
@@ -24,18 +24,18 @@ abstract class MemoryNode extends HostedStore {
     this.every = every;
   }
 
-  /** Fills the memory with what is on disk. */
+  /** Loads the state on disk into the memory. */
   abstract void load(Values memory);
 
   /**
-   * Called when a transaction has changed the memory, or has read it.
+   * Called after a transaction has executed, even if it only read.
    *
-   * @param writes what it changed
-   * @param answer tells the client
+   * @param writes the values that the transaction changed
+   * @param answer sends the response to the client
    */
   abstract void done(Values writes, Runnable answer);
 
-  /** Writes all to disk. */
+  /** Writes a checkpoint of the whole memory to disk. */
   abstract void save(Values memory, Runnable saved);
 
   @Override

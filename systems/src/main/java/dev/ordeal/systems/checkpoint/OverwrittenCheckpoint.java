@@ -4,12 +4,12 @@ import dev.ordeal.systems.transaction.Values;
 import java.time.Duration;
 
 /**
- * Checkpoints as articles tell them: now and then the whole state is written over one file, and
- * read from there after a crash.
+ * A naive store with checkpoints: it periodically overwrites one file with the whole state, and
+ * reads that file after a crash.
  *
- * <p><b>Its flaws</b>: what was answered since the last checkpoint is gone. And a file is written
- * block by block: a crash meanwhile leaves new blocks beside old ones, a state that there never
- * was.
+ * <p><b>Bugs:</b> a crash loses the transactions acknowledged since the last checkpoint. In
+ * addition, the file is written block by block, so a crash during a checkpoint leaves new blocks
+ * next to old ones, which is a state that never existed.
  */
 final class OverwrittenCheckpoint extends MemoryNode {
   private static final int BLOCKS = 3;

@@ -1,6 +1,6 @@
 /**
- * A store in the memory of one node, which finds its state again after a crash: by what it writes
- * to disk now and then, and by what it writes before each answer.
+ * Single-node in-memory stores that recover their state after a crash, from periodic checkpoints
+ * and from a write-ahead log.
  */
 @NullMarked
 package dev.ordeal.systems.checkpoint;

@@ -3,17 +3,19 @@ package dev.ordeal.systems.commit;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction at one participant. */
+/** The part of a transaction that runs at one participant. */
 final class Branch {
-  /** How far it has come. */
+  /** The progress of a branch through two-phase commit. */
   enum State {
-    /** It waits for locks. */
+    /** The branch is waiting for locks. */
     WAITING,
-    /** It can be done, and is being written to the log. */
+    /** The branch has executed successfully and is being written to the log. */
     PREPARING,
-    /** It voted yes, and is in doubt: it may neither commit nor abort of its own accord. */
+    /**
+     * The participant has voted yes and is in doubt: it may neither commit nor abort unilaterally.
+     */
     PREPARED,
-    /** Its end is being written to the log. */
+    /** The outcome is being written to the log. */
     ENDING
   }
 
@@ -21,10 +23,10 @@ final class Branch {
   final LockTable.Claim claim;
   State state = State.WAITING;
 
-  /** When it got into its state, by the node's own clock. */
+  /** When the branch entered its current state, on the node's own clock. */
   long since;
 
-  /** How often it asked how it ends, and nobody answered. */
+  /** The number of inquiries about the outcome that got no response. */
   int asked;
 
   Runnable cancelTimer = () -> {};
@@ -37,7 +39,7 @@ final class Branch {
     this.since = now;
   }
 
-  /** What a restarted participant finds in its log. */
+  /** Recreates a prepared branch from the log of a restarted participant. */
   static Branch recovered(ParticipantLog.Entry entry, long now) {
     var branch = new Branch(entry.request(), now);
     branch.become(State.PREPARED, now);
@@ -50,7 +52,7 @@ final class Branch {
     return request.txn();
   }
 
-  /** Whether it was in doubt already when something else began to wait. */
+  /** Returns whether this branch has been in doubt since the given time or longer. */
   boolean isInDoubtSince(long then) {
     return state == State.PREPARED && !request.readsOnly() && since - then <= 0;
   }

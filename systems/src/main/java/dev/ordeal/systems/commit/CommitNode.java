@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a system that commits transactions over shards: the parts that it has in all variants,
- * and the messages between them.
+ * The base class of all two-phase commit variants, which commit transactions across shards. It
+ * holds a node's coordinator, participant and relay, and dispatches messages to them.
  */
 abstract class CommitNode extends ServiceNode {
   private static final String LIFE = "life";
@@ -24,7 +24,7 @@ abstract class CommitNode extends ServiceNode {
   private boolean ready;
   private boolean isResumed;
 
-  /** The parts of a running node. */
+  /** The components of a running node. */
   private record Parts(
       NodeContext context, Coordinator coordinator, Participant participant, Relay relay) {}
 
@@ -32,14 +32,17 @@ abstract class CommitNode extends ServiceNode {
     this.timings = timings;
   }
 
-  /** Whether any node coordinates what its own clients ask for, or only the first one does. */
+  /**
+   * Returns true if each node coordinates its own clients' transactions, and false if the first
+   * node coordinates all of them.
+   */
   boolean everyNodeCoordinates() {
     return false;
   }
 
-  /** Called once, before the parts are asked for. */
+  /** Called once, before the coordinator and the participant are created. */
   void prepareSite(NodeContext context) {
-    // Most variants have nothing of their own.
+    // Most variants need no setup.
   }
 
   abstract DecisionLog decisions(NodeContext context);
@@ -48,9 +51,9 @@ abstract class CommitNode extends ServiceNode {
 
   abstract Participant participant(NodeContext context);
 
-  /** Takes a message that is not about two-phase commit. */
+  /** Handles a message that is not part of two-phase commit. */
   void receiveOther(String src, Map<String, @Nullable Object> body) {
-    // Most variants send no other.
+    // Most variants send no other messages.
   }
 
   private Parts parts() {
@@ -61,7 +64,10 @@ abstract class CommitNode extends ServiceNode {
     return host().nodes().get(0);
   }
 
-  /** The first node only coordinates, so that losing it is losing the coordinator and no shard. */
+  /**
+   * Assigns the shards. A dedicated coordinator holds none, so that its failure does not also take
+   * down a shard.
+   */
   private Shards shards() {
     List<String> nodes = host().nodes();
     boolean all = everyNodeCoordinates() || nodes.size() == 1;
@@ -72,7 +78,12 @@ abstract class CommitNode extends ServiceNode {
   protected final void begin() {
     var context =
         new NodeContext(
-            host(), storage(), timings, storage().next(LIFE), new KnownLives(), this::dispatch);
+            host(),
+            storage(),
+            timings,
+            storage().next(LIFE),
+            new KnownIncarnations(),
+            this::dispatch);
     context.lives().learn(context.name(), context.life());
     prepareSite(context);
     Coordinator coordinator = coordinator(context, shards());
@@ -88,7 +99,9 @@ abstract class CommitNode extends ServiceNode {
     storage().whenDurable(this::resume);
   }
 
-  /** All that was found is durable, and so is this life: from now on it may be spoken of. */
+  /**
+   * Starts to send messages, now that the recovered state and the incarnation number are durable.
+   */
   private void resume() {
     Parts all = parts();
     ready = true;
@@ -152,7 +165,7 @@ abstract class CommitNode extends ServiceNode {
 
   @Override
   protected final String vocabulary() {
-    return "transactions know txn, doubts, role and ping";
+    return "a transaction node supports txn, doubts, role and ping";
   }
 
   @Override

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The variants of two-phase commit by name. Options, in milliseconds: {@code timeout-ms} (1000: how
- * long a node tries to serve a request; half of it is for the votes), {@code lock-wait-ms} (200:
- * how long a transaction waits for its locks at a shard), {@code retry-ms} (40: after how long one
- * asks or tells again), {@code patience-ms} (100: after how long a participant of 2pc-impatient
- * aborts).
+ * The family of two-phase commit (2PC) variants. Options, in milliseconds: {@code timeout-ms} (the
+ * request timeout, half of which is available for voting, default 1000), {@code lock-wait-ms} (how
+ * long a transaction waits for its locks at a shard, default 200), {@code retry-ms} (the delay
+ * before an inquiry or a decision is sent again, default 40) and {@code patience-ms} (how long a
+ * participant of {@code 2pc-impatient} waits for the decision before it aborts, default 100).
  */
 public final class Commits implements Family {
 
@@ -35,7 +35,7 @@ public final class Commits implements Family {
       case "2pc-unlocked" -> () -> new UnlockedCommit(timings);
       case "2pc-durable" -> () -> new DurableCommit(timings);
       case "2pc-replicated" -> () -> new ReplicatedCommit(timings);
-      default -> throw new IllegalArgumentException("no variant is called " + name);
+      default -> throw new IllegalArgumentException("unknown two-phase commit system " + name);
     };
   }
 }

@@ -4,12 +4,13 @@ import dev.ordeal.systems.port.Bodies;
 import java.util.Map;
 
 /**
- * The cooperative termination protocol (Bernstein, Hadzilacos, Goodman 1987, section 7.4): whoever
- * is in doubt asks the coordinator and, if that stays silent, the other participants too. One that
- * knows the decision passes it on. One that has not voted gives up its right to, and so knows that
- * the decision is to abort. If all are in doubt themselves, all wait for the coordinator.
+ * The cooperative termination protocol (Bernstein, Hadzilacos, Goodman 1987, section 7.4). A
+ * participant that is in doubt queries the coordinator and, if there is no response, the other
+ * participants too. A participant that knows the decision passes it on. A participant that has not
+ * voted gives up its vote, and therefore knows that the decision is abort. If all participants are
+ * in doubt, they block until the coordinator responds.
  *
- * <p>The answers come as decisions, like those of the coordinator.
+ * <p>The responses are ordinary decision messages, like the coordinator's.
  */
 final class CooperativeTermination implements Termination {
   private final NodeContext context;

@@ -14,21 +14,21 @@ import org.jspecify.annotations.Nullable;
  * The coordinator of two-phase commit with presumed abort (Gray 1978; Mohan, Lindsay, Obermarck
  * 1986).
  *
- * <p>Phase one: every participant is asked to do its part and to vote. Phase two: if all voted yes,
- * the decision to commit is written to the {@link DecisionLog}; once it is durable the client is
- * answered, and the participants are told until each has acknowledged. In all other cases the
- * decision is to abort, which is told once, and written nowhere.
+ * <p>In phase one, every participant executes its part and votes. In phase two, if all voted yes,
+ * the coordinator writes the commit decision to the {@link DecisionLog}. Once the decision is
+ * durable, it responds to the client and resends the decision until every participant has
+ * acknowledged it. In all other cases the decision is abort, which is sent once and not logged.
  *
- * <p>Why it is right: nobody is told commit before that decision is durable, and it is found again
- * at a restart. So whoever asks about a transaction that is neither under way nor in the log may be
- * told that it was aborted, for it either was, or was committed so long ago that all participants
- * have acknowledged, and then nobody is in doubt who could be misled. An error is definite when it
- * tells of an abort: whatever was not decided when this life ends is never committed.
+ * <p>Correctness: a commit decision is announced only after it is durable, and is recovered after a
+ * restart. A transaction that is neither in flight nor in the log can therefore be reported as
+ * aborted. Either it was aborted, or all participants have acknowledged its commit, and then none
+ * is in doubt and can be misled. An error that reports an abort is definite, because a transaction
+ * that is undecided when this incarnation ends is never committed.
  *
- * <p>A transaction that writes nothing needs no decision, and no log. When all votes are in, the
- * participants are told to give its locks back, and each says whether it held them until then. If
- * all did, there was a moment, that of the last vote, at which all that was read was true at once.
- * If one did not, since it was restarted or tired of waiting, nothing has happened.
+ * <p>A read-only transaction needs no decision and no log record. When all votes have arrived, the
+ * participants release its locks, and each reports whether it held them until then. If all did, all
+ * values read were current at the time of the last vote. If a participant did not, because it
+ * restarted or timed out, the transaction fails without effect.
  */
 class Coordinator {
   private final NodeContext context;
@@ -45,7 +45,7 @@ class Coordinator {
     this.decisions = decisions;
   }
 
-  /** Finds the decisions that a former life made. */
+  /** Loads the decisions of earlier incarnations. */
   void load() {
     decisions.load().forEach(this::adopt);
   }
@@ -59,22 +59,28 @@ class Coordinator {
     }
   }
 
-  /** Tells the decisions that were found; to be called once what was loaded is durable. */
+  /** Resends the recovered decisions. Call this only after the loaded state is durable. */
   void resume() {
     left.stream().map(transactions::get).toList().forEach(this::tellCommit);
   }
 
-  /** Whether all that was left by a former life is brought to its end. */
+  /** Returns whether all transactions left by earlier incarnations have completed. */
   boolean isResumed() {
     return left.isEmpty();
   }
 
-  /** Another coordinator's transaction has this age: the next one here is younger (Lamport). */
+  /**
+   * Advances the Lamport clock to the timestamp of another coordinator's transaction, so that the
+   * next local transaction is younger.
+   */
   final void observe(long age) {
     clock = Math.max(clock, age);
   }
 
-  /** The transactions that all voted yes on, and whose decision could not be written yet. */
+  /**
+   * Returns the transactions for which all participants voted yes, but whose decision is not yet
+   * logged.
+   */
   final List<String> doubts() {
     return transactions.values().stream()
         .filter(transaction -> transaction.state == Transaction.State.DECIDING)
@@ -95,7 +101,7 @@ class Coordinator {
           slot -> {
             if (slot < 0) {
               answer.accept(
-                  ErrorCode.TEMPORARILY_UNAVAILABLE.body("no room for one more transaction"));
+                  ErrorCode.TEMPORARILY_UNAVAILABLE.body("too many transactions in flight"));
             } else {
               begin(ops, slot, arrived, answer);
             }
@@ -119,12 +125,12 @@ class Coordinator {
     ask(transaction);
   }
 
-  /** Asks all participants at once to do their parts. */
+  /** Sends the prepare request to all participants at once. */
   void ask(Transaction transaction) {
     transaction.parts.keySet().forEach(participant -> ask(transaction, participant));
   }
 
-  /** Asks one participant to do its part. */
+  /** Sends the prepare request to one participant. */
   final void ask(Transaction transaction, String participant) {
     var lives = new LinkedHashMap<String, Long>();
     transaction.parts.keySet().forEach(name -> lives.put(name, context.lives().of(name)));
@@ -141,10 +147,10 @@ class Coordinator {
   private void votesAreMissing(Transaction transaction) {
     abort(
         transaction,
-        ErrorCode.TEMPORARILY_UNAVAILABLE.body("no answer in time of " + transaction.awaited));
+        ErrorCode.TEMPORARILY_UNAVAILABLE.body("timed out waiting for " + transaction.awaited));
   }
 
-  /** A participant votes. */
+  /** Handles a participant's vote. */
   final void vote(String from, Map<String, @Nullable Object> body) {
     TxnId txn = TxnId.in(body);
     if (body.get("life") instanceof Long life) {
@@ -173,7 +179,7 @@ class Coordinator {
     }
   }
 
-  /** One more participant voted yes. */
+  /** Called after each yes vote. */
   void votedYes(Transaction transaction) {
     if (transaction.awaited.isEmpty()) {
       context.phase("prepare", transaction.since);
@@ -190,7 +196,10 @@ class Coordinator {
     }
   }
 
-  /** Asks whether the locks are held still, and lets go of them. */
+  /**
+   * Releases the locks of a read-only transaction, and asks each participant whether it still held
+   * them.
+   */
   private void confirm(Transaction transaction) {
     transaction.awaited.addAll(transaction.parts.keySet());
     transaction.cancelTimer =
@@ -219,7 +228,8 @@ class Coordinator {
         tellCommit(transaction);
       }
       case ABORTED -> {
-        transaction.answer(ErrorCode.ABORT.body("it was aborted before the decision was written"));
+        transaction.answer(
+            ErrorCode.ABORT.body("the transaction was aborted before the decision was written"));
         end(transaction, false);
       }
       case UNKNOWN -> {
@@ -235,7 +245,7 @@ class Coordinator {
     }
   }
 
-  /** Tells all that have not acknowledged, until they have. */
+  /** Resends the commit decision until every participant has acknowledged it. */
   private void tellCommit(Transaction transaction) {
     if (transactions.containsKey(transaction.txn)) {
       transaction.cancelTimer.run();
@@ -252,7 +262,7 @@ class Coordinator {
         participant, Bodies.of("type", "decision", "txn", txn.toString(), "commit", commit));
   }
 
-  /** A participant has carried out the decision to commit. */
+  /** Handles a participant's acknowledgement of the commit decision. */
   final void acknowledge(String from, TxnId txn, boolean held) {
     Transaction transaction = transactions.get(txn);
     if (transaction == null) {
@@ -288,7 +298,7 @@ class Coordinator {
     left.remove(transaction.txn);
   }
 
-  /** A participant is in doubt and asks. */
+  /** Handles an inquiry from a participant that is in doubt. */
   final void inquire(String from, TxnId txn) {
     Transaction transaction = transactions.get(txn);
     if (transaction == null) {
@@ -306,11 +316,14 @@ class Coordinator {
     }
   }
 
-  /** An older transaction waits for this one, which is therefore to end. */
+  /**
+   * Aborts a transaction, if still possible, because an older one is waiting for its locks
+   * (wound-wait).
+   */
   final void wound(TxnId txn) {
     Transaction transaction = transactions.get(txn);
     if (transaction != null) {
-      abort(transaction, ErrorCode.TXN_CONFLICT.body("an older transaction needs its keys"));
+      abort(transaction, ErrorCode.TXN_CONFLICT.body("an older transaction needs the same keys"));
     }
   }
 }

@@ -5,52 +5,55 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Where a coordinator writes that it decided to commit. That it decided to abort is written
- * nowhere: of what the log does not know, everybody presumes that it was aborted (Mohan, Lindsay,
- * Obermarck, Transaction Management in the R* Distributed Database Management System, 1986).
+ * The log of a coordinator's commit decisions. Aborts are not logged: a transaction that is not in
+ * the log is presumed to have aborted (Mohan, Lindsay, Obermarck, Transaction Management in the R*
+ * Distributed Database Management System, 1986).
  *
- * <p>A decision is kept in a slot until all participants have carried it out, and after that for as
- * long as no other transaction needs the slot. So the log does not grow, and whoever still asks
- * about a transaction whose slot was taken by a later one may presume that it was aborted: had it
- * been committed, they would not ask.
+ * <p>A decision stays in its slot until all participants have applied it and another transaction
+ * needs the slot, so the log does not grow. A participant that inquires about a transaction whose
+ * slot has been reused may presume an abort. If the transaction had committed, that participant
+ * would already have applied the commit and would not inquire.
  */
 interface DecisionLog {
 
-  /** How an attempt to decide came out. */
+  /** The outcome of an attempt to log a commit decision. */
   enum Fate {
     COMMITTED,
     ABORTED,
-    /** Nobody knows yet: to be tried again. */
+    /** The outcome is indeterminate, and the attempt must be repeated. */
     UNKNOWN
   }
 
   /**
-   * A commit that not all participants have carried out yet, as far as known.
+   * A commit that some participants may not have applied yet.
    *
-   * @param participants all of them
+   * @param participants all participants of the transaction
    */
   record Pending(TxnId txn, long slot, Collection<String> participants) {}
 
-  /** What a former life decided and may not have brought to its end. */
+  /** Returns the commits that earlier incarnations decided and may not have completed. */
   List<Pending> load();
 
   /**
-   * Whether a transaction that is neither under way nor was found by {@link #load} was certainly
-   * aborted, or has been carried out by all.
+   * Returns whether abort may be presumed for a transaction that is neither in flight nor returned
+   * by {@link #load}: it was certainly aborted, or all participants have applied it.
    */
   boolean wouldKnow(TxnId txn);
 
   /**
-   * Finds a slot for one more transaction.
+   * Reserves a slot for a transaction.
    *
-   * @param found told its number, negative if there is none now
-   * @param unfinished told of commits of a former life that were found in the way
+   * @param found receives the slot number, which is negative if no slot is free
+   * @param unfinished receives any unfinished commits of earlier incarnations that are found during
+   *     the search
    */
   void reserve(Consumer<Long> found, Consumer<Pending> unfinished);
 
-  /** Decides to commit; all participants have voted yes. */
+  /** Logs the decision to commit, after all participants have voted yes. */
   void commit(Pending pending, Consumer<Fate> decided);
 
-  /** All participants have carried the decision out, or it was to abort: the slot is free. */
+  /**
+   * Frees the slot, after the transaction has aborted or all participants have applied its commit.
+   */
   void end(TxnId txn, long slot);
 }

@@ -1,14 +1,14 @@
 package dev.ordeal.systems.commit;
 
 /**
- * Two-phase commit as it should be, with one coordinator: the first node, which keeps a decision
- * log on its disk. Transactions are strictly serializable, and committed everywhere or nowhere.
+ * Correct two-phase commit with a single coordinator: the first node, which keeps a decision log on
+ * its disk. Transactions are strictly serializable, and commit on all shards or on none.
  *
- * <p>It blocks rather than guesses. A participant that voted yes and cannot reach the coordinator,
- * nor another participant that knows more, keeps its locks until it can; meanwhile it names the
- * transaction when asked for its doubts, and refuses what needs those keys. While the first node is
- * gone nothing new is committed at all. That any two-phase commit with one coordinator has such a
- * window was shown by Skeen (Nonblocking Commit Protocols, 1981).
+ * <p>The protocol is blocking. A participant that voted yes keeps its locks until it can reach the
+ * coordinator or another participant that knows the outcome. Meanwhile it lists the transaction in
+ * its response to {@code doubts}, and rejects transactions that need the same keys. Nothing new
+ * commits while the first node is down. Skeen showed that every two-phase commit with a single
+ * coordinator can block in this way (Nonblocking Commit Protocols, 1981).
  */
 public class DurableCommit extends CommitNode {
 

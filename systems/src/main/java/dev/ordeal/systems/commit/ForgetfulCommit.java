@@ -5,15 +5,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two-phase commit as articles have it, in four steps: request, execute, decide, commit. The
- * coordinator has one participant after the other execute its part; these do it at once, and keep
- * in mind how to undo it. If all went well the coordinator decides to commit, and they give their
- * locks back; else they undo it.
+ * Naive two-phase commit in four steps: request, execute, decide, commit. The coordinator has the
+ * participants execute their parts one after the other. Each applies its writes immediately and
+ * keeps undo information. If all succeed, the coordinator decides to commit and the participants
+ * release their locks. Otherwise they undo their writes.
  *
- * <p>Its flaw is that all this is kept in memory only. A coordinator that stops between execute and
- * decide leaves a transaction that some participants have executed, and that nobody will ever
- * complete or undo; a participant that stops forgets how to undo. Who waits in vain for a decision
- * gives its locks back and leaves things as they are: half of a transaction is there for ever.
+ * <p><b>Bug:</b> the protocol state is kept only in memory. If the coordinator crashes between
+ * execute and decide, some participants have executed a transaction that is never completed or
+ * undone. If a participant crashes, it loses its undo information. A participant that times out
+ * waiting for the decision releases its locks and keeps its writes, so the transaction remains
+ * partially applied forever.
  */
 public final class ForgetfulCommit extends CommitNode {
 

@@ -1,13 +1,13 @@
 package dev.ordeal.systems.commit;
 
 /**
- * Two-phase commit whose participants lose patience: one that voted yes and hears no decision for a
- * while aborts of its own accord.
+ * Buggy two-phase commit in which a participant that voted yes aborts unilaterally if it receives
+ * no decision within {@code patience-ms}.
  *
- * <p>Its one flaw is that it breaks the word that a yes is: the coordinator may have decided to
- * commit meanwhile, and the other participants may have done so. Then one shard is without what the
- * others have, for ever. It takes no more than a decision that is late by more than the patience: a
- * slow link, a cut, a coordinator that stood still for a moment.
+ * <p><b>Bug:</b> a yes vote gives up the right to abort. The coordinator may have decided to commit
+ * in the meantime, and the other participants may have committed. One shard then permanently lacks
+ * the transaction. Anything that delays the decision beyond the timeout triggers the bug: a slow
+ * link, a network partition or a short pause of the coordinator.
  */
 public final class ImpatientCommit extends DurableCommit {
 

@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision log on the coordinator's own disk. A decision is made when its record is durable; the
- * end of a transaction is written too, but not waited for: without it the decision is merely sent
- * once more after a restart.
+ * A decision log on the coordinator's own disk. A decision takes effect when its record is durable.
+ * The end of a transaction is also logged, but without waiting for the fsync: if that record is
+ * lost, the decision is merely sent again after a restart.
  */
 final class LocalDecisionLog implements DecisionLog {
   static final int SLOTS = 128;
@@ -75,7 +75,7 @@ final class LocalDecisionLog implements DecisionLog {
     free.add(slot);
   }
 
-  /** The names in the field {@code participants}. */
+  /** Returns the names in the record's {@code participants} field. */
   static Collection<String> names(Map<String, @Nullable Object> saved) {
     var names = new ArrayList<String>();
     if (saved.get("participants") instanceof List<?> items) {

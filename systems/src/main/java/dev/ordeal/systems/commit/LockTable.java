@@ -9,25 +9,26 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Shared and exclusive locks on the keys of one shard. A transaction gets all that it needs here at
- * once, and keeps it until it ends: strict two-phase locking (Bernstein, Hadzilacos, Goodman,
- * Concurrency Control and Recovery in Database Systems, 1987, chapter 3).
+ * Shared and exclusive locks on the keys of one shard. A transaction acquires all its locks on the
+ * shard at once and holds them until it ends. This is strict two-phase locking (Bernstein,
+ * Hadzilacos, Goodman, Concurrency Control and Recovery in Database Systems, 1987, chapter 3).
  *
- * <p>Who waits, waits in the order of age, and is passed by nobody younger whom it conflicts with.
- * So a transaction waits only for older ones, and for younger ones that hold locks already; the
- * latter are to be wounded, which ends them: wound-wait (Rosenkrantz, Stearns, Lewis, System Level
- * Concurrency Control for Distributed Database Systems, 1978). Since all other waiting goes from
- * younger to older, it never goes round in a circle, on whatever shards it takes place.
+ * <p>Waiting transactions are queued by age, and a younger transaction never overtakes an older one
+ * that it conflicts with. A transaction therefore waits only for older transactions, and for
+ * younger ones that already hold locks. The latter must be wounded, which aborts them. This is
+ * wound-wait (Rosenkrantz, Stearns, Lewis, System Level Concurrency Control for Distributed
+ * Database Systems, 1978). All remaining waits go from younger to older, so there is no deadlock,
+ * even across shards.
  */
 final class LockTable {
   private final Map<TxnId, Claim> held = new LinkedHashMap<>();
   private final TreeMap<Claim, Runnable> waiting = new TreeMap<>(Claim.BY_AGE);
 
   /**
-   * What a transaction needs.
+   * The locks that a transaction needs.
    *
-   * @param age the smaller, the older
-   * @param exclusive by key, whether for itself alone
+   * @param age the transaction's timestamp; smaller is older
+   * @param exclusive for each key, whether the lock is exclusive
    */
   record Claim(TxnId txn, long age, Map<Object, Boolean> exclusive) {
     private static final Comparator<Claim> BY_AGE =
@@ -36,7 +37,7 @@ final class LockTable {
             .thenComparing(claim -> claim.txn.life())
             .thenComparing(claim -> claim.txn.number());
 
-    /** To read and write what these operations do. */
+    /** Returns a claim for the locks that the given operations need. */
     static Claim of(TxnId txn, long age, List<TxnOp> ops) {
       var exclusive = new LinkedHashMap<Object, Boolean>();
       ops.forEach(op -> exclusive.merge(op.key(), !op.isRead(), Boolean::logicalOr));
@@ -62,21 +63,21 @@ final class LockTable {
   }
 
   /**
-   * Asks for locks.
+   * Requests locks.
    *
-   * @param granted run once they are held, which may be at once
+   * @param granted runs once the locks are held, which may be immediately
    */
   void request(Claim claim, Runnable granted) {
     waiting.put(claim, granted);
     grantWhatCanBe();
   }
 
-  /** Those who hold what a claim waits for. */
+  /** Returns the lock holders that conflict with a claim. */
   List<Claim> holdersAgainst(Claim claim) {
     return held.values().stream().filter(claim::conflictsWith).toList();
   }
 
-  /** Gives back all locks of a transaction, or its place in the line. */
+  /** Releases all locks of a transaction, or removes it from the wait queue. */
   void release(Claim claim) {
     held.remove(claim.txn);
     waiting.remove(claim);

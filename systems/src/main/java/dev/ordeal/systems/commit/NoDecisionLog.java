@@ -3,7 +3,7 @@ package dev.ordeal.systems.commit;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** No decision log at all: what was decided is known until the coordinator stops. */
+/** A decision log that stores nothing, so decisions are lost when the coordinator crashes. */
 final class NoDecisionLog implements DecisionLog {
 
   @Override

@@ -8,26 +8,29 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the parts of one node share.
+ * The state that the components of one node share.
  *
- * @param storage through which all of the node's writes go
- * @param life in which of its lives this node is
- * @param lives in which the others are
- * @param local takes what this node sends to itself
+ * @param storage the storage for all of the node's writes
+ * @param life this node's incarnation number
+ * @param lives the known incarnation numbers of the other nodes
+ * @param local receives the messages that this node sends to itself
  */
 record NodeContext(
     Host host,
     WriteAhead storage,
     Timings timings,
     long life,
-    KnownLives lives,
+    KnownIncarnations lives,
     BiConsumer<String, Map<String, @Nullable Object>> local) {
 
   String name() {
     return host.name();
   }
 
-  /** Sends to another node or to this one, in either case as an event of its own. */
+  /**
+   * Sends a message to another node or to this one. In both cases it is delivered as a separate
+   * event.
+   */
   void send(String dest, Map<String, @Nullable Object> body) {
     if (dest.equals(name())) {
       host.after(Duration.ZERO, () -> local.accept(dest, body));
@@ -36,7 +39,7 @@ record NodeContext(
     }
   }
 
-  /** Tells that a phase that began then is over. */
+  /** Reports that a phase, which began at the time {@code since}, has ended. */
   void phase(String phase, long since) {
     host.phase(phase, Duration.ofNanos(host.now() - since));
   }

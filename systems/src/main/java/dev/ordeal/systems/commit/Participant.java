@@ -14,24 +14,24 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A participant of two-phase commit (Gray, Notes on Data Base Operating Systems, 1978): the keeper
- * of one shard.
+ * A participant of two-phase commit (Gray, Notes on Data Base Operating Systems, 1978), which owns
+ * one shard.
  *
- * <p>Why it is right:
+ * <p>Correctness:
  *
  * <ul>
- *   <li><b>It keeps its word.</b> When it votes yes, all that it needs to commit is durable, and it
- *       holds its locks, also after a restart, until it was told the decision. While it does not
- *       know it, it asks ({@link Termination}), and guesses nothing.
- *   <li><b>What it read stays true until the decision</b>, because shared locks are held, and
- *       logged, as long as exclusive ones. When the last vote is in, all locks of the transaction
- *       are held everywhere at once; that is the point at which it takes effect. A transaction that
- *       writes nothing is not logged: instead the participant tells in the end whether it held its
- *       locks all the time.
- *   <li><b>It executes nothing twice.</b> It takes each number of a coordinator's life once, and
- *       only requests that are addressed to its present life ({@link KnownLives}).
- *   <li><b>It gives locks back only when the end is durable</b>, so no two transactions with
- *       conflicting locks are found in the log after a crash.
+ *   <li><b>A yes vote is binding.</b> Before the participant votes yes, everything it needs to
+ *       commit is durable. It holds its locks, even across a restart, until it learns the decision.
+ *       Until then it runs the {@link Termination} protocol and never guesses.
+ *   <li><b>Values read stay valid until the decision</b>, because shared locks are logged and held
+ *       as long as exclusive locks. When the last vote arrives, all of the transaction's locks are
+ *       held on all shards, and this is its serialization point. A read-only transaction is not
+ *       logged. Instead, the participant reports at the end whether it held the locks throughout.
+ *   <li><b>Requests execute at most once.</b> The participant accepts each sequence number of a
+ *       coordinator's incarnation once, and only in requests that are addressed to its own current
+ *       incarnation ({@link KnownIncarnations}).
+ *   <li><b>Locks are released only when the outcome is durable</b>, so recovery never finds two
+ *       prepared transactions with conflicting locks.
  * </ul>
  */
 class Participant {
@@ -47,7 +47,7 @@ class Participant {
   private final Set<TxnId> recovered = new HashSet<>();
   private final Map<TxnId, Boolean> ended = new Ended();
 
-  /** How the last transactions ended: true if they committed. */
+  /** The outcomes of the most recent transactions: true for a commit. */
   private static final class Ended extends LinkedHashMap<TxnId, Boolean> {
     private static final long serialVersionUID = 1L;
 
@@ -64,7 +64,7 @@ class Participant {
     this.log = new ParticipantLog(context.storage());
   }
 
-  /** Redoes what was committed, and takes the locks of what is in doubt. */
+  /** Redoes committed transactions, and reacquires the locks of transactions that are in doubt. */
   void load() {
     for (ParticipantLog.Entry entry : log.load()) {
       switch (entry.state()) {
@@ -84,17 +84,20 @@ class Participant {
     }
   }
 
-  /** Asks how it ended what is in doubt; to be called once what was loaded is durable. */
+  /**
+   * Inquires about the transactions that are in doubt. Call this only after the loaded state is
+   * durable.
+   */
   void resume() {
     new ArrayList<>(branches.values()).forEach(this::ask);
   }
 
-  /** Whether nothing is in doubt any more that a former life left. */
+  /** Returns whether all in-doubt transactions of earlier incarnations have been resolved. */
   boolean isResumed() {
     return recovered.isEmpty();
   }
 
-  /** The transactions that are in doubt here. */
+  /** Returns the transactions that are in doubt at this participant. */
   List<String> doubts() {
     return branches.values().stream()
         .filter(branch -> branch.state == Branch.State.PREPARED && !branch.request.readsOnly())
@@ -102,7 +105,7 @@ class Participant {
         .toList();
   }
 
-  /** The coordinator asks to do something and to vote. */
+  /** Handles a prepare request: executes the operations and votes. */
   void execute(Prepare request) {
     TxnId txn = request.txn();
     if (!Long.valueOf(context.life()).equals(request.lives().get(context.name()))) {
@@ -131,7 +134,7 @@ class Participant {
     }
   }
 
-  /** Before its vote a participant may refuse for any reason. */
+  /** Votes no after a lock timeout. A participant that has not voted may abort for any reason. */
   private void waitedTooLong(Branch branch) {
     boolean held =
         locks.holdersAgainst(branch.claim).stream()
@@ -144,11 +147,11 @@ class Participant {
           ErrorCode.TEMPORARILY_UNAVAILABLE,
           "a key is locked by a transaction in doubt");
     } else {
-      voteNo(branch.txn(), ErrorCode.TXN_CONFLICT, "waited too long for a lock");
+      voteNo(branch.txn(), ErrorCode.TXN_CONFLICT, "timed out waiting for a lock");
     }
   }
 
-  /** Ends a branch that needs no record. */
+  /** Ends a branch that needs no log record. */
   private void withdraw(Branch branch) {
     branch.become(Branch.State.ENDING, context.host().now());
     branches.remove(branch.txn());
@@ -176,9 +179,9 @@ class Participant {
   }
 
   /**
-   * Writes what it takes to keep a yes.
+   * Logs everything that is needed to honour a yes vote.
    *
-   * @return false if there is no room for it
+   * @return false if the log is full
    */
   boolean keep(Branch branch, Map<Object, @Nullable Object> writes) {
     branch.writes = writes;
@@ -205,9 +208,11 @@ class Participant {
     }
   }
 
-  /** It voted yes on this branch, in this life or in the one before. */
+  /**
+   * Called when the participant votes yes on a branch, or recovers such a branch after a restart.
+   */
   void voted(Branch branch) {
-    // Its locks stay.
+    // The branch keeps its locks.
   }
 
   private void voteNo(TxnId txn, ErrorCode code, String why) {
@@ -228,7 +233,10 @@ class Participant {
             context.life()));
   }
 
-  /** Where nothing is written there is no doubt: who hears nothing more gives its locks back. */
+  /**
+   * Schedules the next inquiry. A read-only branch is never in doubt, so it just releases its locks
+   * after a timeout.
+   */
   private void askLater(Branch branch) {
     if (branch.request.readsOnly()) {
       branch.cancelTimer = context.host().after(context.timings().votes(), () -> withdraw(branch));
@@ -246,7 +254,10 @@ class Participant {
     }
   }
 
-  /** The coordinator is there, and will decide: nobody else need be asked yet. */
+  /**
+   * Handles the response that the coordinator is alive but undecided, so the other participants
+   * need not be consulted yet.
+   */
   void undecided(TxnId txn) {
     Branch branch = branches.get(txn);
     if (branch != null) {
@@ -254,7 +265,7 @@ class Participant {
     }
   }
 
-  /** Somebody who knows it tells the decision; it may be told any number of times. */
+  /** Handles a decision from the coordinator or another participant. Duplicates are harmless. */
   void decide(TxnId txn, boolean commit) {
     Branch branch = branches.get(txn);
     if (branch == null) {
@@ -271,8 +282,9 @@ class Participant {
   }
 
   /**
-   * It was committed here once, and may be forgotten everywhere; or it was aborted, and its request
-   * is still on its way, and must not be taken.
+   * Handles a decision for an unknown transaction. A commit was applied here earlier and is
+   * acknowledged again. For an abort, the prepare request may still be in flight and must not be
+   * accepted later.
    */
   private void forgotten(TxnId txn, boolean commit) {
     if (commit) {
@@ -288,7 +300,7 @@ class Participant {
     context.storage().whenDurable(() -> over(branch, commit));
   }
 
-  /** Writes the decision, and the pages if it is to commit. */
+  /** Logs the decision and, for a commit, writes the pages. */
   void carryOut(Branch branch, boolean commit) {
     ParticipantLog.Entry entry = branch.entry;
     if (entry != null) {
@@ -312,16 +324,16 @@ class Participant {
     }
   }
 
-  /** Tells that the decision is carried out, and whether its locks were held until now. */
+  /** Acknowledges the decision, and reports whether the locks were held until now. */
   private void acknowledge(TxnId txn, boolean held) {
     context.send(txn.coordinator(), Bodies.of("type", "ack", "txn", txn.toString(), "held", held));
   }
 
   /**
-   * Another participant is in doubt and asks.
+   * Handles an inquiry from another participant that is in doubt.
    *
-   * @param asked in which of its lives this participant was asked to vote; in another one nobody
-   *     knows here any more whether it did
+   * @param asked the incarnation of this participant that received the prepare request; a later
+   *     incarnation cannot know whether it voted
    */
   void consult(String from, TxnId txn, long asked) {
     Branch branch = branches.get(txn);
@@ -344,12 +356,12 @@ class Participant {
     }
   }
 
-  /** The branches that have not ended, in the order in which they were begun. */
+  /** Returns the branches that have not ended, oldest request first. */
   final Collection<Branch> open() {
     return branches.values();
   }
 
-  /** Gives back the locks of a branch. */
+  /** Releases the locks of a branch. */
   final void unlock(Branch branch) {
     locks.release(branch.claim);
   }
@@ -358,7 +370,7 @@ class Participant {
     return shard;
   }
 
-  /** What a transaction with its locks reads. */
+  /** Returns the value that a transaction reads once it holds its locks. */
   @Nullable Object view(Object key) {
     return shard.read(key);
   }

@@ -13,11 +13,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A participant's write-ahead log: what it voted yes on, with all that it needs to keep its word
- * after a crash, and how that ended (Bernstein, Hadzilacos, Goodman 1987, section 7.5).
+ * A participant's write-ahead log. It records each transaction that the participant voted yes on,
+ * with everything needed to commit it after a crash, and then its outcome (Bernstein, Hadzilacos,
+ * Goodman 1987, section 7.5).
  *
- * <p>A record stays until its pages are durable; then its slot is taken by another one. So the log
- * never grows beyond {@link #SLOTS} records, and is read whole at a restart.
+ * <p>A record is kept until the transaction's pages are durable, and then its slot is reused. The
+ * log therefore never exceeds {@link #SLOTS} records, and is read in full at a restart.
  */
 final class ParticipantLog {
   static final int SLOTS = 512;
@@ -26,21 +27,21 @@ final class ParticipantLog {
   private final TreeSet<Integer> free = new TreeSet<>();
   private long lsn;
 
-  /** How a transaction stands at this participant. */
+  /** The state of a transaction at this participant. */
   enum State {
-    /** It voted yes, and does not know the decision. */
+    /** The participant has voted yes and does not know the decision. */
     PREPARED,
     COMMITTED,
     ABORTED
   }
 
   /**
-   * One record.
+   * A log record.
    *
-   * @param slot where it is kept
+   * @param slot the slot that holds the record
    * @param lsn its log sequence number
-   * @param request what was asked
-   * @param writes the new values by key: what to redo
+   * @param request the prepare request
+   * @param writes the new values by key, for redo
    */
   record Entry(
       int slot, long lsn, State state, Prepare request, Map<Object, @Nullable Object> writes) {
@@ -56,7 +57,7 @@ final class ParticipantLog {
     }
   }
 
-  /** All records that a former life left. */
+  /** Returns all records that earlier incarnations wrote. */
   List<Entry> load() {
     var entries = new ArrayList<Entry>();
     for (int slot = 0; slot < SLOTS; slot++) {
@@ -70,7 +71,7 @@ final class ParticipantLog {
     return entries;
   }
 
-  /** Writes that a transaction is prepared; null if the log is full. */
+  /** Logs that a transaction is prepared, and returns the record, or null if the log is full. */
   @Nullable Entry prepare(Prepare request, Map<Object, @Nullable Object> writes) {
     Integer slot = free.pollFirst();
     if (slot == null) {
@@ -81,12 +82,12 @@ final class ParticipantLog {
     return entry;
   }
 
-  /** Writes how it ended. */
+  /** Logs the outcome of a transaction. */
   void end(Entry entry, State ended) {
     write(entry.as(ended));
   }
 
-  /** Its end and its pages are durable: nobody will need it again. */
+  /** Frees a record's slot, once the transaction's outcome and pages are durable. */
   void forget(Entry entry) {
     free.add(entry.slot);
   }
@@ -126,7 +127,7 @@ final class ParticipantLog {
         writes);
   }
 
-  /** Keys may be integers, which the names of fields cannot. */
+  /** Encodes the writes as pairs, because keys may be integers and JSON field names cannot. */
   private static List<@Nullable Object> pairs(Map<Object, @Nullable Object> writes) {
     var pairs = new ArrayList<@Nullable Object>();
     writes.forEach(

@@ -9,17 +9,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a coordinator asks of a participant: to do these operations, and to vote.
+ * A prepare request: the coordinator asks a participant to execute operations and to vote.
  *
- * @param age by which conflicts are settled: the smaller, the older
- * @param slot where the decision will be found; negative if there will be none, since nothing is
- *     written
- * @param lives all participants, each in the life that is asked
- * @param ops what this participant is to do
+ * @param age the timestamp that resolves lock conflicts; smaller is older
+ * @param slot the decision's slot in the decision log, or a negative number for a read-only
+ *     transaction
+ * @param lives all participants, each with the incarnation number that the request is addressed to
+ * @param ops the operations for this participant
  */
 record Prepare(TxnId txn, long age, long slot, Map<String, Long> lives, List<TxnOp> ops) {
 
-  /** Whether the transaction writes nothing, here or anywhere. */
+  /** Returns whether the transaction is read-only on all shards. */
   boolean readsOnly() {
     return slot < 0;
   }

@@ -15,17 +15,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decisions in registers that a majority of the nodes keeps. Each slot of each coordinator is a
- * register; it holds the latest transaction that was decided there, and how.
+ * A decision log that is replicated in CASPaxos registers on a majority of the nodes. Each slot of
+ * each coordinator is one register, which holds the latest transaction decided in that slot and its
+ * outcome.
  *
- * <p>Why it is right. The register of a slot only goes from a transaction to a later one of the
- * same coordinator, and whatever it says of a transaction it says for as long as it holds that one.
- * So there is one decision: who proposes another is told the first. A coordinator gives a slot to a
- * new transaction only when the former one was aborted or acknowledged by all; and before it uses a
- * slot for the first time in its life it claims it: from then on no proposal of a former life can
- * win, and a commit that one left behind is found, and brought to its end first. Therefore whoever
- * finds a later transaction in the slot may presume that its own was aborted: had it been
- * committed, it would have acknowledged, and not ask.
+ * <p>Correctness: a register only moves from a transaction to a later one of the same coordinator,
+ * and the outcome that it holds for a transaction never changes. There is therefore one decision,
+ * and a node that proposes a different one learns the first. A coordinator reuses a slot only after
+ * the previous transaction has aborted or been acknowledged by all participants. Each incarnation
+ * claims a slot before first using it. After the claim no proposal of an earlier incarnation can
+ * win, and any commit left in the slot is found and completed first. A participant that finds a
+ * later transaction in the slot may therefore presume that its own was aborted: if it had
+ * committed, the participant would have acknowledged it and would not inquire.
  */
 final class RegisterDecisionLog implements DecisionLog {
   static final int SLOTS = 128;
@@ -40,10 +41,10 @@ final class RegisterDecisionLog implements DecisionLog {
   private final Deque<Long> free = new ArrayDeque<>();
   private final Deque<Long> unclaimed = new ArrayDeque<>();
 
-  /** What was proposed to be committed, and may or may not be. */
+  /** The transactions whose commit was proposed with an indeterminate outcome. */
   private final Set<TxnId> maybe = new HashSet<>();
 
-  /** Commits of former lives that are being brought to their end, by slot. */
+  /** Commits of earlier incarnations that are being completed, by slot. */
   private final Map<Long, TxnId> unfinished = new HashMap<>();
 
   RegisterDecisionLog(NodeContext context, CasPaxos registers) {
@@ -71,18 +72,27 @@ final class RegisterDecisionLog implements DecisionLog {
     return Bodies.of("fate", fate);
   }
 
-  /** A life's claim on a slot: earlier than all transactions of that life. */
+  /**
+   * Returns the ID with which this incarnation claims slots. It precedes all of the incarnation's
+   * transactions.
+   */
   private TxnId claim() {
     return new TxnId(context.name(), context.life(), 0);
   }
 
-  /** Decisions are found when slots are claimed, or by participants that ask. */
+  /**
+   * Returns nothing, because old decisions are found when their slots are claimed or when
+   * participants inquire.
+   */
   @Override
   public List<Pending> load() {
     return List.of();
   }
 
-  /** Only of this life's: those of a former one may have been decided, and not be found yet. */
+  /**
+   * Returns true only for this incarnation's transactions. Earlier ones may have a decision that
+   * has not been found yet.
+   */
   @Override
   public boolean wouldKnow(TxnId txn) {
     return txn.session().equals(claim().session());
@@ -127,7 +137,10 @@ final class RegisterDecisionLog implements DecisionLog {
     }
   }
 
-  /** What was never proposed is not committed: only this coordinator would propose it. */
+  /**
+   * Proposes to commit. If the proposal was certainly never sent, the transaction has aborted,
+   * because only its coordinator proposes commits.
+   */
   @Override
   public void commit(Pending pending, Consumer<Fate> decided) {
     TxnId txn = pending.txn();
@@ -148,7 +161,7 @@ final class RegisterDecisionLog implements DecisionLog {
         });
   }
 
-  /** Proposes to abort, and finds out what was decided. */
+  /** Proposes to abort, and reports the decision that was actually chosen. */
   void settle(TxnId txn, long slot, Consumer<Fate> decided) {
     propose(txn, slot, ABORT, List.of(), outcome -> decided.accept(fate(outcome)));
   }
@@ -184,7 +197,10 @@ final class RegisterDecisionLog implements DecisionLog {
     }
   }
 
-  /** A commit of a former life is carried out by all: the slot may be claimed. */
+  /**
+   * Claims a slot after all participants have applied the commit that an earlier incarnation left
+   * in it.
+   */
   private void release(TxnId txn, long slot) {
     registers.change(
         register(context.name(), slot),

@@ -12,13 +12,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes what clients ask of any node on to the one that coordinates, which begins each transaction
- * at most once: a call is addressed to one life of the coordinator, and that takes its number once.
- * It is sent again only if it was addressed to no life, since none was known. A call to a life that
- * is over may have been executed in it, even if a later one refuses it: that may be a copy.
+ * Forwards client transactions from any node to the coordinator, which begins each at most once. A
+ * call is addressed to one incarnation of the coordinator, which accepts each call number once. A
+ * call is resent only if it was addressed to no incarnation, because none was known. If a later
+ * incarnation rejects a call, the outcome is indeterminate: the rejected message may be a duplicate
+ * of one that the earlier incarnation executed.
  *
- * <p>When the coordinator was silent for the whole of a call, later calls are not sent to it until
- * it is heard of, so that their clients know that nothing happened.
+ * <p>If the coordinator was silent for the entire duration of a call, later calls fail without
+ * being sent until the coordinator responds again. Their clients thus get a definite failure.
  */
 final class Relay {
   private final NodeContext context;
@@ -31,9 +32,9 @@ final class Relay {
   private boolean silent;
 
   /**
-   * A client waits for its answer.
+   * A forwarded transaction whose client is waiting for the response.
    *
-   * @param to the life that it is addressed to; 0, which no node lives, if none was known
+   * @param to the coordinator incarnation that the call is addressed to, or 0 if none was known
    */
   private record Call(
       List<TxnOp> ops,
@@ -47,7 +48,7 @@ final class Relay {
   }
 
   /**
-   * A way to the coordinator.
+   * Creates a relay to the given coordinator.
    *
    * @param begin begins a transaction, if this node is the coordinator
    */
@@ -65,12 +66,13 @@ final class Relay {
     return context.name() + "." + context.life();
   }
 
-  /** Has the coordinator begin a transaction. */
+  /** Forwards a transaction to the coordinator. */
   void call(List<TxnOp> ops, Consumer<Map<String, @Nullable Object>> answer) {
     if (silent) {
       context.send(coordinator, Bodies.of("type", "hello", "life", context.life()));
       answer.accept(
-          ErrorCode.TEMPORARILY_UNAVAILABLE.body("the coordinator " + coordinator + " is silent"));
+          ErrorCode.TEMPORARILY_UNAVAILABLE.body(
+              "the coordinator " + coordinator + " is not responding"));
       return;
     }
     long id = ++numbers;
@@ -101,11 +103,11 @@ final class Relay {
     if (call != null) {
       silent = heard - call.began < 0;
       call.answer.accept(
-          ErrorCode.TIMEOUT.body("no answer from " + coordinator + ": it may have happened"));
+          ErrorCode.TIMEOUT.body("no response from " + coordinator + ": it may have happened"));
     }
   }
 
-  /** Another node, perhaps the coordinator, is alive. */
+  /** Records that a message arrived from a node, which may be the coordinator. */
   void heard(String from) {
     if (from.equals(coordinator)) {
       heard = context.host().now();
@@ -113,7 +115,7 @@ final class Relay {
     }
   }
 
-  /** What another node's relay says to this one's. */
+  /** Handles a message from another node's relay. */
   void receive(String src, Map<String, @Nullable Object> body) {
     long id = Bodies.number(body, "id");
     String session = Bodies.text(body, "session");
@@ -136,7 +138,10 @@ final class Relay {
     }
   }
 
-  /** A later life of the coordinator than the one that was meant did not take the call. */
+  /**
+   * Handles a call that was rejected because it was addressed to an earlier incarnation of the
+   * coordinator.
+   */
   private void misaddressed(long id, long life) {
     Call call = calls.get(id);
     if (call != null && call.to == 0) {

@@ -5,15 +5,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two-phase commit whose decisions are replicated: any node coordinates what its clients ask for,
- * and every node keeps a shard. Transactions are strictly serializable, and committed everywhere or
- * nowhere.
+ * Correct two-phase commit with replicated decisions. Every node owns a shard and coordinates its
+ * own clients' transactions. Transactions are strictly serializable, and commit on all shards or on
+ * none.
  *
- * <p>A decision is the first value that a register on a majority of the nodes takes: commit, which
- * only the coordinator proposes, and only when all voted yes; or abort, which any participant in
- * doubt may propose. So no stop of a single node leaves the others in doubt (Gray and Lamport,
- * Consensus on Transaction Commit, 2006; theirs has a register for each vote, which saves one
- * delay). What needs a shard that is gone must still wait for it.
+ * <p>The decision is the first value chosen in a register that is replicated on a majority of the
+ * nodes. Only the coordinator proposes commit, and only when all participants have voted yes. Any
+ * participant that is in doubt may propose abort. The failure of a single node therefore never
+ * leaves the others in doubt. This follows Paxos Commit (Gray and Lamport, Consensus on Transaction
+ * Commit, 2006), which has a register per vote and so saves one message delay. A transaction that
+ * needs an unavailable shard must still wait for that shard.
  */
 public final class ReplicatedCommit extends CommitNode {
   private @Nullable RegisterDecisionLog registers;

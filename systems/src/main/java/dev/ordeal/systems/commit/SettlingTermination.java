@@ -5,9 +5,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Ends a doubt without the coordinator: it is asked first, and when it had the time to collect all
- * votes and did not say what it decided, the participant proposes to abort. Whatever the register
- * then holds is the decision, for all.
+ * A termination protocol that does not depend on the coordinator. The participant queries the
+ * coordinator first. If the voting period has passed without a decision, the participant proposes
+ * abort to the transaction's register. The value that the register then holds is the decision for
+ * all participants.
  */
 final class SettlingTermination implements Termination {
   private final NodeContext context;

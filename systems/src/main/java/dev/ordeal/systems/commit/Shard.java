@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one shard, a page each. A page holds the number of the log record whose transaction
- * wrote it last, so that a redo after a crash leaves alone what is newer (the page LSN of Mohan and
- * others, ARIES, 1992). Only what is committed gets into the pages: nothing is ever undone.
+ * The keys of one shard, stored as one page per key. Each page holds the log sequence number of the
+ * transaction that last wrote it, so that redo after a crash skips newer pages (the page LSN of
+ * Mohan et al., ARIES, 1992). Only committed data is written to the pages, so no undo is needed.
  */
 final class Shard {
   private final WriteAhead storage;
@@ -22,17 +22,17 @@ final class Shard {
     return (key instanceof Long ? "data/#" : "data/$") + key;
   }
 
-  /** The committed value of a key; null if it was never written. */
+  /** Returns the committed value of a key, or null if it was never written. */
   @Nullable Object read(Object key) {
     return storage.read(page(key)).map(page -> page.get("value")).orElse(null);
   }
 
-  /** Writes the pages, which are durable when the storage next says so. */
+  /** Writes the pages. They become durable with the next fsync. */
   void apply(Map<Object, @Nullable Object> writes, long lsn) {
     writes.forEach((key, value) -> storage.write(page(key), Bodies.of("lsn", lsn, "value", value)));
   }
 
-  /** Writes those pages that an older log record wrote last, or none. */
+  /** Writes only the pages that are missing or older than the given log sequence number. */
   void redo(Map<Object, @Nullable Object> writes, long lsn) {
     var lost = new LinkedHashMap<Object, @Nullable Object>();
     writes.forEach(

@@ -3,8 +3,9 @@ package dev.ordeal.systems.commit;
 import java.util.List;
 
 /**
- * Which node keeps which key: the hash of the key, modulo the number of shards. Hashes are those of
- * Java's strings and longs, so neighbouring integers, and neighbouring letters, live apart.
+ * Maps each key to the node that owns it: the key's hash code modulo the number of shards. With the
+ * hash codes of Java's strings and longs, consecutive integers and consecutive letters fall on
+ * different shards.
  */
 record Shards(List<String> nodes) {
 

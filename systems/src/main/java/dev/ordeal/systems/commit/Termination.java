@@ -1,22 +1,23 @@
 package dev.ordeal.systems.commit;
 
 /**
- * What a participant does about a transaction that it voted yes on and has not heard of since.
+ * A termination protocol: how a participant resolves a transaction that it voted yes on but has
+ * received no decision for.
  *
- * <p>A sound one finds out what was decided, or sees to it that a decision is made; as long as
- * neither can be done it waits, with all its locks. It never guesses.
+ * <p>A correct protocol learns the decision, or causes one to be made. While it can do neither, the
+ * participant waits and keeps all its locks. It never guesses.
  */
 @FunctionalInterface
 interface Termination {
 
   /**
-   * Called again and again, at growing intervals, while the branch is in doubt.
+   * Called repeatedly, with exponential backoff, while the branch is in doubt.
    *
-   * @param decision to be told what was found out, at once or later
+   * @param decision receives the decision, immediately or later
    */
   void resolve(Branch branch, Decision decision);
 
-  /** Takes a decision that was found. */
+  /** Receives the decision once it is known. */
   @FunctionalInterface
   interface Decision {
     void is(boolean commit);

@@ -3,22 +3,26 @@ package dev.ordeal.systems.commit;
 import java.time.Duration;
 
 /**
- * How long the parts of a node wait. No time-out decides what another may have decided otherwise:
- * they bound only what was not voted on yet, and how often one asks again.
+ * The timeouts of a two-phase commit node. In the correct variants, a timeout never decides a
+ * transaction that another node may have decided differently. Timeouts only limit the work before a
+ * vote and set the retry rate.
  *
- * @param timeout how long a node tries to serve a request
+ * @param timeout the request timeout
  * @param lockWait how long a transaction waits for its locks at a shard
- * @param retry after how long one asks again at first; each time it is doubled, up to sixteenfold
- * @param patience after how long an impatient participant does what it must not
+ * @param retry the initial retry delay, which doubles with each retry up to 16 times this value
+ * @param patience how long a participant of {@code 2pc-impatient} waits before it wrongly aborts
  */
 record Timings(Duration timeout, Duration lockWait, Duration retry, Duration patience) {
 
-  /** How long a coordinator waits for votes, so that its answer is back before the time-out. */
+  /**
+   * Returns how long a coordinator waits for votes: half the timeout, so that its response arrives
+   * in time.
+   */
   Duration votes() {
     return timeout.dividedBy(2);
   }
 
-  /** How long to wait before one asks again. */
+  /** Returns the delay before the next retry, given the number of earlier attempts. */
   Duration backoff(int asked) {
     return retry.multipliedBy(1L << Math.min(asked, 4));
   }

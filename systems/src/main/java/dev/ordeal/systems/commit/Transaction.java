@@ -10,15 +10,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction at its coordinator. */
+/** The coordinator's state for one transaction. */
 final class Transaction {
-  /** How far it has come. */
+  /** The progress of a transaction through two-phase commit. */
   enum State {
-    /** Not all votes are in; it may still be aborted for any reason. */
+    /** Votes are outstanding, and the transaction may still abort for any reason. */
     VOTING,
-    /** All voted yes, and the decision is being written. */
+    /** All participants have voted yes, and the decision is being written. */
     DECIDING,
-    /** The decision to commit is durable; not all participants have carried it out. */
+    /** The commit decision is durable, but not all participants have applied it. */
     COMMITTED
   }
 
@@ -28,13 +28,13 @@ final class Transaction {
   final List<TxnOp> ops;
   private @Nullable Consumer<Map<String, @Nullable Object>> client;
 
-  /** Which operations each participant does, by their place. */
+  /** The indexes of the operations that each participant executes. */
   final Map<String, List<Integer>> parts;
 
-  /** Of whom an answer is due: a vote, or later an acknowledgement. */
+  /** The participants whose vote or, later, acknowledgement is outstanding. */
   final Set<String> awaited;
 
-  /** What each operation read, as far as its participant has said. */
+  /** The value that each operation read, where its participant has reported it. */
   private final List<@Nullable Object> read;
 
   State state = State.VOTING;
@@ -63,7 +63,10 @@ final class Transaction {
     this.awaited = new LinkedHashSet<>(parts.keySet());
   }
 
-  /** One that a former life decided to commit: only its acknowledgements are due. */
+  /**
+   * Recreates a transaction that an earlier incarnation committed. Only acknowledgements are
+   * outstanding.
+   */
   Transaction(DecisionLog.Pending pending) {
     this.txn = pending.txn();
     this.age = 0;
@@ -76,7 +79,7 @@ final class Transaction {
     this.state = State.COMMITTED;
   }
 
-  /** Answers the client, unless it was answered before. */
+  /** Responds to the client, unless a response has already been sent. */
   void answer(Map<String, @Nullable Object> answer) {
     Consumer<Map<String, @Nullable Object>> waiting = client;
     client = null;
@@ -93,12 +96,12 @@ final class Transaction {
     return ops.stream().allMatch(TxnOp::isRead);
   }
 
-  /** What one participant is to do. */
+  /** Returns the operations that the given participant executes. */
   List<TxnOp> part(String participant) {
     return parts.getOrDefault(participant, List.of()).stream().map(ops::get).toList();
   }
 
-  /** Takes what a participant read. */
+  /** Records the values that a participant read. */
   void learn(String participant, List<?> values) {
     List<Integer> places = parts.getOrDefault(participant, List.of());
     for (int i = 0; i < places.size() && i < values.size(); i++) {
@@ -117,7 +120,7 @@ final class Transaction {
     return new DecisionLog.Pending(txn, slot, parts.keySet());
   }
 
-  /** The answer to the client if it commits. */
+  /** Returns the response for a successful commit. */
   Map<String, @Nullable Object> done() {
     return TxnOp.answer(ops, read);
   }

@@ -6,19 +6,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a transaction, as in {@code n1.3.42}: a restarted coordinator remembers no number,
- * and yet never gives a name twice, for it counts its lives on disk.
+ * A transaction ID, such as {@code n1.3.42}. A restarted coordinator starts numbering from 1 again,
+ * but never reuses an ID, because it stores its incarnation number on disk.
  *
- * @param coordinator who made the name, and decides
- * @param life in which of its lives
- * @param number counted from 1 in each life
+ * @param coordinator the node that created the ID and decides the transaction
+ * @param life the coordinator's incarnation number
+ * @param number the sequence number, starting at 1 in each incarnation
  */
 record TxnId(String coordinator, long life, long number) {
 
   /**
-   * The name in a body's field {@code txn}.
+   * Returns the ID in the {@code txn} field of a message body.
    *
-   * @throws MalformedBodyException if there is none
+   * @throws MalformedBodyException if the field is missing or malformed
    */
   static TxnId in(Map<String, @Nullable Object> body) {
     return parse(Bodies.text(body, "txn"));
@@ -35,17 +35,21 @@ record TxnId(String coordinator, long life, long number) {
             Long.parseLong(text.substring(second + 1)));
       }
     } catch (NumberFormatException e) {
-      // Falls through to the one message for all mistakes.
+      // Falls through to the exception below.
     }
-    throw new MalformedBodyException("'" + text + "' names no transaction: NODE.LIFE.NUMBER");
+    throw new MalformedBodyException(
+        "'" + text + "' is not a transaction ID of the form NODE.INCARNATION.NUMBER");
   }
 
-  /** Within it, numbers are given once: what a replay window is kept for. */
+  /**
+   * Returns the session (coordinator and incarnation) within which sequence numbers are unique.
+   * Each session has a replay window.
+   */
   String session() {
     return coordinator + "." + life;
   }
 
-  /** Whether this one was begun after another one of the same coordinator. */
+  /** Returns whether this transaction began after another transaction of the same coordinator. */
   boolean isAfter(TxnId other) {
     return life != other.life ? life > other.life : number > other.number;
   }

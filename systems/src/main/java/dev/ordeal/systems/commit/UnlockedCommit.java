@@ -3,13 +3,13 @@ package dev.ordeal.systems.commit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two-phase commit that gives locks back when a participant has voted, so that nobody need wait for
- * the decision.
+ * Buggy two-phase commit in which a participant releases its locks as soon as it has voted, so that
+ * no transaction waits for a decision.
  *
- * <p>Its one flaw breaks isolation without any fault. What is not decided yet is read by others
- * (dirty reads), also if it is aborted later. Two transactions on one key may be decided in another
- * order than they voted in, and each writes what it computed then: the later one's update is lost.
- * And who reads several shards finds a transaction at one of them and not yet at the other.
+ * <p><b>Bug:</b> isolation is violated even without faults. Transactions read undecided writes that
+ * may later abort (dirty reads). Two transactions on one key may be decided in a different order
+ * than they voted in, and each writes the value that it computed when it voted, so the later update
+ * is lost. A read of several shards may see a transaction on one shard but not yet on another.
  */
 public final class UnlockedCommit extends DurableCommit {
 
@@ -33,7 +33,10 @@ public final class UnlockedCommit extends DurableCommit {
       unlock(branch);
     }
 
-    /** What the last branch that is still open would write, if it is committed; else the page. */
+    /**
+     * Returns the uncommitted value of the last open branch that writes the key, or else the
+     * committed value.
+     */
     @Override
     @Nullable Object view(Object key) {
       Object value = super.view(key);

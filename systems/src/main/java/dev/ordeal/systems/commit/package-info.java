@@ -1,6 +1,6 @@
 /**
- * Transactions over shards by two-phase commit, five times: as the articles have it, with two
- * mistakes that are often made, sound but blocking, and sound with a replicated decision.
+ * Transactions across shards with two-phase commit (2PC), in five variants: a naive one, two with
+ * common bugs, a correct but blocking one, and a correct one with replicated decisions.
  */
 @NullMarked
 package dev.ordeal.systems.commit;

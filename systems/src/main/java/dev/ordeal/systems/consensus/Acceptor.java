@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acceptor of Rystsov 2018, section 2.2: promises ballots and accepts states, one register per
- * key. What it says is durable before it is said.
+ * A CASPaxos acceptor (Rystsov 2018, section 2.2), which promises ballots and accepts states, with
+ * one register per key. Its state is durable before it responds.
  *
- * <p>It is idempotent: a repeated request gets the same answer, so proposers may send again.
+ * <p>It is idempotent: a repeated request gets the same response, so proposers may resend.
  */
 final class Acceptor {
   private final WriteAhead storage;
@@ -22,7 +22,7 @@ final class Acceptor {
     this.storage = storage;
   }
 
-  /** What one register knows. */
+  /** The acceptor's state for one register. */
   private static final class Slot {
     private final String record;
     private long promised = Ballot.ZERO;
@@ -30,7 +30,10 @@ final class Acceptor {
     private List<Long> lineage = List.of();
     private @Nullable Map<String, @Nullable Object> state;
 
-    /** In memory only: what was accepted before the start, and since then by proposer. */
+    /**
+     * The last ballot accepted before this incarnation. Later ones are tracked per proposer, in
+     * memory only.
+     */
     private long acceptedBefore = Ballot.ZERO;
 
     private final Map<Long, Long> acceptedOf = new HashMap<>();
@@ -39,19 +42,19 @@ final class Acceptor {
       this.record = record;
     }
 
-    /** Whether it is sure that the ballot was never accepted here. */
+    /** Returns true if this acceptor has certainly never accepted the ballot. */
     private boolean neverAccepted(long ballot) {
       long greatest = acceptedOf.getOrDefault(Ballot.proposerOf(ballot), Ballot.ZERO);
       return ballot > Math.max(acceptedBefore, greatest);
     }
   }
 
-  /** Tells what was accepted, promising nothing. */
+  /** Responds with the accepted state, without making a promise. */
   void peek(Map<String, @Nullable Object> request, Consumer<Map<String, @Nullable Object>> reply) {
     answer(known("peeked", request, slot(Bodies.text(request, "key"))), reply);
   }
 
-  /** Promises to accept nothing below the ballot, and tells what was accepted so far. */
+  /** Promises to accept no lower ballot, and responds with the accepted state. */
   void prepare(
       Map<String, @Nullable Object> request, Consumer<Map<String, @Nullable Object>> reply) {
     Slot slot = slot(Bodies.text(request, "key"));
@@ -68,9 +71,8 @@ final class Acceptor {
   }
 
   /**
-   * Accepts a state unless a greater ballot was promised. With it the proposer's next ballot is
-   * promised, which saves the proposer the next prepare (section 2.2.1, one-round-trip
-   * optimization).
+   * Accepts a state unless a higher ballot has been promised. It also promises the proposer's next
+   * ballot, which saves the next prepare phase (the one-round-trip optimization of section 2.2.1).
    */
   void accept(
       Map<String, @Nullable Object> request, Consumer<Map<String, @Nullable Object>> reply) {

@@ -1,12 +1,12 @@
 package dev.ordeal.systems.consensus;
 
 /**
- * Ballot numbers, packed into one long so that a comparison of longs is the order of the paper: by
- * counter, then by proposer. 37 bits count, 10 tell the node, 16 its incarnation: a restarted
- * proposer remembers no ballot, and yet never uses one of its former life.
+ * Ballot numbers, packed into a {@code long} whose numeric order is the order in the CASPaxos
+ * paper: by counter, then by proposer. The counter has 37 bits, the node 10 and its incarnation 16.
+ * A restarted proposer therefore never reuses a ballot, although it does not store its ballots.
  */
 public final class Ballot {
-  /** Smaller than every ballot: that of a register never written. */
+  /** The ballot of a register that was never written. It is lower than every other ballot. */
   public static final long ZERO = 0;
 
   private static final int NODE_BITS = 10;
@@ -15,35 +15,43 @@ public final class Ballot {
 
   private Ballot() {}
 
-  /** The part of every ballot of one proposer that tells it from all others. */
+  /**
+   * Returns the proposer ID: the part of a ballot that identifies the node and its incarnation.
+   *
+   * @throws IllegalArgumentException if {@code node} exceeds 1,023 or {@code incarnation} exceeds
+   *     65,535
+   */
   public static long proposer(int node, long incarnation) {
     if (node >= 1 << NODE_BITS || incarnation >= 1 << INCARNATION_BITS) {
       throw new IllegalArgumentException(
           "node "
               + node
-              + " in its life "
+              + " in incarnation "
               + incarnation
               + " does not fit into a ballot: at most 1,024 nodes, each started 65,535 times");
     }
     return ((long) node << INCARNATION_BITS) | incarnation;
   }
 
-  /** The ballot of a proposer with this counter. */
+  /** Returns the ballot with the given counter and proposer ID. */
   public static long of(long counter, long proposer) {
     return (counter << PROPOSER_BITS) | proposer;
   }
 
-  /** Whose it is: the proposer in one of its lives. */
+  /** Returns the proposer ID of a ballot, which identifies a node and its incarnation. */
   public static long proposerOf(long ballot) {
     return ballot & ((1L << PROPOSER_BITS) - 1);
   }
 
-  /** How often ballots were raised. */
+  /** Returns the counter of a ballot. */
   public static long counter(long ballot) {
     return ballot >>> PROPOSER_BITS;
   }
 
-  /** The same proposer's next ballot: what an acceptor promises along with its acceptance. */
+  /**
+   * Returns the same proposer's next ballot, which an acceptor promises when it accepts the given
+   * one.
+   */
   public static long next(long ballot) {
     return ballot + (1L << PROPOSER_BITS);
   }

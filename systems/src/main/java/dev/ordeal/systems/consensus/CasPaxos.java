@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's part in a set of replicated registers: its acceptor, its proposer, and the messages
- * between them and those of the other nodes. Any node takes any change; there is no leader.
+ * One node's share of a set of replicated registers: its acceptor, its proposer, and their messages
+ * to other nodes. There is no leader, so any node accepts any change.
  *
- * <p>Each register is linearizable as long as acceptors keep what they said, and answers as long as
- * a majority of nodes is connected. The algorithm is that of Rystsov, <a
+ * <p>Each register is linearizable as long as acceptors lose no durable state, and available as
+ * long as a majority of the nodes is connected. The algorithm is Rystsov's <a
  * href="https://arxiv.org/abs/1802.07000">CASPaxos</a>, 2018.
  */
 public final class CasPaxos {
@@ -22,11 +22,12 @@ public final class CasPaxos {
   private final Proposer proposer;
 
   /**
-   * A node's registers.
+   * Creates the acceptor and proposer of a node.
    *
-   * @param storage the host's, through which all of the program's writes go
-   * @param timeout how long a change may take before it is given up
-   * @param retry how long acceptors may take to answer before all of them are asked
+   * @param storage the host's storage, which all of the program's writes must use
+   * @param timeout how long a change may take before it is abandoned
+   * @param retry how long to wait for the preferred majority before a request is sent to all
+   *     acceptors
    */
   public CasPaxos(Host host, WriteAhead storage, Duration timeout, Duration retry) {
     this.host = host;
@@ -35,28 +36,28 @@ public final class CasPaxos {
   }
 
   /**
-   * Submits a change that will likely write.
+   * Submits a change that is likely to write.
    *
-   * @param done told the outcome once, within the time-out
+   * @param done receives the outcome once, within the timeout
    */
   public void change(String key, Change change, Consumer<Outcome> done) {
     proposer.change(key, change, done);
   }
 
   /**
-   * Submits a change that will likely not write: it looks first, in one round trip without a disk
-   * write, and goes the long way only if it has to.
+   * Submits a change that is unlikely to write. It first reads the state in one round trip without
+   * a disk write, and runs the prepare and accept phases only if necessary.
    *
-   * @param done told the outcome once, within the time-out
+   * @param done receives the outcome once, within the timeout
    */
   public void read(String key, Change change, Consumer<Outcome> done) {
     proposer.read(key, change, done);
   }
 
   /**
-   * Takes a message from another node.
+   * Handles a message from another node.
    *
-   * @throws dev.ordeal.systems.port.MalformedBodyException if a field is missing or wrong
+   * @throws dev.ordeal.systems.port.MalformedBodyException if a field is missing or invalid
    */
   public void receive(String src, Map<String, @Nullable Object> body) {
     switch (Bodies.type(body)) {

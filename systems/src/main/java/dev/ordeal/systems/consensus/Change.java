@@ -4,37 +4,41 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client submits to a register: the paper's change function, together with what to answer.
+ * The change function of CASPaxos, which a client submits to a register. It also computes the
+ * response.
  *
- * <p>It may be applied several times, to states of which some are never chosen; only the answer of
- * the last application is given.
+ * <p>The function may be applied several times, including to states that are never chosen. Only the
+ * response of the last application is returned.
  */
 @FunctionalInterface
 public interface Change {
 
   /**
-   * Decides on a state.
+   * Computes the new state and the response.
    *
-   * @param state the register's state; null if it was never written
+   * @param state the register's state, or null if it was never written
    */
   Decision apply(@Nullable Map<String, @Nullable Object> state);
 
-  /** What becomes of the register, and what the client is told. */
+  /** The effect of a change on the register, and the response to the client. */
   sealed interface Decision {
-    /** What the client is told. */
+    /** Returns the response to the client. */
     Map<String, @Nullable Object> answer();
   }
 
-  /** The register takes a new state, and the client is told once it is chosen. */
+  /** Gives the register a new state. The response is sent once that state is chosen. */
   record Become(Map<String, @Nullable Object> state, Map<String, @Nullable Object> answer)
       implements Decision {}
 
-  /** The register stays, and the client is told what it holds: the state must have been chosen. */
+  /**
+   * Leaves the register unchanged. The response reveals the state, so it is sent only once that
+   * state is known to be chosen.
+   */
   record Keep(Map<String, @Nullable Object> answer) implements Decision {}
 
   /**
-   * The register stays, and the client is told that nothing happened: true whether the state was
-   * chosen or only proposed, so no write-back is due.
+   * Leaves the register unchanged and responds that nothing happened. That is true whether the
+   * state was chosen or only proposed, so no write-back is needed.
    */
   record Refuse(Map<String, @Nullable Object> answer) implements Decision {}
 }

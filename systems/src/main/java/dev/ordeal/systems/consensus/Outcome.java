@@ -4,27 +4,39 @@ import dev.ordeal.systems.port.ErrorCode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How the submission of a change ended. */
+/** The outcome of a change that was submitted to a register. */
 public sealed interface Outcome {
 
-  /** What whoever asked is told: the answer, or an error that says whether it may have happened. */
+  /**
+   * Returns the response for the client: the result, or an error that is either definite or
+   * indeterminate.
+   */
   Map<String, @Nullable Object> answer();
 
-  /** How many nodes are known to have accepted it; 0 if that was not needed, or is not enough. */
+  /**
+   * Returns the number of nodes known to have accepted the change, or 0 if it needed no accept
+   * phase or was not chosen.
+   */
   default int votes() {
     return 0;
   }
 
-  /** It was decided, and its answer holds from now on. */
+  /** The change was chosen, and its response is final. */
   record Chosen(Map<String, @Nullable Object> answer, int votes) implements Outcome {
 
-    /** It needed no vote: its answer was in what had been decided. */
+    /**
+     * Creates the outcome of a change that needed no accept phase, because its response follows
+     * from a state that was already chosen.
+     */
     public Chosen(Map<String, @Nullable Object> answer) {
       this(answer, 0);
     }
   }
 
-  /** No majority was found before anything was proposed: it did not and will not take effect. */
+  /**
+   * The change failed before anything was proposed, because no majority responded. It will never
+   * take effect.
+   */
   record Untouched(String why) implements Outcome {
     @Override
     public Map<String, @Nullable Object> answer() {
@@ -32,7 +44,10 @@ public sealed interface Outcome {
     }
   }
 
-  /** Its state was sent to acceptors, and nobody knows whether it is or will be chosen. */
+  /**
+   * The outcome is indeterminate: the new state was sent to acceptors, and may have been chosen or
+   * may be chosen later.
+   */
   record Unknown(String why) implements Outcome {
     @Override
     public Map<String, @Nullable Object> answer() {

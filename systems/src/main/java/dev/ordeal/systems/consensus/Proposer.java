@@ -17,20 +17,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proposer of Rystsov 2018, section 2.2: it leads each change through prepare and accept.
+ * A CASPaxos proposer (Rystsov 2018, section 2.2), which drives each change through the prepare and
+ * accept phases.
  *
- * <p>What it adds to the paper, and why that is sound:
+ * <p>It extends the paper in three ways:
  *
  * <ul>
- *   <li><b>Peek.</b> If a majority reports the same accepted ballot, its state is chosen, and
- *       nothing newer was chosen before the question: a newer one would show in the intersection.
- *       So a read costs one round trip and no disk write.
- *   <li><b>Retry after accept.</b> A proposal that met a conflict may live on in one acceptor. The
- *       next prepare tells: the state of the greatest accepted ballot is ours or derived from ours
- *       (it is in), or its lineage passes ours by (it is out for good, once what we propose now is
- *       chosen). States carry their last eight ancestors' ballots; where these do not tell, nobody
- *       knows, and the outcome says so.
- *   <li><b>One at a time.</b> Changes of one register queue here, lest a node conflict with itself.
+ *   <li><b>Peek.</b> If a majority reports the same accepted ballot, that state is chosen. No newer
+ *       state was chosen before the request, because the two majorities would intersect. A read
+ *       therefore costs one round trip and no disk write.
+ *   <li><b>Retry after accept.</b> A proposal that met a conflict may survive at one acceptor, and
+ *       the next prepare phase reveals its fate. If the state with the highest accepted ballot is
+ *       the proposed state or descends from it, the change is included. If that state's lineage
+ *       bypasses the proposal, the change is permanently excluded once the new proposal is chosen.
+ *       Each state carries the ballots of its last eight ancestors. If those are not enough to
+ *       decide, the outcome is indeterminate.
+ *   <li><b>One change at a time.</b> Changes to the same register are queued, so that a node does
+ *       not conflict with itself.
  * </ul>
  */
 final class Proposer {
@@ -44,7 +47,10 @@ final class Proposer {
   private final Duration retry;
   private final Quorum quorum;
 
-  /** How long a step takes of late, in nanoseconds: the unit of the backoff after a conflict. */
+  /**
+   * A moving average of a phase's duration, in nanoseconds. It is the unit of the backoff after a
+   * conflict.
+   */
   private long stepNanos = Duration.ofMillis(1).toNanos();
 
   private long proposer;
@@ -59,7 +65,8 @@ final class Proposer {
   private final Map<String, Head> heads = new HashMap<>();
 
   /**
-   * The state that this proposer last had chosen, and the ballot promised to it along with that.
+   * This proposer's last chosen state, and the next ballot, which the acceptors promised when they
+   * accepted it.
    */
   private record Head(
       long next, long chosen, List<Long> lineage, @Nullable Map<String, @Nullable Object> state) {}
@@ -195,7 +202,10 @@ final class Proposer {
     };
   }
 
-  /** Sends to itself last: the answer may come at once, and end the step. */
+  /**
+   * Sends the request to the local acceptor last, because its response may be immediate and end the
+   * phase.
+   */
   private void send(Round round, BitSet members) {
     Map<String, @Nullable Object> request = round.request;
     for (int node = 0; node < quorum.size(); node++) {
@@ -256,7 +266,7 @@ final class Proposer {
     if (decision instanceof Change.Refuse || (decision instanceof Change.Keep && round.unanimous)) {
       finish(round, new Outcome.Chosen(decision.answer()));
     } else if (decision instanceof Change.Keep && round.conflicts < LOOKS) {
-      // A change is on its way: wait for it rather than disturb it.
+      // Another change is in flight: wait for it instead of pre-empting it.
       backOff(round);
     } else if (isFirstInLine(round)) {
       prepare(round);
@@ -274,7 +284,10 @@ final class Proposer {
       return;
     }
     if (round.blurred()) {
-      finish(round, new Outcome.Unknown("others went on after it was proposed"));
+      finish(
+          round,
+          new Outcome.Unknown(
+              "later changes were chosen after the proposal, so its outcome is unknown"));
       return;
     }
     Change.Decision decision = round.change.apply(round.state);
@@ -284,7 +297,7 @@ final class Proposer {
     } else if (first && (round.unanimous || decision instanceof Change.Refuse)) {
       finish(round, new Outcome.Chosen(decision.answer()));
     } else {
-      // Choosing what was learned makes it the answer's ground, and buries what was tried before.
+      // Writing the learned state back makes the response valid and supersedes earlier attempts.
       accept(round, round.state, decision.answer());
     }
   }
@@ -297,8 +310,9 @@ final class Proposer {
   }
 
   /**
-   * A proposal that was never accepted by any to whom it was sent is dead, for they promised a
-   * greater ballot. So all of them are waited for, unless one is not sure (it saw a repetition).
+   * Handles a rejection. A proposal that none of its recipients ever accepted can never be chosen,
+   * because all have promised a higher ballot. The proposer therefore waits for all recipients,
+   * unless one is unsure because the request may have been a duplicate.
    */
   private void conflict(Round round, int node, boolean isNever) {
     if (round.phase == Round.Phase.ACCEPT && isNever) {
@@ -321,7 +335,10 @@ final class Proposer {
     host.after(Duration.ofNanos(host.random().nextLong(most)), () -> again(round));
   }
 
-  /** A look does not disturb whoever won, and may settle the matter. */
+  /**
+   * Retries, with a peek if possible: it does not pre-empt the winning proposer and may be
+   * sufficient.
+   */
   private void again(Round round) {
     if (round.tried.isEmpty() && host.now() <= round.deadline) {
       ask(round, Round.Phase.PEEK, "peek");
@@ -331,12 +348,12 @@ final class Proposer {
   }
 
   private void giveUp(Round round) {
-    String why = "no majority of " + quorum.size() + " nodes answered in time";
+    String why = "no majority of " + quorum.size() + " nodes responded in time";
     finish(
         round,
         round.tried.isEmpty()
             ? new Outcome.Untouched(why + "; nothing was proposed")
-            : new Outcome.Unknown(why + "; what was proposed may yet be chosen"));
+            : new Outcome.Unknown(why + "; the proposal may yet be chosen"));
   }
 
   private void finish(Round round, Outcome outcome) {
@@ -362,7 +379,7 @@ final class Proposer {
     }
   }
 
-  /** Ends what is overdue, and asks everybody where those asked first stay silent. */
+  /** Ends overdue rounds, and resends to all acceptors if the preferred ones have not responded. */
   private void tick() {
     ticking = false;
     long now = host.now();

@@ -4,9 +4,9 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Whom to ask: a majority first, the rest only if it does not answer. All proposers prefer the same
- * majority, so that what one has written the next one reads without a conflict of opinions. Sets of
- * nodes are those of their places in the order of their names.
+ * Selects the acceptors to contact: a majority first, and the rest only if that majority does not
+ * respond. All proposers prefer the same majority, so that a read usually gets unanimous responses.
+ * A set of nodes is a {@code BitSet} of their indexes in name order.
  */
 final class Quorum {
   private final List<String> nodes;
@@ -17,7 +17,7 @@ final class Quorum {
     this.nodes = nodes;
     this.self = nodes.indexOf(self);
     if (this.self < 0) {
-      throw new IllegalArgumentException(self + " is none of the nodes " + nodes);
+      throw new IllegalArgumentException(self + " is not one of the nodes " + nodes);
     }
   }
 
@@ -33,7 +33,7 @@ final class Quorum {
     return nodes.size();
   }
 
-  /** The place of a node in the order; -1 for a stranger. */
+  /** Returns the index of a node, or -1 if it is unknown. */
   int indexOf(String node) {
     return nodes.indexOf(node);
   }
@@ -48,7 +48,10 @@ final class Quorum {
     return all;
   }
 
-  /** The first majority among those who answered when they were last asked. */
+  /**
+   * Returns the first majority in name order, preferring nodes that responded to their last
+   * request.
+   */
   BitSet preferred() {
     var chosen = new BitSet();
     add(chosen, false);
@@ -64,13 +67,13 @@ final class Quorum {
     }
   }
 
-  /** Remembers who was asked and did not answer. */
+  /** Records that the given nodes did not respond. */
   void missed(BitSet members) {
     silent.or(members);
     silent.clear(self);
   }
 
-  /** Remembers that a node lives. */
+  /** Records that a node has responded. */
   void heard(int node) {
     silent.clear(node);
   }

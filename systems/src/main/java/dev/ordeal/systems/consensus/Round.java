@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A submitted change on its way: which step it is in, and what was learned in that step. */
+/** A submitted change in flight: its current phase, and the responses received in that phase. */
 final class Round {
-  /** The step a round is in. */
+  /** The protocol phase of a round. */
   enum Phase {
     WAITING,
     PEEK,
@@ -28,7 +28,9 @@ final class Round {
   Phase phase = Phase.WAITING;
   int conflicts;
 
-  /** The step's own number: an answer to an earlier step is not an answer to this one. */
+  /**
+   * The ID of the current phase, which distinguishes its responses from those to earlier phases.
+   */
   long id;
 
   long ballot;
@@ -38,10 +40,10 @@ final class Round {
   long askedAt;
   Map<String, @Nullable Object> request = Map.of();
 
-  /** The accepted state of the greatest ballot among the answers. */
+  /** The highest accepted ballot among the responses. */
   long highest;
 
-  /** The ballots of the states that it was derived from, the latest first; the last eight. */
+  /** The ballots of the last eight ancestors of the learned state, newest first. */
   List<Long> lineage = List.of();
 
   @Nullable Map<String, @Nullable Object> state;
@@ -49,7 +51,7 @@ final class Round {
 
   Map<String, @Nullable Object> answer = Map.of();
 
-  /** The ballots under which this change was proposed, each with its answer. */
+  /** The ballots under which this change was proposed, each with its response. */
   final TreeMap<Long, Map<String, @Nullable Object>> tried = new TreeMap<>();
 
   Round(String key, Change change, long deadline, Consumer<Outcome> done) {
@@ -74,9 +76,9 @@ final class Round {
   }
 
   /**
-   * The answer of this change if the learned state includes it, null if not.
+   * Returns this change's response if the learned state includes the change, or else null.
    *
-   * <p>It does if the state was proposed by this change, or derived from one that was.
+   * <p>A state includes the change if the change proposed that state or one of its ancestors.
    */
   @Nullable Map<String, @Nullable Object> included() {
     Map<String, @Nullable Object> mine = tried.get(highest);
@@ -87,9 +89,9 @@ final class Round {
   }
 
   /**
-   * Whether the learned state may include this change unseen. Ballots grow along a chain of states,
-   * so a state whose known lineage reaches below the first proposal of this change, and does not
-   * meet it, excludes it.
+   * Returns whether the known lineage is too short to rule out that the learned state includes this
+   * change. Ballots increase along a lineage, so a lineage that reaches back before this change's
+   * first proposal without containing the change excludes it.
    */
   boolean blurred() {
     return !tried.isEmpty()
@@ -97,7 +99,7 @@ final class Round {
         && (lineage.isEmpty() || lineage.get(lineage.size() - 1) > tried.firstKey());
   }
 
-  /** The lineage of a state that is derived from what was learned. */
+  /** Returns the lineage of a new state that is derived from the learned state. */
   List<Long> lineageOfNext() {
     int kept = Math.min(lineage.size(), LINEAGE - 1);
     var next = new Long[kept + 1];

@@ -14,14 +14,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fault-tolerant counter as articles tell it: whoever is asked to add tells all replicas. One
- * that does not answer is told again; if it has missed a few in a row it is no replica any more,
- * until it has answered a few in a row.
+ * A naive fault-tolerant counter: the node that receives an {@code add} broadcasts it to all
+ * replicas, and resends it to those that do not respond. A replica is excluded after several
+ * consecutive missed responses, and readmitted after several consecutive responses.
  *
- * <p><b>Its flaws</b>: a replica whose answer was late, or lost, adds again. And nobody tells those
- * who come back what they have missed, so that they disagree with the others for ever.
+ * <p><b>Bugs:</b> a replica whose response was late or lost applies the addition twice. In
+ * addition, a readmitted replica never receives the additions that it missed, so it diverges
+ * permanently.
  *
- * <p>What a node has counted is on its disk before it says so.
+ * <p>A node does make its own count durable before it responds.
  */
 final class Broadcast extends ServiceNode {
   private final Habits habits;
@@ -30,15 +31,16 @@ final class Broadcast extends ServiceNode {
   private long lastId;
 
   /**
-   * What a node does about silence.
+   * The failure detection settings of a node.
    *
-   * @param heartbeat how often it looks for those that are no replicas
-   * @param patience how long it waits for an answer
-   * @param threshold how many in a row turn its opinion round
+   * @param heartbeat the interval at which excluded nodes are probed
+   * @param patience the response timeout
+   * @param threshold the number of consecutive misses that exclude a node, and of consecutive
+   *     responses that readmit it
    */
   record Habits(Duration heartbeat, Duration patience, int threshold) {}
 
-  /** A change that not all replicas have answered. */
+  /** An addition that not all replicas have acknowledged. */
   private record Change(Request request, Map<String, @Nullable Object> body, Set<String> silent) {}
 
   Broadcast(Habits habits) {
@@ -160,7 +162,7 @@ final class Broadcast extends ServiceNode {
 
   @Override
   protected String vocabulary() {
-    return "this counter knows add, read, role and ping";
+    return "this counter supports add, read, role and ping";
   }
 
   @Override

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Counters by name. Options of {@code counter-broadcast}: {@code heartbeat-ms} (50: how often those
- * who were given up are looked for), {@code patience-ms} (100: how long a replica may take until it
- * is told again), {@code threshold} (3: how many answers in a row are missing before a replica is
- * given up, and come before it is taken back). {@code counter-replicated} has those of {@link
- * Rafts}, for it is a Raft whose clients add.
+ * The family of replicated counters. Options of {@code counter-broadcast}: {@code heartbeat-ms}
+ * (the interval at which excluded replicas are probed, default 50), {@code patience-ms} (how long
+ * to wait for a replica before resending, default 100) and {@code threshold} (the number of
+ * consecutive misses that exclude a replica, and of consecutive responses that readmit it, default
+ * 3). {@code counter-replicated} is the Raft store used as a counter, and has the options of {@link
+ * Rafts}.
  */
 public final class Counters implements Family {
 
@@ -33,7 +34,7 @@ public final class Counters implements Family {
         yield () -> new Broadcast(habits);
       }
       case "counter-replicated" -> new Rafts().programs("raft", options);
-      default -> throw new IllegalArgumentException("no counter is called " + name);
+      default -> throw new IllegalArgumentException("unknown counter system " + name);
     };
   }
 }

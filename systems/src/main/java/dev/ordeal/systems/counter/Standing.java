@@ -1,8 +1,8 @@
 package dev.ordeal.systems.counter;
 
 /**
- * How a node stands with another one: whether it is told of changes, which so many answers or
- * silences in a row turn round.
+ * Tracks whether another node currently counts as a replica and receives changes. The status flips
+ * after a given number of consecutive responses or misses.
  */
 final class Standing {
   private final int threshold;
@@ -17,7 +17,7 @@ final class Standing {
     return isReplica;
   }
 
-  /** It has answered, or not in time. */
+  /** Records a response or a timeout. */
   void note(boolean answered) {
     against = answered == isReplica ? 0 : against + 1;
     if (against == threshold) {

@@ -1,6 +1,7 @@
 /**
- * Counters that outlive the loss of nodes. {@code counter-broadcast} tells each replica that
- * answers of every change; {@code counter-replicated} puts the changes into one log.
+ * Counters that tolerate the loss of nodes. {@code counter-broadcast} (buggy) sends every change to
+ * each responsive replica. {@code counter-replicated} (correct) orders the changes in a replicated
+ * log.
  */
 @NullMarked
 package dev.ordeal.systems.counter;

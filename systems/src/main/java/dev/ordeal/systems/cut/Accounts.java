@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Accounts and how much is on each. */
+/** A set of accounts and their balances. */
 final class Accounts {
   private final Values balances = new Values();
 
@@ -20,7 +20,7 @@ final class Accounts {
     return of(record());
   }
 
-  /** What is on an account, null if there is no such account. */
+  /** Returns the balance of an account, or null if the account does not exist. */
   @Nullable Object get(Object account) {
     return balances.get(account);
   }
@@ -45,12 +45,12 @@ final class Accounts {
     balances.putAll(others.balances);
   }
 
-  /** As plain data. */
+  /** Returns the accounts as a storage record. */
   Map<String, @Nullable Object> record() {
     return balances.record();
   }
 
-  /** As an answer. */
+  /** Returns the accounts as a response body. */
   Map<String, @Nullable Object> told() {
     return Bodies.with(record(), "type", "accounts");
   }

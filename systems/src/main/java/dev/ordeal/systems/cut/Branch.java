@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that one branch must not forget: its accounts, the letters between it and the others, and its
- * part of the last cut. Nothing but events changes it, so that their log brings it back.
+ * The durable state of one bank branch: its accounts, its messages to and from other branches, and
+ * its part of the last snapshot (consistent cut). The state changes only through events, so
+ * replaying the event log restores it.
  */
 final class Branch {
   private final String name;
@@ -22,7 +23,9 @@ final class Branch {
   private final Mail mail = new Mail();
   private final Cut cut = new Cut();
 
-  /** What each branch had in the last cut, as far as it is known; only the first one is told. */
+  /**
+   * The parts of the last cut that have arrived, by branch. Only the first branch collects them.
+   */
   private final Map<String, Accounts> parts = new TreeMap<>();
 
   Branch(String name, List<String> nodes) {
@@ -31,12 +34,12 @@ final class Branch {
     this.others = nodes.stream().filter(node -> !node.equals(name)).toList();
   }
 
-  /** The branch that has an account. */
+  /** Returns the branch that owns an account. */
   String home(Object account) {
     return nodes.get(Math.floorMod(account.toString().hashCode(), nodes.size()));
   }
 
-  /** The one that opens accounts and begins cuts. */
+  /** Returns the first branch, which opens accounts and initiates cuts. */
   String first() {
     return nodes.get(0);
   }
@@ -49,29 +52,29 @@ final class Branch {
     return mail;
   }
 
-  /** The last cut that this branch has a part in; 0 if there was none. */
+  /** Returns the number of the last cut that this branch recorded, or 0 if there is none. */
   long cutNumber() {
     return cut.number();
   }
 
-  /** Whether others may not have recorded the last cut that this branch has. */
+  /** Returns whether other branches may not yet have recorded this branch's last cut. */
   boolean isCutOpen() {
     return cut.isOpen();
   }
 
-  /** Whether the first branch knows all parts of the last cut, or there was none. */
+  /** Returns whether the first branch has all parts of the last cut, or no cut has been started. */
   boolean isCutWhole() {
     return cut.number() == 0 || parts.size() == nodes.size();
   }
 
-  /** All accounts in the last cut. */
+  /** Returns all accounts in the last cut. */
   Accounts cut() {
     var all = new Accounts();
     parts.values().forEach(all::putAll);
     return all;
   }
 
-  /** Whether these accounts are new, or were opened with the same balances. */
+  /** Returns whether each of the accounts is new or was opened with the same balance. */
   boolean canOpen(Accounts asked) {
     return asked.names().stream()
         .filter(opened.names()::contains)
@@ -92,7 +95,7 @@ final class Branch {
         mail.read(src);
         read(src, Bodies.fields(event, "letter"));
       }
-      default -> throw new MalformedBodyException("no event of a branch: " + event);
+      default -> throw new MalformedBodyException("unknown branch event: " + event);
     }
   }
 
@@ -151,7 +154,7 @@ final class Branch {
     }
   }
 
-  /** All of it, for a checkpoint. */
+  /** Returns the whole state as a checkpoint record. */
   Map<String, @Nullable Object> record() {
     var known = new LinkedHashMap<String, @Nullable Object>();
     parts.forEach((node, part) -> known.put(node, part.record()));
@@ -168,7 +171,7 @@ final class Branch {
         known);
   }
 
-  /** Takes over what a checkpoint has; an empty one has nothing. */
+  /** Restores the state from a checkpoint record, which may be empty. */
   void load(Map<String, @Nullable Object> record) {
     if (record.isEmpty()) {
       return;

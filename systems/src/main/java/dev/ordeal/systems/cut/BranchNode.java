@@ -16,17 +16,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all branches do alike: a transfer takes the money from one account, is then answered, and
- * the money reaches the other account later. No branch loses anything in a crash, for each event is
- * in a log on disk before anybody hears of it.
+ * The base class of the nodes of a bank with branches. A transfer debits one account and is then
+ * acknowledged, and the money reaches the other account asynchronously. A crash loses nothing,
+ * because each event is durable in a log before any message reveals it.
  */
 abstract class BranchNode extends ServiceNode {
   private static final Map<String, @Nullable Object> TOTAL = Bodies.of("type", "total");
   private static final Map<String, @Nullable Object> DONE = Bodies.of("type", "done");
 
-  /** What a client is told who asks for all accounts while a branch is silent. */
+  /** The response to a read of all accounts while a branch is not responding. */
   static final Map<String, @Nullable Object> SILENT =
-      ErrorCode.TEMPORARILY_UNAVAILABLE.body("a branch is silent");
+      ErrorCode.TEMPORARILY_UNAVAILABLE.body("a branch is not responding");
 
   private final Duration timeout;
   private final Duration retry;
@@ -39,16 +39,16 @@ abstract class BranchNode extends ServiceNode {
     this.retry = retry;
   }
 
-  /** Called at the first branch when somebody wants to know what is on all accounts. */
+  /** Called at the first branch when a client reads all accounts. */
   abstract void total(Consumer<Map<String, @Nullable Object>> answer);
 
-  /** Called when the first branch calls all. */
+  /** Called at each branch when the first branch requests its part. */
   abstract void part(Consumer<Map<String, @Nullable Object>> answer);
 
-  /** Called when a transfer is on disk. */
+  /** Called when a transfer is durable. */
   abstract void moved(Runnable answer);
 
-  /** Called when a letter was read. */
+  /** Called after messages from another branch have been processed. */
   abstract void changed();
 
   @Override
@@ -75,7 +75,7 @@ abstract class BranchNode extends ServiceNode {
     return started(calls);
   }
 
-  /** Calls every branch, and goes on with what all of them answer: none if one is silent. */
+  /** Calls every branch and passes on all responses, or an empty list if any call fails. */
   final void callAll(
       Map<String, @Nullable Object> call, Consumer<List<Map<String, @Nullable Object>>> then) {
     List<String> nodes = host().nodes();
@@ -105,13 +105,16 @@ abstract class BranchNode extends ServiceNode {
     host().send(dest, branch().mail().send(dest));
   }
 
-  /** Does something that no crash may undo. */
+  /** Applies an event and appends it to the log. */
   final void apply(Map<String, @Nullable Object> event) {
     branch().apply(event);
     started(log).append(event);
   }
 
-  /** Goes on when all that was done is on disk; letters are sent only then. */
+  /**
+   * Runs an action once all applied events are durable. Messages to other branches are held until
+   * then.
+   */
   final void whenDurable(Runnable then) {
     long posted = branch().mail().posted();
     storage()
@@ -123,7 +126,7 @@ abstract class BranchNode extends ServiceNode {
             });
   }
 
-  /** Replaces the log by what it came to. */
+  /** Replaces the log with a checkpoint of the current state. */
   final void save() {
     started(log).compact(started(log).last() + 1, branch().record());
   }
@@ -158,7 +161,7 @@ abstract class BranchNode extends ServiceNode {
     return TxnOp.answer(ops, ops.stream().map(op -> accounts.get(op.key())).toList());
   }
 
-  /** Does what another branch asks for, or this one. */
+  /** Executes a call from another branch or from this one. */
   private void execute(
       Map<String, @Nullable Object> order, Consumer<Map<String, @Nullable Object>> answer) {
     switch (Bodies.type(order)) {
@@ -181,12 +184,12 @@ abstract class BranchNode extends ServiceNode {
 
   private @Nullable String refusal(Map<String, @Nullable Object> order) {
     if (Bodies.type(order).equals("open")) {
-      return branch().canOpen(Accounts.of(order)) ? null : "an account is open already";
+      return branch().canOpen(Accounts.of(order)) ? null : "an account is already open";
     }
     Object from = KeyFields.value(order, "from");
     return branch().accounts().covers(from, Bodies.number(order, "amount"))
         ? null
-        : "there is too little on " + from;
+        : "insufficient funds in account " + from;
   }
 
   @Override
@@ -207,7 +210,7 @@ abstract class BranchNode extends ServiceNode {
     changed();
   }
 
-  /** The leader is the first branch, which has the checkpoints. */
+  /** Returns whether this is the first branch, which collects the checkpoints. */
   @Override
   protected final boolean isLeader() {
     return branch().first().equals(host().name());
@@ -215,6 +218,6 @@ abstract class BranchNode extends ServiceNode {
 
   @Override
   protected final String vocabulary() {
-    return "a bank with branches knows txn, role and ping";
+    return "a bank branch supports txn, role and ping";
   }
 }

@@ -8,31 +8,36 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One branch's part of a consistent cut through all of them (Chandy and Lamport, "Distributed
- * snapshots: determining global states of distributed systems", ACM TOCS 1985).
+ * One branch's part of a consistent cut, recorded with the Chandy-Lamport algorithm (Chandy and
+ * Lamport, "Distributed snapshots: determining global states of distributed systems", ACM TOCS
+ * 1985).
  *
- * <p>A branch records its accounts and sends a marker to all others, before anything else. Whoever
- * gets its first marker does the same. What comes from a branch between that and its marker was
- * under way in the cut; here it is added to the account that it is for.
+ * <p>The initiator records its accounts and sends a marker to all other branches before any other
+ * message. A branch does the same when it receives its first marker. Money that arrives from a
+ * branch after the recording but before that branch's marker was in flight at the cut, and is added
+ * to the recorded balance of its destination account.
  */
 final class Cut {
   private long number;
   private Accounts recorded = new Accounts();
 
-  /** Whose marker has not come yet. */
+  /** The branches whose marker has not arrived yet. */
   private final TreeSet<String> open = new TreeSet<>();
 
-  /** The last cut that this branch has heard of. */
+  /** Returns the number of the last cut that this branch recorded. */
   long number() {
     return number;
   }
 
-  /** Whether others may not have recorded this cut yet. */
+  /**
+   * Returns whether markers are outstanding, so that other branches may not have recorded this cut
+   * yet.
+   */
   boolean isOpen() {
     return !open.isEmpty();
   }
 
-  /** What this branch has in the cut; final when it is no longer open. */
+  /** Returns this branch's accounts in the cut. They are final once all markers have arrived. */
   Accounts recorded() {
     return recorded;
   }
@@ -43,14 +48,14 @@ final class Cut {
     open.addAll(others);
   }
 
-  /** Money has come from another branch. */
+  /** Records money that arrived from another branch, if it was in flight at the cut. */
   void arrived(String src, Object account, long amount) {
     if (open.contains(src)) {
       recorded.add(account, amount);
     }
   }
 
-  /** What comes from there now was sent after the cut. */
+  /** Records a marker. Later messages from that branch were sent after the cut. */
   void marked(String src) {
     open.remove(src);
   }

@@ -9,13 +9,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checkpoint of all branches is a {@linkplain Cut consistent cut}: what was under way is in it
- * once, though no branch ever stands still.
+ * A correct distributed checkpoint, which is a {@linkplain Cut consistent cut} (Chandy-Lamport
+ * snapshot). It counts money in flight exactly once, and never stops a branch.
  *
- * <p>Clients carry news from branch to branch, too, past all markers. So what happens here after a
- * cut is answered only when all others have recorded it: whoever hears of it finds no branch where
- * the cut is yet to come. That puts cuts and transfers into one order, which agrees with the times
- * that clients see.
+ * <p>Clients are an external channel between branches, which carries no markers. A transfer that
+ * follows the local cut is therefore acknowledged only when all other branches have recorded that
+ * cut, so its client cannot reach a branch that is still before the cut. This gives cuts and
+ * transfers a total order that is consistent with the real-time order that clients observe.
  */
 final class CutCheckpoint extends BranchNode {
   private final List<Runnable> held = new ArrayList<>();
@@ -29,14 +29,20 @@ final class CutCheckpoint extends BranchNode {
     super(timeout, retry);
   }
 
-  /** A cut that has begun may lack what was answered since; so whoever asks waits for the next. */
+  /**
+   * Queues the read for the next cut, because a cut in progress may miss transfers acknowledged
+   * since it began.
+   */
   @Override
   void total(Consumer<Map<String, @Nullable Object>> answer) {
     waiting.add(answer);
     beginNext();
   }
 
-  /** Begins only when all others are there: until the last one has recorded a cut, all wait. */
+  /**
+   * Starts a cut only if all branches respond, because transfers block until the last branch has
+   * recorded it.
+   */
   private void beginNext() {
     if (!calling && branch().isCutWhole() && !waiting.isEmpty()) {
       calling = true;

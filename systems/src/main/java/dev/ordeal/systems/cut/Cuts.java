@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Banks with branches, whose checkpoints span all of them, by name. Options, in milliseconds:
- * {@code timeout-ms} (1000: how long a branch waits for another one's answer), {@code retry-ms}
- * (20: after which time it sends again what may have been lost).
+ * The family of banks with branches, whose checkpoints span all nodes. Options, in milliseconds:
+ * {@code timeout-ms} (how long a branch waits for another branch's response, default 1000) and
+ * {@code retry-ms} (the interval at which unacknowledged messages are resent, default 20).
  */
 public final class Cuts implements Family {
 
@@ -25,7 +25,8 @@ public final class Cuts implements Family {
     return switch (name) {
       case "checkpoint-parts" -> () -> new PartsCheckpoint(timeout, retry);
       case "checkpoint-cut" -> () -> new CutCheckpoint(timeout, retry);
-      default -> throw new IllegalArgumentException("no bank with branches is called " + name);
+      default ->
+          throw new IllegalArgumentException("unknown distributed-checkpoint system " + name);
     };
   }
 }

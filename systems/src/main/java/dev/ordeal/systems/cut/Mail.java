@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Letters to and from other nodes. Each counts once, in the order in which it was posted, whatever
- * the network loses or repeats, and whoever restarts: a letter is kept until it is known to be on
- * the other node's disk.
+ * Reliable FIFO channels to and from other nodes. Each message ("letter") is delivered exactly once
+ * and in order, despite message loss, duplication and restarts. The sender keeps a letter until the
+ * receiver has acknowledged that it is durable.
  */
 final class Mail {
   private static final int AT_ONCE = 50;
@@ -23,7 +23,7 @@ final class Mail {
   private long posted;
   private long durable;
 
-  /** Letters to one node. */
+  /** The unacknowledged letters to one node. */
   private static final class Box {
     private final Deque<Letter> letters = new ArrayDeque<>();
     private long first = 1;
@@ -32,22 +32,22 @@ final class Mail {
 
   private record Letter(long stamp, Map<String, @Nullable Object> text) {}
 
-  /** Adds a letter, to be sent once it is {@linkplain #durable durable}. */
+  /** Queues a letter, which is sent once it is {@linkplain #durable durable}. */
   void post(String dest, Map<String, @Nullable Object> text) {
     box(dest).letters.add(new Letter(++posted, text));
   }
 
-  /** How many letters were posted. */
+  /** Returns the number of letters queued so far. */
   long posted() {
     return posted;
   }
 
-  /** So many are on disk: a crash takes none of them back. */
+  /** Records that the given number of letters is durable. */
   void durable(long letters) {
     durable = Math.max(durable, letters);
   }
 
-  /** To whom something is under way. */
+  /** Returns the nodes that have unacknowledged letters. */
   List<String> waiting() {
     return boxes.entrySet().stream()
         .filter(box -> !box.getValue().letters.isEmpty())
@@ -55,7 +55,10 @@ final class Mail {
         .toList();
   }
 
-  /** To whom something can be sent that never was; whoever is far behind waits for the next try. */
+  /**
+   * Returns the nodes that have durable letters not yet sent. A node with a long backlog waits for
+   * the next retry instead.
+   */
   List<String> unsent() {
     return waiting().stream()
         .filter(dest -> box(dest).letters.size() <= AT_ONCE)
@@ -67,7 +70,10 @@ final class Mail {
     return box(dest).letters.stream().takeWhile(letter -> letter.stamp <= durable).limit(AT_ONCE);
   }
 
-  /** What is under way to a node, all in one message, for any of it may have been lost. */
+  /**
+   * Returns one message with a node's unacknowledged letters, because any of them may have been
+   * lost.
+   */
   Map<String, @Nullable Object> send(String dest) {
     Box box = box(dest);
     List<Letter> letters = sendable(dest).toList();
@@ -80,7 +86,7 @@ final class Mail {
     return boxes.computeIfAbsent(dest, any -> new Box());
   }
 
-  /** Those of a node's letters that did not come before. */
+  /** Returns the letters in a message that have not been received before. */
   List<Map<String, @Nullable Object>> unread(String src, Map<String, @Nullable Object> letters) {
     long next = received(src) + 1;
     long first = Bodies.number(letters, "first");
@@ -89,17 +95,19 @@ final class Mail {
     return joins ? texts.subList(Math.toIntExact(next - first), texts.size()) : List.of();
   }
 
-  /** The next letter of a node was read. */
+  /** Records that the next letter from a node has been processed. */
   void read(String src) {
     received.merge(src, 1L, Long::sum);
   }
 
-  /** How many letters of a node were read. */
+  /** Returns the number of letters from a node that have been processed. */
   long received(String src) {
     return received.getOrDefault(src, 0L);
   }
 
-  /** A node has this letter, and all before it, on its disk. */
+  /**
+   * Handles an acknowledgement: the given letter and all earlier ones are durable at the receiver.
+   */
   void arrived(String dest, long number) {
     Box box = box(dest);
     while (box.first <= number && !box.letters.isEmpty()) {

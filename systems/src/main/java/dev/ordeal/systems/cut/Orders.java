@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What clients can have a bank do, told by the operations of a transaction. */
+/** Translates the operations of a client transaction into a bank event. */
 final class Orders {
   private Orders() {}
 
   /**
-   * The event that comes of it: {@code transfer {from, to, amount}} or {@code open {values}}.
+   * Returns the event for a transaction: {@code transfer {from, to, amount}} or {@code open
+   * {values}}.
    *
-   * @throws MalformedBodyException if it is neither
+   * @throws MalformedBodyException if the transaction is neither
    */
   static Map<String, @Nullable Object> of(List<TxnOp> ops) {
     if (ops.size() == 2 && ops.stream().allMatch(op -> op.f().equals("add"))) {
@@ -29,7 +30,8 @@ final class Orders {
       return Bodies.with(balances.record(), "type", "open");
     }
     throw new MalformedBodyException(
-        "a bank opens accounts (w), reads them (r), and moves money (two adds that come to 0)");
+        "a bank transaction must open accounts (w), read them (r), or transfer money (two adds that"
+            + " sum to 0)");
   }
 
   private static Map<String, @Nullable Object> transfer(TxnOp from, TxnOp to) {

@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checkpoint as articles tell it: each branch saves what it has, when it hears that it shall, and
- * all parts together are the state of the bank.
+ * A naive distributed checkpoint: each branch saves its accounts when the request reaches it, and
+ * the union of these parts is taken as the state of the bank.
  *
- * <p><b>Its flaw</b>: that is a state which there never was. Money that was under way is in no
- * part, and money that arrived between two of them is in both.
+ * <p><b>Bug:</b> the parts form an inconsistent cut, a state that never existed. Money in flight is
+ * in no part, and money that moves between two local checkpoints can be in both.
  */
 final class PartsCheckpoint extends BranchNode {
   PartsCheckpoint(Duration timeout, Duration retry) {

@@ -1,6 +1,6 @@
 /**
- * A bank with a branch on each node, between which money is under way, and checkpoints of all
- * branches together.
+ * Distributed checkpoints of a bank that has a branch on each node, with money in flight between
+ * the branches. The correct variant uses the Chandy-Lamport snapshot algorithm.
  */
 @NullMarked
 package dev.ordeal.systems.cut;

@@ -5,10 +5,10 @@ import dev.ordeal.systems.service.Request;
 import dev.ordeal.systems.service.ServiceNode;
 import java.util.List;
 
-/** What nodes of every detector do alike: they say whom they suspect. */
+/** The base class of failure detector nodes, which report the nodes that they suspect. */
 abstract class DetectorNode extends ServiceNode {
 
-  /** Whom this node takes for dead now. */
+  /** Returns the nodes that this node currently suspects of having failed. */
   abstract List<String> suspects();
 
   @Override
@@ -27,6 +27,6 @@ abstract class DetectorNode extends ServiceNode {
 
   @Override
   protected final String vocabulary() {
-    return "a failure detector knows suspects, role and ping";
+    return "a failure detector supports suspects, role and ping";
   }
 }

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The failure detectors by name. Options: {@code beat-ms} (50: how often a node is heard); {@code
- * timeout-ms} (400: after how long of silence a node is suspected; of {@code detector-timer} the
- * first time-out, of {@code detector-ask} two periods); {@code phi} (8: from which φ on {@code
- * detector-phi} suspects a node).
+ * The family of failure detectors. Options: {@code beat-ms} (the heartbeat interval, default 50),
+ * {@code timeout-ms} (how long a node may be silent before it is suspected, default 400) and {@code
+ * phi} (the φ threshold of {@code detector-phi}, default 8). For {@code detector-timer}, {@code
+ * timeout-ms} is the initial timeout. For {@code detector-ask}, it is two protocol periods.
  */
 public final class Detectors implements Family {
 
@@ -31,8 +31,8 @@ public final class Detectors implements Family {
           () -> new HeartbeatDetector(beat, now -> new PhiAccrual(beat, phi, now));
       case "detector-timer" ->
           () -> new HeartbeatDetector(beat, now -> new GrowingTimeout(timeout, now));
-      case "detector-ask" -> () -> new AskOthers(timeout.dividedBy(2));
-      default -> throw new IllegalArgumentException("no failure detector is called " + name);
+      case "detector-ask" -> () -> new SwimDetector(timeout.dividedBy(2));
+      default -> throw new IllegalArgumentException("unknown failure detector " + name);
     };
   }
 }

@@ -9,13 +9,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The detector as articles have it: a node that was not heard for a fixed time is struck off the
- * list of those that live.
+ * A naive failure detector: a node that is silent for a fixed timeout is removed from the list of
+ * live nodes.
  *
- * <p>It promises that only the dead are off the list, and breaks that: there is no way back. A node
- * that was paused, cut off or slow for a moment stays off for ever, and so does one that was
- * restarted; and since nobody sends heartbeats to the dead, it soon strikes off all others. With a
- * time-out that is long enough never to err, the dead stay on the list instead.
+ * <p><b>Bug:</b> it should suspect only failed nodes, but a removal is permanent. A node that was
+ * briefly paused, partitioned or slow, or that was restarted, is suspected forever. Because the
+ * others send it no more heartbeats, it soon suspects all of them too. With a timeout long enough
+ * to avoid false suspicions, failed nodes stay on the list instead.
  */
 final class FixedTimeout extends DetectorNode {
   private static final Map<String, @Nullable Object> BEAT = Bodies.of("type", "beat");
@@ -23,14 +23,14 @@ final class FixedTimeout extends DetectorNode {
   private final Duration beat;
   private final Duration timeout;
 
-  /** When those that live were last heard. */
+  /** The time of the last heartbeat from each live node. */
   private final Map<String, Long> alive = new HashMap<>();
 
   /**
-   * A node of it.
+   * Creates a node.
    *
-   * @param beat how often it is heard
-   * @param timeout after how long of silence another one is dead
+   * @param beat the heartbeat interval
+   * @param timeout how long another node may be silent before it is considered dead
    */
   FixedTimeout(Duration beat, Duration timeout) {
     this.beat = beat;

@@ -3,8 +3,8 @@ package dev.ordeal.systems.detector;
 import java.time.Duration;
 
 /**
- * A time-out that learns from its mistakes: whoever is heard after it was suspected gets more time
- * from then on, up to a limit. So mistakes end as soon as the time-out is longer than any delay.
+ * An adaptive timeout. Each time a suspected node turns out to be alive, its timeout increases, up
+ * to a limit. False suspicions therefore stop once the timeout exceeds the longest delay.
  */
 final class GrowingTimeout implements Listener {
   private static final int MOST = 4;
@@ -14,9 +14,10 @@ final class GrowingTimeout implements Listener {
   private long heardAt;
 
   /**
-   * Listens to a node from now on.
+   * Starts to monitor a node.
    *
-   * @param first the time-out to begin with; it grows by this, up to four times
+   * @param first the initial timeout, which is also the increment; the limit is four times this
+   *     value
    */
   GrowingTimeout(Duration first, long now) {
     this.first = first.toNanos();

@@ -10,7 +10,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every node sends heartbeats to all others, and a {@link Listener} for each makes sense of them.
+ * A heartbeat failure detector. Each node sends heartbeats to all others, and has one {@link
+ * Listener} per peer that decides whether to suspect that peer.
  */
 final class HeartbeatDetector extends DetectorNode {
   private static final Map<String, @Nullable Object> BEAT = Bodies.of("type", "beat");
@@ -20,10 +21,10 @@ final class HeartbeatDetector extends DetectorNode {
   private final Map<String, Listener> listeners = new TreeMap<>();
 
   /**
-   * A node of it.
+   * Creates a node.
    *
-   * @param beat how often it is heard
-   * @param listener makes what listens to one other node, from now on
+   * @param beat the heartbeat interval
+   * @param listener creates the listener for one peer, given the current time
    */
   HeartbeatDetector(Duration beat, LongFunction<Listener> listener) {
     this.beat = beat;

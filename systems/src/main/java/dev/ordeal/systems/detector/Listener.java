@@ -1,14 +1,14 @@
 package dev.ordeal.systems.detector;
 
 /**
- * What one node makes of the heartbeats of another. Times are those of the listener's own clock, in
- * nanoseconds.
+ * Decides from the heartbeats of one node whether to suspect that node. Times are in nanoseconds,
+ * on the observer's own clock.
  */
 interface Listener {
 
-  /** A heartbeat has arrived. */
+  /** Records the arrival of a heartbeat. */
   void heard(long now);
 
-  /** Whether the other node seems dead. */
+  /** Returns whether the monitored node is suspected of having failed. */
   boolean suspects(long now);
 }

@@ -5,21 +5,24 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The φ accrual failure detector of Hayashibara, Défago, Yared and Katayama, 2004: how suspicious a
- * silence is depends on how regular the heartbeats were before it.
+ * The φ accrual failure detector of Hayashibara, Défago, Yared and Katayama, 2004. The level of
+ * suspicion depends on how regular the previous heartbeats were.
  *
- * <p>φ is 1 if such a silence would be wrong to suspect once in ten times, 2 if once in a hundred,
- * and so on, where the times between heartbeats are distributed normally.
+ * <p>Assuming normally distributed heartbeat intervals, φ is 1 if suspecting the node now would be
+ * wrong with a probability of 10%, 2 if with 1%, and so on.
  */
 final class PhiAccrual implements Listener {
   private static final int WINDOW = 200;
 
-  /** So many terms tell φ to more digits than anybody needs. */
+  /** The number of terms of the continued fraction, which gives ample precision. */
   private static final int TERMS = 40;
 
   private final double threshold;
 
-  /** No heart beats so regularly that less than this were suspicious. */
+  /**
+   * A lower bound for the standard deviation, so that very regular heartbeats do not make small
+   * delays suspicious.
+   */
   private final double leastDeviation;
 
   private final Deque<Double> intervals = new ArrayDeque<>();
@@ -28,10 +31,10 @@ final class PhiAccrual implements Listener {
   private long heardAt;
 
   /**
-   * Listens to a node from now on.
+   * Starts to monitor a node.
    *
-   * @param beat how often the node should be heard
-   * @param threshold from which φ on it is suspected
+   * @param beat the expected heartbeat interval
+   * @param threshold the value of φ at which the node is suspected
    */
   PhiAccrual(Duration beat, double threshold, long now) {
     this.threshold = threshold;
@@ -51,7 +54,10 @@ final class PhiAccrual implements Listener {
     }
   }
 
-  /** A silence that was suspicious is none of the usual ones: it would hide the next. */
+  /**
+   * Records a heartbeat. An interval that caused a suspicion is not sampled, because it would mask
+   * the next failure.
+   */
   @Override
   public void heard(long now) {
     if (!suspects(now)) {
@@ -72,9 +78,10 @@ final class PhiAccrual implements Listener {
   }
 
   /**
-   * The negative decimal logarithm of how likely a normally distributed value is so many standard
-   * deviations above its mean or more, by Laplace's continued fraction. Below one deviation, where
-   * nothing is suspicious and the fraction is slow, it is that of one.
+   * Returns the negative base-10 logarithm of the probability that a normally distributed value is
+   * at least the given number of standard deviations above its mean. Uses Laplace's continued
+   * fraction. Arguments below 1 are treated as 1, because they are never suspicious and the
+   * fraction converges slowly there.
    */
   static double phi(double deviations) {
     double x = Math.max(1, deviations);

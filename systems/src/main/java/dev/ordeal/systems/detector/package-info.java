@@ -1,6 +1,6 @@
 /**
- * Failure detectors: who is silent may be dead, or slow. One time-out for all, as articles have it;
- * and ways to tell the two apart better.
+ * Failure detectors, which must tell a crashed node from a slow one: a naive fixed timeout, an
+ * adaptive timeout, the φ accrual detector, and SWIM's indirect probing.
  */
 @NullMarked
 package dev.ordeal.systems.detector;

@@ -9,13 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node with the greatest name leads: the bully algorithm of Garcia-Molina, 1982.
+ * The bully algorithm (Garcia-Molina, 1982), in which the node with the greatest name becomes the
+ * leader.
  *
- * <p>Who misses the leader asks all greater nodes whether they live. If none answers in time, it
- * leads, and says so again and again. Who hears that of a lesser node stands for election itself.
+ * <p>A node that stops receiving the leader's announcements asks all greater nodes whether they are
+ * alive. If none responds in time, it becomes the leader and announces this periodically. A node
+ * that receives an announcement from a lesser node starts an election itself.
  *
- * <p>It promises that one node leads, and breaks that whenever messages are late or lost: nobody
- * can tell a node that is dead from one that is cut off, so each side of a partition has a leader.
+ * <p><b>Bug:</b> there should be only one leader, but late or lost messages produce several. A
+ * crashed node cannot be distinguished from an unreachable one, so each side of a network partition
+ * elects a leader.
  */
 final class Bully extends ElectionNode {
   private static final Map<String, @Nullable Object> ELECTION = Bodies.of("type", "election");
@@ -30,10 +33,10 @@ final class Bully extends ElectionNode {
   private Runnable endPoll = () -> {};
 
   /**
-   * A node of it.
+   * Creates a node.
    *
-   * @param beat how often the leader says that it leads
-   * @param patience how long others wait for an answer, or for word of the leader
+   * @param beat the interval between the leader's announcements
+   * @param patience how long a node waits for a response or for the leader's next announcement
    */
   Bully(Duration beat, Duration patience) {
     this.beat = beat;
@@ -98,7 +101,7 @@ final class Bully extends ElectionNode {
     }
   }
 
-  /** A lesser node leads, or would like to. */
+  /** Starts an election, because a lesser node is the leader or a candidate. */
   private void bully() {
     if (!stands && !isLeader()) {
       stand();

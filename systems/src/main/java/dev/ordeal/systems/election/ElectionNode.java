@@ -5,13 +5,16 @@ import dev.ordeal.systems.service.Request;
 import dev.ordeal.systems.service.ServiceNode;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes of every election do alike: they say who leads. */
+/** The base class of leader election nodes, which report the current leader. */
 abstract class ElectionNode extends ServiceNode {
 
-  /** Whom this node takes for the leader, itself among them; null if nobody. */
+  /**
+   * Returns the node that this node considers the leader, which may be itself, or null if there is
+   * none.
+   */
   abstract @Nullable String leader();
 
-  /** The term of that leader; null where there are no terms. */
+  /** Returns the leader's term, or null if the algorithm has no terms. */
   abstract @Nullable Long term();
 
   @Override
@@ -31,6 +34,6 @@ abstract class ElectionNode extends ServiceNode {
 
   @Override
   protected final String vocabulary() {
-    return "an election knows leader, role and ping";
+    return "an election supports leader, role and ping";
   }
 }

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The elections by name. Options, in milliseconds: {@code beat-ms} (50: how often a leader is
- * heard), {@code lease-ms} (500: after how long without it another one is elected), {@code
- * timeout-ms} (1000: how long a node tries to reach a majority), {@code retry-ms} (40: how long it
- * waits for the majority that it asked before it asks all).
+ * The family of leader election algorithms. Options, in milliseconds: {@code beat-ms} (the leader's
+ * heartbeat interval, default 50), {@code lease-ms} (how long the leader may be silent before
+ * another is elected, default 500), {@code timeout-ms} (how long a node tries to reach a majority,
+ * default 1000) and {@code retry-ms} (how long it waits for the preferred majority before it
+ * contacts all nodes, default 40).
  */
 public final class Elections implements Family {
 
@@ -29,7 +30,7 @@ public final class Elections implements Family {
     return switch (name) {
       case "election-greatest" -> () -> new Bully(beat, lease);
       case "election-terms" -> () -> new LeasedTerms(lease, beat, timeout, retry);
-      default -> throw new IllegalArgumentException("no election is called " + name);
+      default -> throw new IllegalArgumentException("unknown election system " + name);
     };
   }
 }

@@ -11,20 +11,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sound election: who leads, and in which term, is a register that a majority of nodes keeps on
- * disk, and the leader holds it on a lease, as the caches of Gray and Cheriton, 1989, hold files.
+ * A correct leader election with terms and leases. The leader's name and term are stored in a
+ * CASPaxos register that is durable on a majority of the nodes. The leader holds a lease, as in
+ * Gray and Cheriton, 1989.
  *
- * <p>It promises, and keeps, whatever messages are lost and whatever nodes stop or restart:
+ * <p>It guarantees the following despite message loss, crashes and restarts:
  *
  * <ul>
- *   <li>at most one node leads in a term, and terms grow;
- *   <li>at most one node leads at a time, as long as the monotonic clocks of nodes run at one rate;
- *   <li>while a majority is connected, somebody leads soon.
+ *   <li>There is at most one leader per term, and terms increase.
+ *   <li>There is at most one leader at a time, provided that the nodes' monotonic clocks run at the
+ *       same rate.
+ *   <li>While a majority is connected, a leader is soon elected.
  * </ul>
  *
- * <p>The leader writes its name again at every beat, and counts its lease from before it began to
- * write. Others can see what it wrote only after that, and wait for the length of a lease from when
- * they saw it. So they never take over too early.
+ * <p>The leader rewrites the register at every heartbeat, and measures its lease from before it
+ * started that write. Other nodes can see the write only later, and wait a full lease from when
+ * they first saw it. They therefore never take over before the lease has expired.
  */
 final class LeasedTerms extends ElectionNode {
   private static final String OFFICE = "office";
@@ -37,23 +39,25 @@ final class LeasedTerms extends ElectionNode {
   private final Duration retry;
   private @Nullable CasPaxos registers;
 
-  /** What the register held when this node last saw it, and since when that is so. */
+  /** The last state of the register that this node saw, and when it first saw that state. */
   private Map<String, @Nullable Object> seen = VACANT;
 
   private long seenSince;
 
-  /** The term that this node won in this life, and until when its lease lasts; 0 if none. */
+  /** The term that this incarnation won, or 0 if none, and when its lease expires. */
   private long won;
 
   private long leaseEnd;
 
   /**
-   * A node of it.
+   * Creates a node.
    *
-   * @param lease how long a leader leads that is not heard of
-   * @param beat how often it renews its lease, and others look for it; on average
+   * @param lease how long a leader remains the leader without a renewal
+   * @param beat the mean interval at which the leader renews its lease and the other nodes poll the
+   *     register
    * @param timeout how long a node tries to reach a majority
-   * @param retry how long acceptors may take to answer before all of them are asked
+   * @param retry how long to wait for the preferred majority before a request is sent to all
+   *     acceptors
    */
   LeasedTerms(Duration lease, Duration beat, Duration timeout, Duration retry) {
     this.lease = lease;
@@ -70,7 +74,7 @@ final class LeasedTerms extends ElectionNode {
   }
 
   /**
-   * At random, so that nodes which miss a leader together do not always get in each other's way.
+   * Schedules the next heartbeat after a random delay, so that candidates do not keep colliding.
    */
   private void later() {
     host().after(Duration.ofNanos(host().random().nextLong(2 * beat.toNanos())), this::beat);
@@ -92,13 +96,16 @@ final class LeasedTerms extends ElectionNode {
       return office(term);
     }
     String holder = Bodies.textOrNull(seen, "leader");
-    // A node that finds its own name had it written in a former life, which is over.
+    // If the register holds this node's own name, an earlier incarnation wrote it.
     return holder == null || holder.equals(host().name()) || isOver()
         ? office(term + 1)
         : new Change.Refuse(Bodies.of("won", 0L));
   }
 
-  /** Each renewal has a mark of its own, by which others tell it from the one before. */
+  /**
+   * Claims the leadership. Each renewal has a random mark, so that others can tell it from the
+   * previous one.
+   */
   private Change.Decision office(long term) {
     long mark = host().random().nextLong();
     return new Change.Become(
@@ -116,7 +123,7 @@ final class LeasedTerms extends ElectionNode {
     return host().now() - seenSince >= lease.toNanos();
   }
 
-  /** What nobody knows the outcome of renews no lease. */
+  /** Handles the outcome of a claim. An indeterminate outcome does not renew the lease. */
   private void learn(long asked, Outcome outcome) {
     if (outcome instanceof Outcome.Chosen chosen) {
       long term = Bodies.number(chosen.answer(), "won");

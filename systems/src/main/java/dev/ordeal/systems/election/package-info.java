@@ -1,6 +1,6 @@
 /**
- * Leader election, twice: the node with the greatest name, as articles have it, and the holder of a
- * lease that a majority granted.
+ * Two leader election algorithms: the bully algorithm, which fails under network partitions, and a
+ * correct one in which a majority grants the leader a lease.
  */
 @NullMarked
 package dev.ordeal.systems.election;

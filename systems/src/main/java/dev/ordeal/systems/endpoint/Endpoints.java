@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * HTTP services by name, as programs of a node. They have no options. Each is also a main class of
- * its own, {@code CounterServer}, that is told where to listen: {@code 127.0.0.1 8080}.
+ * The family of HTTP services, wrapped as node programs. They have no options. Each also has its
+ * own main class, {@code CounterServer}, whose arguments are the host and port to listen on, such
+ * as {@code 127.0.0.1 8080}.
  */
 public final class Endpoints implements Family {
 
@@ -24,7 +25,7 @@ public final class Endpoints implements Family {
       case "endpoint-naive" -> () -> new HttpNode((lines, journal) -> naive()::serve);
       case "endpoint-idempotent" ->
           () -> new HttpNode((lines, journal) -> new CounterServer(lines, journal)::serve);
-      default -> throw new IllegalArgumentException("no endpoint is called " + name);
+      default -> throw new IllegalArgumentException("unknown endpoint system " + name);
     };
   }
 

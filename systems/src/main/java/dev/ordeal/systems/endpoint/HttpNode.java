@@ -15,12 +15,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ordinary HTTP service as the program of a node. The service does one thing after the other and
- * waits for its disk, which a program must not do. So it handles a request at once, and what it did
- * is then repeated at the pace of the disk: each line that it kept, and the answer. The next
- * request comes after that. A crash in between leaves what it would leave of the service.
+ * Runs an ordinary HTTP service as a node program. The service handles one request at a time and
+ * blocks on its disk, which a node program must not do. This adapter therefore lets it handle the
+ * request immediately, and then replays its effects in order: each journal line, waiting for the
+ * fsync, and then the response. Only then does the next request start. A crash in between leaves
+ * the same state as a crash of the real service.
  *
- * <p>A request is {@code http {method, path, headers}}, its answer {@code http_ok {status, text}}.
+ * <p>The request is {@code http {method, path, headers}}, and the response is {@code http_ok
+ * {status, text}}.
  */
 final class HttpNode extends ServiceNode {
   private final Service service;
@@ -30,12 +32,12 @@ final class HttpNode extends ServiceNode {
   private long lines;
   private boolean isBusy;
 
-  /** Starts a service with the lines that it kept, and takes those that it will keep. */
+  /** Starts a service, given the journal lines that it has stored and a consumer for new ones. */
   interface Service {
     HttpHandler start(List<String> kept, Consumer<String> journal);
   }
 
-  /** Something that the service did, and what comes next once it is done. */
+  /** One recorded effect of the service, to be replayed before the next one. */
   private interface Step {
     void repeat(Runnable next);
   }
@@ -95,12 +97,12 @@ final class HttpNode extends ServiceNode {
     }
   }
 
-  /** What a service throws ends the connection without an answer. */
+  /** Calls the service. If it throws an exception, no response is sent. */
   private void handle(HttpExchange exchange) {
     try {
       started(handler).handle(exchange);
     } catch (IOException | RuntimeException failure) {
-      host().log("gave no answer: " + failure);
+      host().log("sent no response: " + failure);
     }
   }
 
@@ -113,12 +115,12 @@ final class HttpNode extends ServiceNode {
 
   @Override
   protected String vocabulary() {
-    return "an endpoint knows http, role and ping";
+    return "an endpoint supports http, role and ping";
   }
 
   @Override
   protected void fromPeer(String src, Map<String, @Nullable Object> body) {
-    // It is alone.
+    // The service has no peers.
   }
 
   @Override

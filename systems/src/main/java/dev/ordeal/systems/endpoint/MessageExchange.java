@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A request that came as a message, to be answered with one when it is closed. */
+/**
+ * An {@link HttpExchange} whose request arrived as a message. Closing it sends the response as a
+ * message.
+ */
 final class MessageExchange extends HttpExchange {
   private final String method;
   private final URI uri;
@@ -30,9 +33,9 @@ final class MessageExchange extends HttpExchange {
   private boolean isClosed;
 
   /**
-   * A request that nobody has answered.
+   * Creates an exchange from a request message.
    *
-   * @throws MalformedBodyException if the message is none
+   * @throws MalformedBodyException if the message is not a valid request
    */
   MessageExchange(
       Map<String, @Nullable Object> request, Consumer<Map<String, @Nullable Object>> answered) {
@@ -47,7 +50,7 @@ final class MessageExchange extends HttpExchange {
     try {
       return new URI(path);
     } catch (URISyntaxException malformed) {
-      throw new MalformedBodyException("the path is none: " + malformed.getMessage());
+      throw new MalformedBodyException("the path is not a valid URI: " + malformed.getMessage());
     }
   }
 
@@ -91,7 +94,7 @@ final class MessageExchange extends HttpExchange {
     return text;
   }
 
-  /** Without a status, the connection ends without an answer. */
+  /** Sends the response, unless no status has been set. */
   @Override
   public void close() {
     if (!isClosed && status >= 0) {
@@ -145,6 +148,7 @@ final class MessageExchange extends HttpExchange {
   }
 
   private static UnsupportedOperationException elsewhere() {
-    return new UnsupportedOperationException("a message has no address, server or attributes");
+    return new UnsupportedOperationException(
+        "an exchange that arrived as a message has no address, server or attributes");
   }
 }

@@ -1,7 +1,7 @@
 /**
- * An ordinary HTTP service that clients may ask twice for the same thing, because the answer to the
- * first request was lost. It is the service of the manual's first trial: {@code endpoint-naive}
- * adds whenever it is asked, {@code endpoint-idempotent} once for each key.
+ * An ordinary HTTP service whose clients retry a request when the response is lost. The manual's
+ * first trial tests it. {@code endpoint-naive} applies every request, including retries. {@code
+ * endpoint-idempotent} applies each idempotency key once.
  */
 @NullMarked
 package dev.ordeal.systems.endpoint;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a node does at every beat of its clock, for as long as it runs. */
+/** Runs a periodic task for as long as a node is up. */
 public final class Heartbeat {
   private final Host host;
   private final Duration every;
@@ -18,7 +18,7 @@ public final class Heartbeat {
     this.beat = beat;
   }
 
-  /** Does this now, and again each time that so much has passed. */
+  /** Runs {@code beat} now, and then repeatedly at the given interval. */
   public static void begin(Host host, Duration every, Runnable beat) {
     new Heartbeat(host, every, beat).next();
   }
@@ -28,12 +28,12 @@ public final class Heartbeat {
     beat.run();
   }
 
-  /** All nodes but this one. */
+  /** Returns all nodes except this one. */
   public static List<String> others(Host host) {
     return host.nodes().stream().filter(node -> !node.equals(host.name())).toList();
   }
 
-  /** Tells this to all nodes but this one. */
+  /** Sends a message to all nodes except this one. */
   public static void tellOthers(Host host, Map<String, @Nullable Object> body) {
     others(host).forEach(node -> host.send(node, body));
   }

@@ -1,4 +1,4 @@
-/** Heartbeats: what nodes do again and again to tell that they live, and what others make of it. */
+/** Support for heartbeats, the periodic messages by which nodes show that they are alive. */
 @NullMarked
 package dev.ordeal.systems.heartbeat;
 

@@ -13,21 +13,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sound lock: its state and the resource are registers replicated by CASPaxos, and the resource
- * checks fencing tokens. Any node serves any client.
+ * A correct distributed lock with fencing tokens. The lock state and the protected resource are
+ * registers replicated by CASPaxos, and the resource checks the token of each write. Any node
+ * serves any client.
  *
- * <p>It promises, and keeps, whatever messages are lost and whatever nodes stop or restart:
+ * <p>It guarantees the following despite message loss, crashes and restarts:
  *
  * <ul>
- *   <li>tokens are granted in a strictly growing order;
- *   <li>the resource takes no write with an older token after one with a newer token;
- *   <li>what was answered is never forgotten.
+ *   <li>Tokens are granted in strictly increasing order.
+ *   <li>The resource rejects a write once it has accepted one with a newer token.
+ *   <li>An acknowledged operation is never lost.
  * </ul>
  *
- * <p>It does not promise that a client which believes that it holds the lock still does: a lease
- * can run out, and then two clients believe so. A node takes a held lock over only after it has
- * itself seen the same token unchanged for the length of the lease on its own clock; clocks decide
- * how soon that is, never whether a write is taken.
+ * <p>It does not guarantee that a client still holds the lock when it believes so: after a lease
+ * expires, two clients may believe that they hold it. A node reassigns a held lock only after it
+ * has seen the same token for a full lease on its own clock. Clocks affect only how soon that
+ * happens, never whether a write is accepted.
  */
 public final class FencedLock extends LockNode {
   private static final String LOCK = "lock";
@@ -44,11 +45,13 @@ public final class FencedLock extends LockNode {
   private long grantedHere;
 
   /**
-   * A node of it.
+   * Creates a node.
    *
-   * @param lease how long a node must see one holder before it gives the lock to another
+   * @param lease how long a node must see the same holder before it grants the lock to another
+   *     client
    * @param timeout how long a node tries to reach a majority for one request
-   * @param retry how long acceptors may take to answer before all of them are asked
+   * @param retry how long to wait for the preferred majority before a request is sent to all
+   *     acceptors
    */
   public FencedLock(Duration lease, Duration timeout, Duration retry) {
     this.lease = lease;
@@ -63,7 +66,7 @@ public final class FencedLock extends LockNode {
 
   private CasPaxos registers() {
     if (registers == null) {
-      throw new IllegalStateException("the node has no host yet: call start first");
+      throw new IllegalStateException("the node has not been started; call start first");
     }
     return registers;
   }
@@ -96,7 +99,7 @@ public final class FencedLock extends LockNode {
     };
   }
 
-  /** What was granted here and is released is led from here no more. */
+  /** Records a successful release, so that this node stops reporting itself as the leader. */
   private Consumer<Outcome> noteRelease() {
     return outcome -> {
       if (outcome instanceof Outcome.Chosen chosen && chosen.answer().equals(RELEASED)) {
@@ -122,7 +125,7 @@ public final class FencedLock extends LockNode {
     return Bodies.of("token", token, "owner", owner);
   }
 
-  /** Notes the state, and when this node saw it first. */
+  /** Records the lock state, and when this node first saw it. */
   private void observe(@Nullable Map<String, @Nullable Object> state) {
     long token = state == null ? 0 : Bodies.number(state, "token");
     String owner = state == null ? null : Bodies.textOrNull(state, "owner");

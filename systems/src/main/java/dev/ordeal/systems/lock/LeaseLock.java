@@ -11,15 +11,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock with a time-bound lease and no fencing: the first node grants it, every node is the agent
- * of the clients that talk to it.
+ * A buggy lock with leases but no fencing. The first node is the lock server, and each node acts as
+ * the agent of its own clients.
  *
- * <p>It promises tokens in a strictly growing order, also across crashes, and keeps that. It
- * promises that only the holder writes, and breaks that: an agent that was told that its client
- * holds the lock believes so until the client releases it, and does not look at the clock again
- * before it passes a write on; the resource ignores tokens. An agent that is paused, or a message
- * that is held up, for longer than the lease therefore writes after the next holder has written:
- * Martin Kleppmann, <a
+ * <p>Tokens increase strictly, even across crashes. <b>Bug:</b> a client that no longer holds the
+ * lock can still write. An agent assumes that its client holds the lock until the client releases
+ * it, and forwards writes without checking the lease. The resource ignores tokens. If an agent is
+ * paused or a message is delayed for longer than the lease, the old holder writes after the next
+ * holder has written. See Martin Kleppmann, <a
  * href="https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html">How to do
  * distributed locking</a>, 2016.
  */
@@ -45,7 +44,7 @@ public final class LeaseLock extends LockNode {
   }
 
   /**
-   * A node of it.
+   * Creates a node that measures leases with the monotonic clock.
    *
    * @param lease how long a grant lasts
    * @param timeout how long an agent waits for the lock server
@@ -61,14 +60,14 @@ public final class LeaseLock extends LockNode {
   }
 
   /**
-   * A node of one that measures leases by the wall clock: whoever sets that forward takes the lock
-   * from its holder, who knows nothing of it.
+   * Creates a node that measures leases with the wall clock. If that clock jumps forward, the
+   * holder loses the lock without knowing it.
    */
   public static LeaseLock byWallClock(Duration lease, Duration timeout) {
     return new LeaseLock(lease, timeout, true);
   }
 
-  /** What leases are measured by. */
+  /** Returns the time, in nanoseconds, of the clock that measures leases. */
   private long clock() {
     return trustsWallClock
         ? ChronoUnit.NANOS.between(Instant.EPOCH, host().wallClock())
@@ -83,7 +82,7 @@ public final class LeaseLock extends LockNode {
 
   private FirstNode server() {
     if (server == null) {
-      throw new IllegalStateException("the node has no host yet: call start first");
+      throw new IllegalStateException("the node has not been started; call start first");
     }
     return server;
   }

@@ -10,11 +10,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one lock server of {@link LeaseLock}: it grants the lock for a time, and gives it to the next
- * who asks once that time has passed on its own clock.
+ * The single lock server of {@link LeaseLock}. It grants the lock for a lease, and grants it to the
+ * next requester once the lease has expired on its own clock.
  *
- * <p>Grants are durable before they are told, so tokens grow across restarts; after a restart a
- * lease that was running starts anew.
+ * <p>A grant is durable before it is acknowledged, so tokens increase across restarts. A restart
+ * renews the current lease.
  */
 final class LeaseServer {
   private static final String RECORD = "lock";
@@ -28,9 +28,9 @@ final class LeaseServer {
   private long leaseEnd;
 
   /**
-   * A server of it.
+   * Creates a server.
    *
-   * @param clock what the leases are measured by, in nanoseconds
+   * @param clock the clock that measures leases, in nanoseconds
    */
   LeaseServer(WriteAhead storage, Duration lease, LongSupplier clock) {
     this.clock = clock;
@@ -53,7 +53,9 @@ final class LeaseServer {
       case "release" -> release(Bodies.text(call, "owner"), Bodies.number(call, "token"), answer);
       case "write" -> resource.write(Bodies.number(call, "token"), call.get("value"), answer);
       case "read" -> resource.read(answer);
-      default -> answer.accept(ErrorCode.NOT_SUPPORTED.body("the lock server does not know that"));
+      default ->
+          answer.accept(
+              ErrorCode.NOT_SUPPORTED.body("the lock server does not support this request"));
     }
   }
 

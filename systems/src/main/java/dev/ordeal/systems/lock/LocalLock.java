@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock as the articles have it: every node keeps a mutex of its own, in memory.
+ * A naive lock in which each node keeps its own mutex in memory.
  *
- * <p>It promises that at most one client at a time holds the lock, and breaks that without any
- * fault: two clients that ask two nodes both get it, with tokens that the nodes count each for
- * itself. The resource, one for all, is at the first node and takes every write.
+ * <p><b>Bug:</b> mutual exclusion is violated even without faults. Two clients that use different
+ * nodes both acquire the lock, and each node counts its own tokens. The shared resource is on the
+ * first node and accepts every write.
  */
 public final class LocalLock extends LockNode {
   private final Duration timeout;
@@ -24,9 +24,9 @@ public final class LocalLock extends LockNode {
   private long token;
 
   /**
-   * A node of it.
+   * Creates a node.
    *
-   * @param timeout how long a node waits for the first node, where the resource is
+   * @param timeout how long a node waits for the first node, which hosts the resource
    */
   public LocalLock(Duration timeout) {
     this.timeout = timeout;
@@ -88,7 +88,8 @@ public final class LocalLock extends LockNode {
     switch (Bodies.type(call)) {
       case "write" -> resource.write(Bodies.number(call, "token"), call.get("value"), answer);
       case "read" -> resource.read(answer);
-      default -> answer.accept(ErrorCode.NOT_SUPPORTED.body("a resource is written and read"));
+      default ->
+          answer.accept(ErrorCode.NOT_SUPPORTED.body("the resource supports only write and read"));
     }
   }
 

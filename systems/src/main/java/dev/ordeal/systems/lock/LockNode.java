@@ -7,12 +7,12 @@ import dev.ordeal.systems.service.ServiceNode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What every lock variant's node does alike: it understands the requests. */
+/** The base class of all lock variants, which parses and dispatches client requests. */
 abstract class LockNode extends ServiceNode {
   static final Map<String, @Nullable Object> RELEASED = Bodies.of("type", "release_ok");
   static final Map<String, @Nullable Object> WRITTEN = Bodies.of("type", "write_ok");
 
-  /** Makes the parts of the variant, with what they kept. */
+  /** Creates the variant's components and loads their stored state. */
   abstract void assemble();
 
   abstract void acquire(Request request);
@@ -23,7 +23,7 @@ abstract class LockNode extends ServiceNode {
 
   abstract void read(Request request);
 
-  /** Whether a client of this node holds the lock now, as far as this node knows. */
+  /** Returns whether this node believes that one of its clients currently holds the lock. */
   abstract boolean holds();
 
   @Override
@@ -32,7 +32,10 @@ abstract class LockNode extends ServiceNode {
     storage().whenDurable(this::resumed);
   }
 
-  /** The leader is whoever holds the lock: to elect one is what such locks are used for. */
+  /**
+   * Reports the node whose client holds the lock as the leader, because such locks are used for
+   * leader election.
+   */
   @Override
   protected final boolean isLeader() {
     return holds();
@@ -58,7 +61,7 @@ abstract class LockNode extends ServiceNode {
     return Bodies.number(request.body(), "token");
   }
 
-  /** Whether it is about this grant: it names its token, or none at all. */
+  /** Returns whether a request refers to the given grant: it names that token or no token. */
   static boolean isAbout(Request request, long grant) {
     return !request.body().containsKey("token") || token(request) == grant;
   }
@@ -79,6 +82,6 @@ abstract class LockNode extends ServiceNode {
 
   @Override
   protected final String vocabulary() {
-    return "a lock knows acquire, release, write, read, role and ping";
+    return "a lock supports acquire, release, write, read, role and ping";
   }
 }

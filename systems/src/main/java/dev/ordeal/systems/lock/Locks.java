@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The locks by name. Options, in milliseconds: {@code lease-ms} (500), {@code timeout-ms} (1000:
- * how long a node tries to serve a request), {@code retry-ms} (40: how long a node waits for the
- * majority that it asked before it asks all).
+ * The family of distributed locks. Options, in milliseconds: {@code lease-ms} (the lease duration,
+ * default 500), {@code timeout-ms} (the request timeout, default 1000) and {@code retry-ms} (how
+ * long a node waits for the preferred majority before it contacts all nodes, default 40).
  */
 public final class Locks implements Family {
 
@@ -29,7 +29,7 @@ public final class Locks implements Family {
       case "lock-lease" -> () -> new LeaseLock(lease, timeout);
       case "lock-wall" -> () -> LeaseLock.byWallClock(lease, timeout);
       case "lock-fenced" -> () -> new FencedLock(lease, timeout, retry);
-      default -> throw new IllegalArgumentException("no lock is called " + name);
+      default -> throw new IllegalArgumentException("unknown lock system " + name);
     };
   }
 }

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource that trusts the lock: it takes every write, whatever its token. Durable before it
- * answers, so that a missing check is the only thing wrong with it.
+ * A resource without fencing: it accepts every write, whatever its token. A write is durable before
+ * it is acknowledged, so the missing token check is the only defect.
  */
 final class Resource {
   private static final String RECORD = "resource";

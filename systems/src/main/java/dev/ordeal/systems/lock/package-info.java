@@ -1,6 +1,7 @@
 /**
- * A distributed lock and the resource it protects, as the articles have it, with a lease by either
- * clock, and sound; {@code Locks} lists them.
+ * A distributed lock and the resource that it protects. {@code Locks} lists the variants: a naive
+ * per-node mutex, leases on the monotonic or the wall clock, and a correct lock with fencing
+ * tokens.
  */
 @NullMarked
 package dev.ordeal.systems.lock;

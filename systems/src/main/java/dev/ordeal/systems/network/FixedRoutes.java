@@ -3,15 +3,14 @@ package dev.ordeal.systems.network;
 import java.util.List;
 
 /**
- * The redundant network as articles have it: there are two ways to each node, and a table says
- * which neighbour is the next hop to it.
+ * A naive redundant network with static routing. There are two paths to each node, and a fixed
+ * table gives the next hop.
  *
- * <p>It promises that the loss of a link harms nobody, and breaks that: the table never changes, so
- * whatever goes over that link goes nowhere, for as long as it is cut.
+ * <p><b>Bug:</b> the network should tolerate the loss of any one link, but the table never changes.
+ * All traffic that is routed over a cut link is lost until the link is healed.
  */
 final class FixedRoutes extends Router {
 
-  /** A node of it. */
   FixedRoutes(Links links, Patience patience) {
     super(links, patience);
   }

@@ -8,17 +8,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of its links. Times are nanoseconds, by the clock of whoever holds it.
+ * A link-state advertisement: one node's report of its links. Times are in nanoseconds, on the
+ * clock of the node that holds this record.
  *
- * @param node who says it
- * @param number greater than that of all that it said before
- * @param neighbours whom it hears, and is heard by
- * @param born when it was said
- * @param silence how long a link had been silent that was lost just then; 0 if none was
+ * @param node the originating node
+ * @param number the sequence number, which is greater than that of the node's earlier
+ *     advertisements
+ * @param neighbours the nodes with which it has a working two-way link
+ * @param born when the advertisement was created
+ * @param silence how long a link that was just lost had been silent, or 0 if none was lost
  */
 record LinkState(String node, long number, Set<String> neighbours, long born, long silence) {
 
-  /** As another node sent it, which told how old it was. */
+  /** Parses an advertisement from another node, and converts its age to a local time. */
   static LinkState of(Map<String, @Nullable Object> body, long now) {
     return new LinkState(
         Bodies.text(body, "node"),

@@ -13,27 +13,30 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Link-state routing, as McQuillan, Richer and Rosen made it for the ARPANET (1980) and OSPF has it
- * (RFC 2328): neighbours greet each other; each node tells all others which links it has, whenever
- * that changes; and each computes shortest ways from what it was told.
+ * Link-state routing, as in the ARPANET (McQuillan, Richer and Rosen, 1980) and OSPF (RFC 2328).
+ * Neighbours exchange hello messages. Each node floods an advertisement of its links whenever they
+ * change, and computes shortest paths from the advertisements that it has received.
  *
- * <p><b>No loops.</b> While news is on its way nodes disagree about the links. If each chose the
- * next hop by itself, two could send a packet to and fro. Here the node that was asked chooses the
- * whole way, and the packet carries it: a shortest way passes no node twice, however old the news
- * was that it was made of. At worst the packet ends where a link is gone, and is sent again.
+ * <p><b>Loops.</b> While an advertisement spreads, nodes disagree about the topology, so hop-by-hop
+ * routing could loop. This implementation uses source routing instead: the first node chooses the
+ * whole path, and the packet carries it. A shortest path never visits a node twice, however stale
+ * the topology. At worst the packet is dropped at a failed link and sent again.
  *
- * <p><b>Which news is newer</b> is told by a number that grows. A node that was restarted begins
- * anew, and others take what it says for old. No disk is needed for that, either: as in OSPF, its
- * neighbours send it what it said in its former life, and it goes on from there. And all that was
- * said grows old, and is forgotten if it is not said again (Perlman, Fault-tolerant broadcast of
- * routing information, 1983): a node that is gone for good leaves nothing behind, and no number is
- * too great for ever.
+ * <p><b>Ordering.</b> Sequence numbers order a node's advertisements. A restarted node starts again
+ * from a low number, so others ignore it at first. As in OSPF, its neighbours send it the last
+ * advertisement of its previous incarnation, and it continues from that number, so no disk is
+ * needed. Advertisements also age out unless they are refreshed (Perlman, Fault-tolerant broadcast
+ * of routing information, 1983). A node that has left permanently is therefore forgotten, and so is
+ * an excessive sequence number.
  *
- * <p><b>News that gets lost</b> comes again: a greeting says which numbers its sender knows, and
- * whoever knows more sends it.
+ * <p><b>Lost advertisements</b> are retransmitted: a hello lists the sequence numbers that its
+ * sender knows, and the receiver replies with any newer advertisements.
  */
 final class LinkStateRouting extends Router {
-  /** In silences: when a node says again what has not changed, and when others forget it. */
+  /**
+   * The refresh interval and the maximum age of an advertisement, in multiples of the silence
+   * timeout.
+   */
   private static final int REPEAT = 30;
 
   private static final int OLD = 2 * REPEAT;
@@ -49,10 +52,10 @@ final class LinkStateRouting extends Router {
   private boolean isBack;
 
   /**
-   * A node of it.
+   * Creates a node.
    *
-   * @param beat how often neighbours greet each other
-   * @param silence after how long without a greeting a link is lost
+   * @param beat the interval between hello messages
+   * @param silence how long a link may carry no hello before it is considered down
    */
   LinkStateRouting(Links links, Patience patience, Duration beat, Duration silence) {
     super(links, patience);
@@ -86,7 +89,7 @@ final class LinkStateRouting extends Router {
     return host().now() - heardAt.getOrDefault(neighbour, Long.MIN_VALUE / 2) <= silence;
   }
 
-  /** The neighbours at the ends of links that carry both ways. */
+  /** Returns the neighbours whose links work in both directions. */
   private Set<String> whole() {
     return neighbours().stream()
         .filter(hearMe::contains)
@@ -109,9 +112,9 @@ final class LinkStateRouting extends Router {
   }
 
   /**
-   * Says which links this node has, with a number that is greater than all before. It grows by
-   * chance: so two lives of a node hardly ever say different things under the same number, of which
-   * nobody could tell the newer one.
+   * Advertises this node's links with a higher sequence number. The increment is random, so that
+   * two incarnations are very unlikely to use the same number for different advertisements, which
+   * could not be ordered.
    */
   private void tell(Set<String> whole, long lost) {
     long next = own.number() + 1 + host().random().nextInt(STEP);
@@ -119,7 +122,7 @@ final class LinkStateRouting extends Router {
     learn(own, host().name());
   }
 
-  /** What is news is news for the neighbours, too, but for the one who told it. */
+  /** Stores an advertisement if it is new, and floods it to all neighbours except the sender. */
   private void learn(LinkState state, String from) {
     if (!states.learn(state)) {
       return;

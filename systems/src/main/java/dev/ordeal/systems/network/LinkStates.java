@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What every node said last of its links, as far as this one has heard. */
+/** The link-state database: the latest advertisement that this node has received from each node. */
 final class LinkStates {
   private final Map<String, LinkState> latest = new TreeMap<>();
 
-  /** Whether it is news; if so, keeps it. */
+  /** Stores an advertisement if it is newer than the known one, and returns whether it was. */
   boolean learn(LinkState state) {
     LinkState known = latest.get(state.node());
     if (known != null && known.number() >= state.number()) {
@@ -19,19 +19,22 @@ final class LinkStates {
     return true;
   }
 
-  /** Forgets what was said before this time: who still runs has said it again since. */
+  /**
+   * Discards advertisements created before the given time. A running node has refreshed its own
+   * since then.
+   */
   void forget(long before) {
     latest.values().removeIf(state -> state.born() < before);
   }
 
-  /** The number of each, which tells others what they could learn here. */
+  /** Returns the sequence number of each node's advertisement, as a summary for neighbours. */
   Map<String, @Nullable Object> numbers() {
     var numbers = new TreeMap<String, @Nullable Object>();
     latest.forEach((node, state) -> numbers.put(node, state.number()));
     return numbers;
   }
 
-  /** What somebody does not know yet who has these. */
+  /** Returns the advertisements that are missing from, or newer than in, the given summary. */
   List<LinkState> unknownTo(Map<String, @Nullable Object> numbers) {
     return latest.values().stream()
         .filter(
@@ -39,7 +42,7 @@ final class LinkStates {
         .toList();
   }
 
-  /** All links. */
+  /** Returns the topology that the advertisements describe. */
   Links links() {
     var links = new Links();
     latest.values().forEach(state -> links.add(state.node(), state.neighbours()));

@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Who hears whom. */
+/** A network topology: for each node, the nodes that it receives from. */
 final class Links {
   private final Map<String, Set<String>> heard = new TreeMap<>();
 
   /**
-   * The links of a text, each of which carries both ways: {@code n1|n2,n2|n3}; none if it is empty.
+   * Parses a list of two-way links, such as {@code n1|n2,n2|n3}. An empty text gives no links.
    *
-   * @throws IllegalArgumentException if it says something else
+   * @throws IllegalArgumentException if the text is malformed
    */
   static Links of(String text) {
     var links = new Links();
@@ -25,14 +25,16 @@ final class Links {
       String[] ends = link.split("\\|", -1);
       if (ends.length != 2 || ends[0].isEmpty() || ends[1].isEmpty() || ends[0].equals(ends[1])) {
         throw new IllegalArgumentException(
-            "the option links has '" + link + "', not two nodes as in n1|n2");
+            "option links must list pairs of different nodes such as n1|n2, but contains '"
+                + link
+                + "'");
       }
       links.join(ends[0], ends[1]);
     }
     return links;
   }
 
-  /** These nodes on a ring, where the first and the third are neighbours, too. */
+  /** Returns a ring of the given nodes, with an extra link between the first and the third. */
   static Links ring(List<String> nodes) {
     var links = new Links();
     for (int i = 0; i < nodes.size(); i++) {
@@ -47,7 +49,7 @@ final class Links {
     add(other, Set.of(one));
   }
 
-  /** A node hears these. */
+  /** Records that a node receives from the given nodes. */
   void add(String node, Set<String> others) {
     heard.computeIfAbsent(node, any -> new TreeSet<>()).addAll(others);
   }
@@ -56,7 +58,7 @@ final class Links {
     return heard.isEmpty();
   }
 
-  /** Whom a node hears and is heard by. */
+  /** Returns the nodes that have a two-way link with the given node. */
   List<String> neighbours(String node) {
     return heard.getOrDefault(node, Set.of()).stream()
         .filter(other -> !other.equals(node))
@@ -65,9 +67,9 @@ final class Links {
   }
 
   /**
-   * The nodes on a shortest way from one node to another, without the first; empty if there is no
-   * way. It is Dijkstra's algorithm (1959) where all links are equally long: who was found first is
-   * nearest.
+   * Returns a shortest path between two nodes, excluding the first node, or an empty list if there
+   * is none. This is Dijkstra's algorithm (1959) with equal link costs, that is, a breadth-first
+   * search.
    */
   List<String> way(String from, String to) {
     var before = new HashMap<>(Map.of(from, from));

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The networks by name. Options: {@code links} ({@code n1|n2,n2|n3}: who is a neighbour of whom; if
- * not given, the nodes lie on a ring, and the first has a link to the third, too); {@code
- * timeout-ms} (500: how long a node tries to reach another one); {@code retry-ms} (100: after how
- * long it tries again); of {@code route-link-state} also {@code beat-ms} (50: how often neighbours
- * greet each other) and {@code silence-ms} (200: after how long of silence a link is lost).
+ * The family of routed networks. Options: {@code links} (the topology, such as {@code n1|n2,n2|n3};
+ * the default is a ring with an extra link between the first and the third node), {@code
+ * timeout-ms} (how long a node tries to reach another, default 500) and {@code retry-ms} (the retry
+ * interval, default 100). {@code route-link-state} also has {@code beat-ms} (the interval between
+ * hello messages, default 50) and {@code silence-ms} (how long a link may be silent before it is
+ * considered down, default 200).
  */
 public final class Networks implements Family {
 

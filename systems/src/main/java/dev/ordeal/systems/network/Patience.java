@@ -3,9 +3,9 @@ package dev.ordeal.systems.network;
 import java.time.Duration;
 
 /**
- * How long a node tries to reach another one.
+ * The timeouts for reaching another node.
  *
- * @param timeout then it gives up
- * @param retry after so long without an answer it asks again
+ * @param timeout how long a node tries before it gives up
+ * @param retry how long it waits for a response before it resends the request
  */
 record Patience(Duration timeout, Duration retry) {}

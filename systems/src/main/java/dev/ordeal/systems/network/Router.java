@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nodes of every network do alike: they send to their neighbours alone, and hand on what is
- * for others. A client asks a node to reach another one. What it sends notes the nodes that it
- * passes, and the answer goes back over the same.
+ * The base class of network nodes, which send only to their neighbours and forward packets for
+ * other nodes. A client asks one node to reach another. The packet records the nodes that it
+ * passes, and the response returns along the same path.
  */
 abstract class Router extends ServiceNode {
   private final Links given;
@@ -22,29 +22,32 @@ abstract class Router extends ServiceNode {
   private long lastId;
 
   /**
-   * A node of one.
+   * Creates a node.
    *
-   * @param given who is a neighbour of whom; if it is empty, the nodes lie on a ring
+   * @param given the topology; if it is empty, the nodes form a ring
    */
   Router(Links given, Patience patience) {
     this.given = given;
     this.patience = patience;
   }
 
-  /** Who is a neighbour of whom while all links are whole. */
+  /** Returns the topology when all links are up. */
   final Links links() {
     return given.isEmpty() ? Links.ring(host().nodes()) : given;
   }
 
-  /** An answer to a former life of this node has a number that no request of this one has. */
+  /**
+   * Starts the request IDs at a random value, so that responses to an earlier incarnation match no
+   * request.
+   */
   @Override
   protected void begin() {
     lastId = host().random().nextLong();
   }
 
   /**
-   * The next nodes on the way to another one, as far as this node decides: the last of them decides
-   * on, if it is not the goal. Empty if no way is known.
+   * Returns the next hops towards a node, or an empty list if no route is known. If the last hop is
+   * not the destination, it chooses the rest of the route.
    */
   abstract List<String> ahead(String to);
 
@@ -60,7 +63,7 @@ abstract class Router extends ServiceNode {
     }
     String to = Bodies.text(request.body(), "to");
     if (!host().nodes().contains(to)) {
-      request.refuse(ErrorCode.KEY_DOES_NOT_EXIST, "no node is called " + to);
+      request.refuse(ErrorCode.KEY_DOES_NOT_EXIST, "unknown node " + to);
     } else if (to.equals(host().name())) {
       request.answer(reached(List.of(to)));
     } else {
@@ -76,7 +79,7 @@ abstract class Router extends ServiceNode {
     return Bodies.of("type", "reach_ok", "way", way);
   }
 
-  /** What was under way as a link was lost is sent again, on the way that is known then. */
+  /** Sends the request, and resends it on the then current route until a response arrives. */
   private void ask(long id, String to) {
     if (asked.containsKey(id)) {
       send(id, to, List.of(host().name()), List.of());
@@ -84,15 +87,19 @@ abstract class Router extends ServiceNode {
     }
   }
 
-  /** Nothing else happens where a node is reached: that it was not asked is certain enough. */
+  /**
+   * Fails the request. The failure can be definite, because reaching a node has no side effects.
+   */
   private void giveUp(long id, String to) {
     Request request = asked.remove(id);
     if (request != null) {
-      request.refuse(ErrorCode.TEMPORARILY_UNAVAILABLE, "nothing came back from " + to);
+      request.refuse(ErrorCode.TEMPORARILY_UNAVAILABLE, "no response from " + to);
     }
   }
 
-  /** Who was told different links may send in a circle: after so many nodes that ends. */
+  /**
+   * Forwards a packet. A hop limit ends the routing loops that inconsistent topologies can cause.
+   */
   private void send(long id, String to, List<String> passed, List<String> decided) {
     List<String> ahead = decided.isEmpty() ? ahead(to) : decided;
     if (!ahead.isEmpty() && passed.size() <= 2 * host().nodes().size()) {
@@ -123,9 +130,9 @@ abstract class Router extends ServiceNode {
   }
 
   /**
-   * Hands an answer back.
+   * Passes a response back along the path.
    *
-   * @param at the place of this node on the way
+   * @param at the index of this node on the path
    */
   private void answer(long id, List<String> way, long at) {
     if (at > 0) {
@@ -144,6 +151,6 @@ abstract class Router extends ServiceNode {
 
   @Override
   protected final String vocabulary() {
-    return "a network knows reach, role and ping";
+    return "a network node supports reach, role and ping";
   }
 }

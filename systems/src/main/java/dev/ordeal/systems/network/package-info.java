@@ -1,6 +1,6 @@
 /**
- * Networks whose nodes hand on what is for others, hop by hop: with a fixed route, and with routes
- * that follow the state of the links.
+ * Multi-hop networks whose nodes forward packets for each other, with static routes (buggy) or
+ * link-state routing (correct).
  */
 @NullMarked
 package dev.ordeal.systems.network;

@@ -6,13 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is accepted, or known to be chosen, for a slot of the log.
+ * The value that is accepted, or known to be chosen, for one slot of the Paxos log.
  *
- * @param ballot in which it was accepted; {@link #CHOSEN} if nothing else can be any more
- * @param commands any number; none fills a gap
+ * @param ballot the ballot in which the value was accepted, or {@link #CHOSEN} if it is final
+ * @param commands the commands; an empty list is a no-op that fills a gap
  */
 record Accepted(long ballot, List<Map<String, @Nullable Object>> commands) {
-  /** Greater than every ballot, so that a proposer takes this before all others. */
+  /** Greater than every real ballot, so that a proposer always adopts a chosen value. */
   static final long CHOSEN = Long.MAX_VALUE;
 
   static Accepted chosen(List<Map<String, @Nullable Object>> commands) {

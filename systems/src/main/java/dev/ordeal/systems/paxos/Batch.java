@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What goes into one slot together, and who waits for it. */
+/** The requests that share one log slot, and the callers that are waiting for them. */
 final class Batch {
   private final List<Map<String, @Nullable Object>> commands = new ArrayList<>();
   private final List<Ask> askers = new ArrayList<>();
@@ -18,7 +18,7 @@ final class Batch {
   private final List<Ask> readers = new ArrayList<>();
   private long weight;
 
-  /** Takes a question, if it fits in. */
+  /** Adds a request if it fits, and returns whether it did. */
   boolean take(Ask ask, Map<String, @Nullable Object> body) {
     if (body.containsKey("read")) {
       reads.add(Bodies.fields(body, "read"));
@@ -41,8 +41,9 @@ final class Batch {
   }
 
   /**
-   * Answers everybody, now that its slot is applied here. A read needs no command of its own: that
-   * a later slot was chosen in this node's ballot shows that nobody had another one before.
+   * Responds to all callers once the slot has been applied. A read needs no command of its own:
+   * that this slot was chosen in this node's ballot proves that no other leader had taken over when
+   * the read arrived.
    */
   void answer(
       List<Map<String, @Nullable Object>> answers,

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first phase for all slots at once (section 3): a majority promises to accept nothing below
- * the ballot, and tells what it accepted before.
+ * Phase 1 of Multi-Paxos, run for all slots at once (Paxos Made Simple, section 3). A majority
+ * promises to accept no lower ballot, and reports the values that it has accepted.
  */
 final class Candidacy {
   private final long ballot;
@@ -27,12 +27,15 @@ final class Candidacy {
     return ballot;
   }
 
-  /** What is sent to an acceptor: it shall tell of slots from this one on. */
+  /** Returns the prepare request that asks an acceptor for all slots from the given one. */
   Map<String, @Nullable Object> prepare(long from) {
     return Bodies.of("type", "prepare", "ballot", ballot, "from", from);
   }
 
-  /** An acceptor has told of some slots; whether these were all that it knows. */
+  /**
+   * Records the slots that an acceptor reported. Its promise counts only when {@code whole} is
+   * true, meaning that it has reported all of them.
+   */
   void promised(String acceptor, List<Map<String, @Nullable Object>> slots, boolean whole) {
     for (Map<String, @Nullable Object> slot : slots) {
       Accepted accepted = Accepted.of(slot);
@@ -50,20 +53,20 @@ final class Candidacy {
     return Majority.isIn(promised, nodes);
   }
 
-  /** How many have promised. */
+  /** Returns the number of acceptors that have promised. */
   int votes() {
     return promised.size();
   }
 
-  /** The last slot for which anything may be chosen; 0 if there is none. */
+  /** Returns the last slot for which a value may have been chosen, or 0 if there is none. */
   long last() {
     return greatest.isEmpty() ? 0 : greatest.lastKey();
   }
 
   /**
-   * What must be proposed for a slot: what was accepted in the greatest ballot, for that may be
-   * chosen already (section 2.2, P2c). Where nothing was accepted nothing is chosen, and the gap is
-   * filled with no command.
+   * Returns the value that must be proposed for a slot: the one accepted in the highest ballot,
+   * because it may already be chosen (Paxos Made Simple, section 2.2, P2c). If none was accepted,
+   * none is chosen, and a no-op fills the gap.
    */
   List<Map<String, @Nullable Object>> value(long slot) {
     Accepted accepted = greatest.get(slot);

@@ -9,15 +9,15 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node that was away gets what it missed: it asks another one for the slots after its last,
- * and if they are forgotten there, for the state, part by part.
+ * Brings a lagging Paxos node up to date. The node requests the slots after its last applied one
+ * from another node. If that node has compacted them, it sends its snapshot in chunks.
  */
 final class CatchUp {
   private final Slots slots;
   private final Learner learner;
   private final BiConsumer<String, Map<String, @Nullable Object>> send;
 
-  /** What has arrived of a snapshot, and up to which slot it is. */
+  /** The chunks received so far of a snapshot, and the last slot that the snapshot covers. */
   private final List<Map<String, @Nullable Object>> items = new ArrayList<>();
 
   private long receiving;
@@ -42,7 +42,7 @@ final class CatchUp {
             (long) items.size()));
   }
 
-  /** Another node asks for what it lacks. */
+  /** Handles another node's request for the slots that it lacks. */
   void asked(String node, Map<String, @Nullable Object> body) {
     long from = Bodies.number(body, "from");
     if (from < slots.first()) {
@@ -78,7 +78,7 @@ final class CatchUp {
         from + part.size() == all.size());
   }
 
-  /** Slots have arrived; if there are more, they are asked for. */
+  /** Handles received slots, and requests more if there are any. */
   void learned(String node, Map<String, @Nullable Object> body) {
     long before = learner.applied();
     for (Map<String, @Nullable Object> slot : Bodies.records(body, "slots")) {
@@ -89,7 +89,7 @@ final class CatchUp {
     }
   }
 
-  /** A part of a state has arrived; the next is asked for. */
+  /** Handles a snapshot chunk, and requests the next one. */
   void received(String node, Map<String, @Nullable Object> body) {
     long slot = Bodies.number(body, "slot");
     if (slot != receiving) {

@@ -7,10 +7,13 @@ import dev.ordeal.systems.service.ServiceNode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A node that has slots decided, each once: {@code decide {slot, value}}. Nobody leads. */
+/**
+ * The base class of leaderless nodes that decide one value per slot. The request is {@code decide
+ * {slot, value}}.
+ */
 abstract class DecisionNode extends ServiceNode {
 
-  /** Proposes a value for a slot, and tells which one was decided. */
+  /** Proposes a value for a slot, and responds with the value that was decided. */
   abstract void decide(Request request, long slot, Object proposal);
 
   @Override
@@ -29,7 +32,7 @@ abstract class DecisionNode extends ServiceNode {
 
   @Override
   protected final String vocabulary() {
-    return "here one can ask for decide, role and ping";
+    return "a consensus node supports decide, role and ping";
   }
 
   @Override

@@ -17,11 +17,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The second phase, slot after slot, for as long as nobody promises a greater ballot (section 3).
- * There may be several leaders at a time: that costs time, and nothing else.
+ * The leader role of Multi-Paxos, which runs phase 2 for one slot after another until a higher
+ * ballot is promised (Paxos Made Simple, section 3). Several concurrent leaders slow progress but
+ * do not affect safety.
  */
 final class Leadership {
-  /** How many slots are under way at a time. */
+  /** The maximum number of slots in flight. */
   private static final int PIPELINE = 64;
 
   private final Host host;
@@ -39,7 +40,7 @@ final class Leadership {
 
   private record Proposal(List<Map<String, @Nullable Object>> commands, Set<String> acceptedBy) {}
 
-  /** Begins with what earlier ballots may have left undone. */
+  /** Starts to lead, by proposing again the slots that earlier ballots may have left incomplete. */
   Leadership(
       Host host,
       Candidacy won,
@@ -62,7 +63,7 @@ final class Leadership {
     return ballot;
   }
 
-  /** Somebody else goes on. */
+  /** Stops leading, because another node has taken over. */
   void end() {
     over = true;
   }
@@ -78,7 +79,9 @@ final class Leadership {
         node, Bodies.of("type", "accept", "ballot", ballot, "slot", slot, "commands", commands));
   }
 
-  /** Asks again whoever has not accepted, and tells all how far it is. */
+  /**
+   * Resends proposals to acceptors that have not accepted them, and announces the last chosen slot.
+   */
   private void tick() {
     if (over) {
       return;
@@ -99,7 +102,7 @@ final class Leadership {
     }
   }
 
-  /** Takes what a client asked for, into the next slot. */
+  /** Adds a client request to the next slot. */
   void take(Ask ask, Map<String, @Nullable Object> body) {
     if (queue.isEmpty() || !queue.getLast().take(ask, body)) {
       var batch = new Batch();
@@ -109,7 +112,7 @@ final class Leadership {
     flushLater();
   }
 
-  /** What arrives in one pass of the event loop goes into one slot. */
+  /** Defers the proposal, so that all requests from one pass of the event loop share a slot. */
   private void flushLater() {
     if (!flushing) {
       flushing = true;
@@ -126,7 +129,7 @@ final class Leadership {
     }
   }
 
-  /** An acceptor has accepted what was proposed for a slot. */
+  /** Records that an acceptor has accepted the proposal for a slot. */
   void accepted(String acceptor, long slot) {
     Proposal proposal = open.get(slot);
     if (proposal != null) {
@@ -138,7 +141,7 @@ final class Leadership {
     }
   }
 
-  /** A slot is applied here: whoever asked is answered. */
+  /** Responds to the callers whose slot has been applied. */
   void applied(long slot, List<Map<String, @Nullable Object>> answers) {
     Batch batch = waiting.remove(slot);
     if (batch != null) {

@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Learns what is chosen, and applies it slot by slot (section 3). */
+/**
+ * The Paxos learner, which learns chosen values and applies them in slot order (Paxos Made Simple,
+ * section 3).
+ */
 final class Learner {
-  /** After how many slots a snapshot replaces them. */
+  /** The number of slots after which a snapshot replaces them. */
   private static final int SNAPSHOT_AFTER = Slots.WINDOW / 4;
 
-  /** Told what the commands of a slot came to. */
+  /** Receives the results of a slot's commands. */
   @FunctionalInterface
   interface Listener {
     void applied(long slot, List<Map<String, @Nullable Object>> answers);
@@ -24,7 +27,7 @@ final class Learner {
   private StateMachine machine;
   private long applied;
 
-  /** The state of the last snapshot; what was chosen since then is learned anew. */
+  /** Starts from the last snapshot. Slots chosen since then are learned again. */
   Learner(Slots slots, Listener listener) {
     this.slots = slots;
     this.listener = listener;
@@ -32,12 +35,12 @@ final class Learner {
     applied = slots.covered();
   }
 
-  /** All slots up to this one are applied. */
+  /** Returns the last slot that has been applied. */
   long applied() {
     return applied;
   }
 
-  /** These commands are chosen for a slot. */
+  /** Records the commands that were chosen for a slot. */
   void chosen(long slot, List<Map<String, @Nullable Object>> commands) {
     if (slot > applied) {
       slots.choose(slot, commands);
@@ -46,8 +49,9 @@ final class Learner {
   }
 
   /**
-   * A leader says that all slots up to one are chosen. What was accepted in its ballot is what was
-   * chosen, for there is one proposal for a slot in a ballot; of others that is not known.
+   * Handles a leader's announcement that all slots up to the given one are chosen. A value accepted
+   * in that leader's ballot is the chosen one, because a ballot has one proposal per slot. Values
+   * from other ballots may not be.
    */
   void chosenUpTo(long slot, long ballot) {
     for (long next = applied + 1; next <= slot; next++) {
@@ -77,7 +81,7 @@ final class Learner {
     return machine.read(request);
   }
 
-  /** Takes up the state of another node, unless this one is as far. */
+  /** Installs another node's snapshot, if it is ahead of this node's state. */
   void install(Map<String, @Nullable Object> snapshot) {
     if (Bodies.number(snapshot, "slot") > applied) {
       slots.install(snapshot);

@@ -13,26 +13,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Paxos as articles tell it: every node picks a candidate, all vote, and whoever has more than half
- * of the votes is decided and then confirmed to all.
+ * A naive imitation of Paxos: each node proposes a value, all nodes vote, and a value with a
+ * majority of the votes is decided and announced to all.
  *
- * <p><b>Its flaws</b> are what is missing: a voter promises nothing, so it votes for somebody else
- * when its vote has not led to a decision in time; who asks anew does not adopt what may be decided
- * already, while the confirmation is on its way; and votes are forgotten in a crash. So a slot is
- * decided twice, and whoever hears of the other decision later changes its mind.
+ * <p><b>Bugs:</b> a voter makes no promise, so it votes for another value if its vote does not lead
+ * to a decision in time. A new proposer does not adopt a value that may already be decided while
+ * the announcement is still in flight. Votes are lost in a crash. A slot can therefore be decided
+ * twice, and a node that later receives the other decision changes its value.
  */
 final class MajorityVotes extends DecisionNode {
   private final Duration timeout;
   private final Duration retry;
   private final Map<Long, Poll> polls = new HashMap<>();
 
-  /** What a node knows of a slot that it has no decision of. */
+  /** This node's state for a slot that it knows no decision for. */
   private static final class Poll {
     private final List<Request> waiting = new ArrayList<>();
     private final Map<String, Object> votes = new HashMap<>();
     private @Nullable Object candidate;
 
-    /** What this node voted for, and since when. */
+    /** The value that this node voted for, and when it voted. */
     private @Nullable Object vote;
 
     private long votedAt;

@@ -13,9 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sound one for a log (section 3): a node of a key-value store whose commands are decided slot
- * by slot. A leader saves the first phase of all slots but its first; whether there is one, or two,
- * decides how fast it goes, and never what is chosen.
+ * A node of a correct Multi-Paxos key-value store (Paxos Made Simple, section 3), whose commands
+ * are chosen slot by slot. A leader runs phase 1 once for all slots. The number of concurrent
+ * leaders affects only performance, never safety.
  */
 final class PaxosNode extends StoreNode {
   private static final long NEVER = Long.MAX_VALUE;
@@ -65,7 +65,10 @@ final class PaxosNode extends StoreNode {
     }
   }
 
-  /** A new leader serves when all is applied that others left behind. */
+  /**
+   * Reports the end of the failover once the new leader has applied everything that earlier leaders
+   * left.
+   */
   private void tellCaughtUp() {
     if (isCaughtUpAt != NEVER && learner().applied() >= isCaughtUpAt) {
       isCaughtUpAt = NEVER;
@@ -73,7 +76,7 @@ final class PaxosNode extends StoreNode {
     }
   }
 
-  /** Tries to lead when nobody has for a while. */
+  /** Starts an election after the leader has been silent for the election timeout. */
   private void missLeader(long lastHeard) {
     if (leadership == null) {
       started(failover).suspects(lastHeard);
@@ -112,7 +115,7 @@ final class PaxosNode extends StoreNode {
     return leadership != null;
   }
 
-  /** As an acceptor: nothing below the promised ballot is heard any more. */
+  /** Handles a proposer's message as an acceptor, rejecting any ballot below the promised one. */
   private void fromProposer(String src, long ballot, Map<String, @Nullable Object> body) {
     if (ballot < slots().promised()) {
       send(src, Bodies.of("type", "refused", "ballot", slots().promised()));
@@ -130,7 +133,7 @@ final class PaxosNode extends StoreNode {
     }
   }
 
-  /** Somebody has a greater ballot than this node's. */
+  /** Steps down as leader or candidate if the given ballot is higher than this node's. */
   private void outbid(long ballot) {
     greatest = Math.max(greatest, ballot);
     if (leadership != null && leadership.ballot() < ballot) {
@@ -145,7 +148,7 @@ final class PaxosNode extends StoreNode {
 
   private void prepare(String src, long ballot, long from) {
     if (from < slots().first()) {
-      // What is forgotten here was chosen: the candidate must learn it before it can lead.
+      // The compacted slots were chosen, so the candidate must learn them before it can lead.
       send(src, Bodies.of("type", "behind", "ballot", ballot));
       return;
     }
@@ -210,8 +213,8 @@ final class PaxosNode extends StoreNode {
   }
 
   /**
-   * News of what is chosen. A leader has its own: if it learned from others that a slot is chosen
-   * for which it proposed something else, it would tell its followers that this was chosen.
+   * Handles a catch-up message. A leader ignores them: if it learned that another value was chosen
+   * for a slot that it had proposed for, its followers would take its own proposal as chosen.
    */
   private void learn(String src, Map<String, @Nullable Object> body) {
     if (leadership != null) {

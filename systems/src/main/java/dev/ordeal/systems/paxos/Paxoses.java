@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The systems that decide by Paxos, or by what is taken for it. Options, in milliseconds: {@code
- * timeout-ms} (1000: how long a request is tried to be served), {@code retry-ms} (40: after how
- * long whoever is silent is asked again), and for the log {@code election-ms} (200: how long a node
- * waits for a leader at least, and twice that at most, before it tries to lead).
+ * The family of Paxos systems, including a naive imitation. Options, in milliseconds: {@code
+ * timeout-ms} (the request timeout, default 1000) and {@code retry-ms} (the retransmission
+ * interval, default 40). {@code paxos-log} also has {@code election-ms} (default 200): a node
+ * starts an election after the leader has been silent for between one and two times this value.
  */
 public final class Paxoses implements Family {
 
@@ -31,7 +31,7 @@ public final class Paxoses implements Family {
         var timings = new Timings(timeout, retry, options.millis("election-ms", 200));
         yield () -> new PaxosNode(timings);
       }
-      default -> throw new IllegalArgumentException("no Paxos is called " + name);
+      default -> throw new IllegalArgumentException("unknown Paxos system " + name);
     };
   }
 }

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sound one for single decisions (section 2). Each slot is a replicated register that is
- * written at most once: with such a change function, {@link CasPaxos} is Paxos.
+ * Correct single-decree Paxos (Paxos Made Simple, section 2). Each slot is a replicated write-once
+ * register. With a write-once change function, {@link CasPaxos} is equivalent to Paxos.
  */
 final class SingleDecree extends DecisionNode {
   private final Duration timeout;

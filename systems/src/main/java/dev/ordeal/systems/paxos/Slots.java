@@ -10,15 +10,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an acceptor must not forget: the greatest ballot that it promised, and what it accepted for
- * each slot; and a snapshot of what the slots up to one came to. A record of the storage serves one
- * slot after the other, the next as soon as a durable snapshot covers the last.
+ * The durable state of a Multi-Paxos acceptor: its highest promised ballot, the value that it
+ * accepted for each slot, and a snapshot that replaces a prefix of the slots. Storage records are
+ * reused in a ring, each as soon as a durable snapshot covers its previous slot.
  */
 final class Slots {
-  /** How many slots may have a record at a time. */
+  /** The maximum number of slots that have a storage record. */
   static final int WINDOW = 1_024;
 
-  /** So many that a snapshot covers are kept in memory, for those who lag behind a little. */
+  /**
+   * The number of slots kept in memory after a snapshot covers them, for nodes that lag slightly.
+   */
   private static final int KEPT = WINDOW / 4;
 
   private static final String PROMISE = "promise";
@@ -62,22 +64,22 @@ final class Slots {
     storage.write(PROMISE, Bodies.of("ballot", ballot));
   }
 
-  /** The last slot that the snapshot covers. */
+  /** Returns the last slot that the snapshot covers. */
   long covered() {
     return Bodies.number(snapshot, "slot");
   }
 
-  /** The state after the slots that are covered: {@code {slot, items}}. */
+  /** Returns the snapshot, which has the form {@code {slot, items}}. */
   Map<String, @Nullable Object> snapshot() {
     return snapshot;
   }
 
-  /** The first slot that is not only known by what it came to. */
+  /** Returns the first slot that has not been compacted into the snapshot. */
   long first() {
     return first;
   }
 
-  /** The last slot for which something was accepted. */
+  /** Returns the last slot for which a value was accepted. */
   long last() {
     return accepted.isEmpty() ? covered() : accepted.lastKey();
   }
@@ -86,7 +88,9 @@ final class Slots {
     return accepted.get(slot);
   }
 
-  /** What was accepted from one slot to another, as much of it as fits into one message. */
+  /**
+   * Returns as many accepted values in the given inclusive range of slots as fit into one message.
+   */
   List<Map<String, @Nullable Object>> part(long from, long upTo) {
     return from > upTo
         ? List.of()
@@ -97,12 +101,12 @@ final class Slots {
                     .iterator());
   }
 
-  /** Whether there is a record for this slot, or none is needed. */
+  /** Returns whether the storage record for this slot is free to be written. */
   boolean hasRoom(long slot) {
     return slot - WINDOW <= durablyCovered;
   }
 
-  /** Whether it is over: chosen, known to be so, and perhaps forgotten. */
+  /** Returns whether a slot is known to be chosen, which includes compacted slots. */
   boolean isOver(long slot) {
     Accepted here = accepted.get(slot);
     return here == null ? slot < first : here.isChosen();
@@ -113,19 +117,19 @@ final class Slots {
     storage.write(record(slot), value.body(slot));
   }
 
-  /** Notes that this is chosen. A majority has it on disk, so it need not be written here. */
+  /** Marks a value as chosen. It is durable on a majority, so it need not be written here. */
   void choose(long slot, List<Map<String, @Nullable Object>> commands) {
     accepted.put(slot, Accepted.chosen(commands));
   }
 
-  /** Keeps what the slots up to this one came to, and begins to forget them. */
+  /** Stores a snapshot of the state up to the given slot, and discards older slots. */
   void cover(long slot, List<Map<String, @Nullable Object>> items) {
     save(Bodies.of("slot", slot, "items", items));
     first = Math.max(first, slot - KEPT + 1);
     accepted.headMap(first).clear();
   }
 
-  /** Takes up a snapshot from elsewhere. */
+  /** Installs a snapshot from another node. */
   void install(Map<String, @Nullable Object> newSnapshot) {
     save(newSnapshot);
     first = covered() + 1;

@@ -3,10 +3,10 @@ package dev.ordeal.systems.paxos;
 import java.time.Duration;
 
 /**
- * How long a node waits.
+ * The timeouts of a Multi-Paxos node.
  *
- * @param timeout for a request to be served
- * @param retry for an answer, before it asks again; so often a leader is heard of, too
- * @param election for a leader, at least, before it tries to lead
+ * @param timeout the request timeout
+ * @param retry the retransmission interval, which is also the leader's heartbeat interval
+ * @param election the minimum time without a leader before a node starts an election
  */
 record Timings(Duration timeout, Duration retry, Duration election) {}

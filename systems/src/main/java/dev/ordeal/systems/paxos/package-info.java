@@ -1,10 +1,10 @@
 /**
- * Paxos three times: {@code paxos-votes} decides by majority and nothing more, {@code paxos-single}
- * decides each slot for itself, and {@code paxos-log} decides what comes next in a log of commands
- * for a key-value store.
+ * Three consensus systems. {@code paxos-votes} (buggy) is a plain majority vote. {@code
+ * paxos-single} runs single-decree Paxos for each slot. {@code paxos-log} is Multi-Paxos, which
+ * replicates the command log of a key-value store.
  *
- * <p>Lamport, <a href="https://lamport.azurewebsites.net/pubs/paxos-simple.pdf">Paxos Made
- * Simple</a>, 2001; the section numbers are those of it.
+ * <p>Section numbers refer to Lamport, <a
+ * href="https://lamport.azurewebsites.net/pubs/paxos-simple.pdf">Paxos Made Simple</a>, 2001.
  */
 @NullMarked
 package dev.ordeal.systems.paxos;

@@ -4,38 +4,44 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Making the bodies of messages, and reading their fields by type. */
+/** Static methods that create message bodies and read their fields by type. */
 public final class Bodies {
 
   private Bodies() {}
 
   /**
-   * A body of the given fields, in the order given.
+   * Returns a body with the given fields, in the given order.
    *
-   * @param namesAndValues a name, its value, a name, its value; names are strings and differ
+   * @param namesAndValues alternating field names and values; the names must be distinct strings
+   * @throws IllegalArgumentException if the number of arguments is odd
    */
   public static Map<String, @Nullable Object> of(@Nullable Object... namesAndValues) {
     if (namesAndValues.length % 2 != 0) {
-      throw new IllegalArgumentException("a field without a value: give names and values in turn");
+      throw new IllegalArgumentException(
+          "namesAndValues must have an even length, but had " + namesAndValues.length);
     }
     return new CompactMap(namesAndValues);
   }
 
-  /** The body with one more field, which it must not have. */
+  /** Returns a copy of a body with one more field. The body must not already have that field. */
   public static Map<String, @Nullable Object> with(
       Map<String, @Nullable Object> body, String name, @Nullable Object value) {
     return CompactMap.append(body, name, value);
   }
 
-  /** The type of a message. */
+  /**
+   * Returns the {@code type} field of a message body.
+   *
+   * @throws MalformedBodyException if the field is missing or not a string
+   */
   public static String type(Map<String, @Nullable Object> body) {
     return text(body, "type");
   }
 
   /**
-   * A field that is a string.
+   * Returns a string field.
    *
-   * @throws MalformedBodyException if it is missing or something else
+   * @throws MalformedBodyException if the field is missing or has another type
    */
   public static String text(Map<String, @Nullable Object> body, String name) {
     if (body.get(name) instanceof String text) {
@@ -45,18 +51,18 @@ public final class Bodies {
   }
 
   /**
-   * A field that is a string, or null if it is null or missing.
+   * Returns a string field, or null if the field is null or missing.
    *
-   * @throws MalformedBodyException if it is something else
+   * @throws MalformedBodyException if the field has another type
    */
   public static @Nullable String textOrNull(Map<String, @Nullable Object> body, String name) {
     return body.get(name) == null ? null : text(body, name);
   }
 
   /**
-   * A field that is an integer of 64 bits.
+   * Returns a 64-bit integer field.
    *
-   * @throws MalformedBodyException if it is missing or something else
+   * @throws MalformedBodyException if the field is missing or has another type
    */
   public static long number(Map<String, @Nullable Object> body, String name) {
     if (body.get(name) instanceof Long number) {
@@ -66,9 +72,9 @@ public final class Bodies {
   }
 
   /**
-   * A field that is an object with fields of its own.
+   * Returns a field that is a nested object.
    *
-   * @throws MalformedBodyException if it is missing or something else
+   * @throws MalformedBodyException if the field is missing or has another type
    */
   public static Map<String, @Nullable Object> fields(
       Map<String, @Nullable Object> body, String name) {
@@ -80,9 +86,9 @@ public final class Bodies {
   }
 
   /**
-   * A field that is an object with fields of its own, or null if it is null or missing.
+   * Returns a field that is a nested object, or null if the field is null or missing.
    *
-   * @throws MalformedBodyException if it is something else
+   * @throws MalformedBodyException if the field has another type
    */
   @SuppressWarnings("unchecked") // keys of plain data are strings
   public static @Nullable Map<String, @Nullable Object> fieldsOrNull(
@@ -95,11 +101,11 @@ public final class Bodies {
   }
 
   /**
-   * A field that is a list of integers.
+   * Returns a field that is a list of integers.
    *
-   * @throws MalformedBodyException if it is missing or something else
+   * @throws MalformedBodyException if the field is missing or has another type
    */
-  @SuppressWarnings("unchecked") // every item is looked at
+  @SuppressWarnings("unchecked") // every item is checked
   public static List<Long> numbers(Map<String, @Nullable Object> body, String name) {
     if (body.get(name) instanceof List<?> items) {
       for (int i = 0; i < items.size(); i++) {
@@ -113,11 +119,11 @@ public final class Bodies {
   }
 
   /**
-   * A field that is a list of strings.
+   * Returns a field that is a list of strings.
    *
-   * @throws MalformedBodyException if it is missing or something else
+   * @throws MalformedBodyException if the field is missing or has another type
    */
-  @SuppressWarnings("unchecked") // every item is looked at
+  @SuppressWarnings("unchecked") // every item is checked
   public static List<String> texts(Map<String, @Nullable Object> body, String name) {
     if (body.get(name) instanceof List<?> items
         && items.stream().allMatch(item -> item instanceof String)) {
@@ -127,11 +133,11 @@ public final class Bodies {
   }
 
   /**
-   * A field that is a list of objects.
+   * Returns a field that is a list of objects.
    *
-   * @throws MalformedBodyException if it is missing or something else
+   * @throws MalformedBodyException if the field is missing or has another type
    */
-  @SuppressWarnings("unchecked") // every item is looked at, and keys of plain data are strings
+  @SuppressWarnings("unchecked") // every item is checked, and keys of plain data are strings
   public static List<Map<String, @Nullable Object>> records(
       Map<String, @Nullable Object> body, String name) {
     if (body.get(name) instanceof List<?> items

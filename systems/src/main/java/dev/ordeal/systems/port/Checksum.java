@@ -7,13 +7,19 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/** The CRC-32 of plain data, whatever order a disk gives its fields in. */
+/**
+ * Computes the CRC-32 of plain data (nested maps, lists and scalars), regardless of the order of
+ * map entries.
+ */
 public final class Checksum {
   private final CRC32 sum = new CRC32();
 
   private Checksum() {}
 
-  /** That of a record under its key: one that lies in a wrong place is as bad as a damaged one. */
+  /**
+   * Returns the checksum of a record and its key. Including the key detects a record that is stored
+   * under the wrong key.
+   */
   public static long of(String key, Map<?, ?> record) {
     var checksum = new Checksum();
     checksum.add(key);
@@ -21,7 +27,7 @@ public final class Checksum {
     return checksum.sum.getValue();
   }
 
-  /** Each value is told apart by its type and its length from what follows it. */
+  /** Adds a value, prefixed with its type and length so that the encoding is unambiguous. */
   private void add(@Nullable Object value) {
     if (value instanceof Map<?, ?> map) {
       mark('{', map.size());

@@ -10,9 +10,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map of a few fields in a fixed order. A body is made for every message and has less
- * than ten fields: a scan of one array beats hashing, and Map.of would order them anew in every
- * JVM.
+ * An immutable map with a few fields in a fixed order. Every message creates a body of fewer than
+ * ten fields, for which scanning an array is faster than hashing. {@code Map.of} is unsuitable
+ * because its iteration order differs between JVM runs.
  */
 final class CompactMap extends AbstractMap<String, @Nullable Object> {
   private final @Nullable Object[] items;

@@ -4,29 +4,30 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a node did not answer a request with success; the numbers are those of the Maelstrom
- * protocol, <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md">errors</a>.
+ * The errors with which a node can respond to a request. The numbers are the <a
+ * href="https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md">error codes of the
+ * Maelstrom protocol</a>.
  */
 public enum ErrorCode {
-  /** No answer in time: it may have happened, and may yet happen. */
+  /** The request timed out. It may have taken effect, or may take effect later. */
   TIMEOUT(0, false),
-  /** The node does not know the type of the request. */
+  /** The node does not support the request type. */
   NOT_SUPPORTED(10, true),
-  /** The node cannot serve now, and did nothing. */
+  /** The node cannot serve the request now. The request had no effect. */
   TEMPORARILY_UNAVAILABLE(11, true),
-  /** The request lacks a field, or has one of a wrong type. */
+  /** A field of the request is missing or has the wrong type. */
   MALFORMED_REQUEST(12, true),
-  /** The node broke off: the request may have happened. */
+  /** The node failed while it handled the request. The request may have taken effect. */
   CRASH(13, false),
-  /** The request was abandoned before it did anything. */
+  /** The request was aborted and had no effect. */
   ABORT(14, true),
-  /** There is no such key. */
+  /** The key does not exist. */
   KEY_DOES_NOT_EXIST(20, true),
-  /** There is such a key already. */
+  /** The key already exists. */
   KEY_ALREADY_EXISTS(21, true),
   /** The state of the system does not allow the request. */
   PRECONDITION_FAILED(22, true),
-  /** The transaction conflicts with another one and was undone. */
+  /** The transaction conflicted with another one and was rolled back. */
   TXN_CONFLICT(30, true);
 
   private final long code;
@@ -37,17 +38,17 @@ public enum ErrorCode {
     this.definite = definite;
   }
 
-  /** The number on the wire. */
+  /** Returns the numeric code that is sent in messages. */
   public long code() {
     return code;
   }
 
-  /** Whether the request certainly did not happen and never will. */
+  /** Returns whether the error is definite: the request did not take effect and never will. */
   public boolean definite() {
     return definite;
   }
 
-  /** The body of an answer that reports this error. */
+  /** Returns a response body that reports this error with the given text. */
   public Map<String, @Nullable Object> body(String text) {
     return Bodies.of("type", "error", "code", code, "text", text);
   }

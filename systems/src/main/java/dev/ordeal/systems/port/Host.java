@@ -8,67 +8,71 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What a node may ask of the world it runs in. */
+/** The environment of a node program: network, timers, clocks, randomness, storage and log. */
 public interface Host {
 
-  /** The name of this node. */
+  /** Returns the name of this node. */
   String name();
 
-  /** The names of all nodes of the cluster, this one among them, in the same order everywhere. */
+  /**
+   * Returns the names of all nodes in the cluster, including this one, in the same order on every
+   * node.
+   */
   List<String> nodes();
 
   /**
-   * This node's own clock in nanoseconds since a point of its choosing. It never goes back, and it
-   * tells nothing about the clock of any other node.
+   * Returns this node's monotonic clock, in nanoseconds since an arbitrary origin. The value never
+   * decreases, and is not comparable between nodes.
    */
   long now();
 
   /**
-   * What this node's wall clock says. It may be wrong, jump, go back, and run faster or slower than
-   * {@link #now}: nothing that must hold can rest on it.
+   * Returns this node's wall-clock time. It may be wrong, jump in either direction, and run faster
+   * or slower than {@link #now}, so correctness must not depend on it.
    */
   Instant wallClock();
 
-  /** This node's source of randomness. */
+  /** Returns this node's source of randomness. */
   RandomGenerator random();
 
   /**
-   * Sends a message, which may be lost, late or out of order; it never blocks.
+   * Sends a message without blocking. The message may be lost, delayed or reordered.
    *
-   * @param dest a node, or a client that has sent something to this node
-   * @param body immutable plain data
+   * @param dest the name of a node, or of a client that has sent a message to this node
+   * @param body immutable plain data, as described in {@link Message}
    */
   void send(String dest, Map<String, @Nullable Object> body);
 
   /**
-   * Runs a task once the delay has passed on this node's clock.
+   * Runs a task after the given delay on this node's clock.
    *
-   * @return run it to cancel the task; after the task ran it does nothing
+   * @return an action that cancels the task, and does nothing if the task has already run
    */
   Runnable after(Duration delay, Runnable task);
 
-  /** What survives a crash of this node. */
+  /** Returns this node's persistent storage. */
   Storage storage();
 
   /** Adds a line to this node's log. */
   void log(String line);
 
   /**
-   * Tells how long a phase of this node's work took, in a line of its log that readers sum up:
-   * {@code phase prepare took 1.250ms}.
+   * Logs the duration of a phase of this node's work, as in {@code phase prepare took 1.250ms}.
+   * Ordeal aggregates these lines into the run's statistics.
    *
-   * @param name a word
+   * @param name the phase's name, a single word
    */
   default void phase(String name, Duration took) {
     log(String.format(Locale.ROOT, "phase %s took %.3fms", name, took.toNanos() / 1e6));
   }
 
   /**
-   * Tells a number of this node's work, in a line of its log that readers sum up: {@code figure
-   * votes was 3 of 5 nodes}.
+   * Logs a metric of this node's work, as in {@code figure votes was 3 of 5 nodes}. Ordeal
+   * aggregates these lines into the run's statistics.
    *
-   * @param name a word
-   * @param whole what the number is a part of: a number, and perhaps a word
+   * @param name the metric's name, a single word
+   * @param whole the total that {@code number} is part of: a number, optionally followed by a
+   *     one-word unit
    */
   default void figure(String name, long number, String whole) {
     log("figure " + name + " was " + number + " of " + whole);

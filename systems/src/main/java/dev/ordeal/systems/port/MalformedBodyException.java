@@ -1,13 +1,16 @@
 package dev.ordeal.systems.port;
 
-/** A message lacks a field or has one of a wrong type; to be answered with error 12. */
+/**
+ * Thrown when a field of a message is missing or has the wrong type. A node responds to such a
+ * request with error 12, {@link ErrorCode#MALFORMED_REQUEST}.
+ */
 public final class MalformedBodyException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * A malformed message.
+   * Creates the exception.
    *
-   * @param text which field is wrong, and what it should be
+   * @param text a message that names the invalid field and the expected type
    */
   public MalformedBodyException(String text) {
     super(text, null, false, false);

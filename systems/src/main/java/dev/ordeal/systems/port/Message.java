@@ -4,9 +4,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What arrives at a node.
+ * A message that a node receives.
  *
- * @param src who sent it: a node's name, or a client's
- * @param body immutable plain data: null, Boolean, Long, Double, String, List and Map
+ * @param src the name of the sending node or client
+ * @param body immutable plain data, which consists of null, Boolean, Long, Double, String, List and
+ *     Map values
  */
 public record Message(String src, Map<String, @Nullable Object> body) {}

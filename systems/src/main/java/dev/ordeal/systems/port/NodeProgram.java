@@ -1,21 +1,25 @@
 package dev.ordeal.systems.port;
 
 /**
- * One node of a system under test, as a state machine that its host drives.
+ * One node of a system under test, written as an event-driven state machine that a {@link Host}
+ * runs.
  *
- * <p>The host calls it, its timers and its storage callbacks one at a time: a program needs no
- * locks. Every start of a node makes a fresh instance, which knows of its past only what it finds
- * in the storage.
+ * <p>The host calls the program, its timers and its storage callbacks one at a time, so the program
+ * needs no locks. Each start of a node creates a new instance, and only the contents of the storage
+ * carry over.
  */
 public interface NodeProgram {
 
-  /** Called once, before anything else. */
+  /** Starts the program. The host calls this method once, before any other. */
   void start(Host host);
 
-  /** A message has arrived, from a client or from another node. */
+  /** Handles a message from a client or from another node. */
   void receive(Message message);
 
-  /** Whether this node believes that it leads the cluster; false where there is no such role. */
+  /**
+   * Returns whether this node believes that it is the cluster's leader. The default is false, for
+   * systems without a leader.
+   */
   default boolean leads() {
     return false;
   }

@@ -4,19 +4,28 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Records by key that survive a crash once they were synced, and may not survive it before. */
+/**
+ * A node's persistent records, by key. A write survives a crash once it has been synced. Before
+ * that it may be lost.
+ */
 public interface Storage {
 
-  /** The record last written, synced or not; empty if there is none. */
+  /**
+   * Returns the last record written under a key, whether or not it is synced, or empty if there is
+   * none.
+   */
   Optional<Map<String, @Nullable Object>> read(String key);
 
   /**
-   * Replaces a record; durable only when a later {@link #sync} has called back.
+   * Replaces the record under a key. The write is durable only when a later {@link #sync} has run
+   * its callback.
    *
-   * @param record immutable plain data
+   * @param record immutable plain data, as described in {@link Message}
    */
   void write(String key, Map<String, @Nullable Object> record);
 
-  /** Runs the callback, as an event of its own, once all writes before this call are durable. */
+  /**
+   * Makes all earlier writes durable, like fsync, and then runs the callback as a separate event.
+   */
   void sync(Runnable synced);
 }

@@ -5,33 +5,37 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Storage for programs that must not say what a crash could unsay: an answer waits until everything
- * written before it is durable, and costs no sync when everything is.
+ * A {@link Storage} wrapper for programs that must not reveal state that a crash could undo. It
+ * delays a response until all earlier writes are durable, and skips the sync if they already are.
  */
 public final class WriteAhead {
   private final Storage storage;
   private long written;
   private long durable;
 
-  /** Wraps a node's storage; every write must then go through it. */
+  /** Wraps a node's storage. All writes must then go through this wrapper. */
   public WriteAhead(Storage storage) {
     this.storage = storage;
   }
 
-  /** The record last written, durable or not. */
+  /**
+   * Returns the last record written under a key, whether or not it is durable, or empty if there is
+   * none.
+   */
   public Optional<Map<String, @Nullable Object>> read(String key) {
     return storage.read(key);
   }
 
-  /** Replaces a record. */
+  /** Replaces the record under a key, without waiting for it to become durable. */
   public void write(String key, Map<String, @Nullable Object> record) {
     written++;
     storage.write(key, record);
   }
 
   /**
-   * The number after the one that the record holds, 1 if there is none: once that is durable,
-   * nobody is given it again. So a node counts its lives.
+   * Increments the counter stored under a key and returns the new value, starting at 1. Once the
+   * write is durable, that value is never returned again. Nodes use this method to number their
+   * incarnations.
    */
   public long next(String key) {
     long next = read(key).map(saved -> Bodies.number(saved, "number")).orElse(0L) + 1;
@@ -39,7 +43,7 @@ public final class WriteAhead {
     return next;
   }
 
-  /** Runs the answer once all writes before this call are durable: at once if they are. */
+  /** Runs a callback once all earlier writes are durable, or immediately if they already are. */
   public void whenDurable(Runnable answer) {
     if (durable == written) {
       answer.run();

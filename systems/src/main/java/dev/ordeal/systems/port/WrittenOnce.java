@@ -8,28 +8,28 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plain data that goes to several nodes, or to one and the disk: whoever writes it as text first
- * leaves that here for the others. It is equal to the same data without that.
+ * Plain data that caches its serialized form, so that it is serialized once when it is sent to
+ * several nodes or also written to disk. It equals any map with the same fields.
  */
 public final class WrittenOnce extends AbstractMap<String, @Nullable Object> {
   private static final long UNKNOWN = -1;
 
   private final Map<String, @Nullable Object> fields;
 
-  /** Nodes send in one thread and store in another. */
+  /** Volatile because a node sends and stores in different threads. */
   private volatile byte @Nullable [] text;
 
   private long weight = UNKNOWN;
 
-  /** The same data, not written yet. */
+  /** Wraps the given fields, without serializing them yet. */
   public WrittenOnce(Map<String, @Nullable Object> fields) {
     this.fields = fields;
   }
 
   /**
-   * The text, which must not be changed.
+   * Returns the serialized form, which the caller must not modify.
    *
-   * @param writer the same for all who write it
+   * @param writer serializes the fields on first use; all callers must pass an equivalent function
    */
   public byte[] text(Function<Map<String, @Nullable Object>, byte[]> writer) {
     byte[] written = text;
@@ -41,9 +41,9 @@ public final class WrittenOnce extends AbstractMap<String, @Nullable Object> {
   }
 
   /**
-   * How heavy it is.
+   * Returns the estimated size, which is cached. All calls must come from one thread.
    *
-   * @param scale the same for all who ask, and they ask in one thread
+   * @param scale computes the size on first use; all callers must pass an equivalent function
    */
   public long weight(ToLongFunction<Map<String, @Nullable Object>> scale) {
     if (weight == UNKNOWN) {

@@ -1,6 +1,7 @@
 /**
- * The port between a system under test and the world it runs in: messages, timers, storage, a clock
- * and randomness. A program written against it runs unchanged in a real JVM and in a simulation.
+ * The interface between a system under test and its environment: messages, timers, storage, clocks
+ * and randomness. A program that uses only this interface runs unchanged in a real JVM and in the
+ * deterministic simulation.
  */
 @NullMarked
 package dev.ordeal.systems.port;

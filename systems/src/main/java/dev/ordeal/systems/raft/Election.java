@@ -9,33 +9,34 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who leads (paper, section 5.2): a member that has not heard of a leader for a while asks whether
- * it could win, and if so, enters the next term and asks for votes.
+ * Raft leader election (Raft paper, section 5.2). When a member's election timeout expires, it runs
+ * a pre-vote to find out whether it could win. If it could, it enters the next term and requests
+ * votes.
  */
 final class Election {
 
-  /** What an election changes in its node. */
+  /** The callbacks through which an election changes its node's state. */
   interface Outcome {
-    /** This node stands for election in this new term. */
+    /** Called when this node becomes a candidate in a new term. */
     void enter(long term);
 
-    /** This node leads the current term. */
+    /** Called when this node has won the current term. */
     void won();
 
-    /** Nobody is known to lead any more. */
+    /** Called when no leader is known any more. */
     void leaderless();
 
-    /** Whether this node leads. */
+    /** Returns whether this node is the leader. */
     boolean leads();
   }
 
   private final Server server;
   private final Outcome outcome;
 
-  /** Who would vote for this node in the next term. */
+  /** The nodes that granted a pre-vote for the next term. */
   private final Set<String> promised = new HashSet<>();
 
-  /** Who has voted for it in the current term. */
+  /** The nodes that voted for this node in the current term. */
   private final Set<String> votes = new HashSet<>();
 
   private boolean standing;
@@ -48,7 +49,7 @@ final class Election {
     silence.watch();
   }
 
-  /** The leader was heard, or somebody got this node's vote: time begins anew. */
+  /** Resets the election timer, after a message from the leader or after granting a vote. */
   void heard() {
     silence.heard();
   }
@@ -61,7 +62,7 @@ final class Election {
     }
   }
 
-  /** Another term has begun, or this one has a leader: no vote counts any more. */
+  /** Discards all votes, because a new term has begun or the current term has a leader. */
   void end() {
     standing = false;
     votes.clear();
@@ -69,25 +70,25 @@ final class Election {
   }
 
   /**
-   * Asks for votes, or first whether it would get them. Who has answered before need not do so
-   * again: on a busy machine an answer may take longer than the patience of who waits for it.
+   * Requests votes or pre-votes. Pre-votes from earlier attempts still count, because on a busy
+   * machine a response may take longer than the election timeout.
    */
-  private void stand(boolean advance) {
+  private void stand(boolean preVote) {
     long term = server.term.number() + 1;
-    if (!advance) {
+    if (!preVote) {
       outcome.enter(term);
       server.term.voteFor(server.self());
       standing = true;
     }
     server.storage.whenDurable(
         () -> {
-          if (server.term.number() == (advance ? term - 1 : term)) {
-            ask(term, advance);
+          if (server.term.number() == (preVote ? term - 1 : term)) {
+            ask(term, preVote);
           }
         });
   }
 
-  private void ask(long term, boolean advance) {
+  private void ask(long term, boolean preVote) {
     Map<String, @Nullable Object> request =
         Bodies.of(
             "type",
@@ -95,7 +96,7 @@ final class Election {
             "term",
             term,
             "advance",
-            advance,
+            preVote,
             "last",
             server.log.last(),
             "last-term",
@@ -105,10 +106,10 @@ final class Election {
         server.send(member, request);
       }
     }
-    count(server.self(), term, advance);
+    count(server.self(), term, preVote);
   }
 
-  /** Another node asks for this one's vote, or whether it would get it. */
+  /** Handles a request for a vote or a pre-vote. */
   void asked(String candidate, Map<String, @Nullable Object> request) {
     long last = Bodies.number(request, "last");
     long lastTerm = Bodies.number(request, "last-term");
@@ -141,20 +142,20 @@ final class Election {
     return outcome.leads() || (server.leader() != null && recently);
   }
 
-  /** A node has answered. */
+  /** Handles the response to a request for a vote or a pre-vote. */
   void answered(String voter, Map<String, @Nullable Object> answer) {
     if (Boolean.TRUE.equals(answer.get("granted"))) {
       count(voter, Bodies.number(answer, "asked"), Boolean.TRUE.equals(answer.get("advance")));
     }
   }
 
-  private void count(String voter, long term, boolean advance) {
-    if (advance && term == server.term.number() + 1 && !outcome.leads()) {
+  private void count(String voter, long term, boolean preVote) {
+    if (preVote && term == server.term.number() + 1 && !outcome.leads()) {
       promised.add(voter);
       if (Majority.isIn(promised, server.members())) {
         stand(false);
       }
-    } else if (!advance && term == server.term.number() && standing) {
+    } else if (!preVote && term == server.term.number() && standing) {
       votes.add(voter);
       if (Majority.isIn(votes, server.members())) {
         Majority.tell(server.host, votes.size(), server.members());

@@ -13,14 +13,17 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node while it leads a term: it puts commands into its log, and commits what a majority has
- * (paper, sections 5.3 and 5.4).
+ * The Raft leader role. The leader appends commands to its log and commits the entries that a
+ * majority has stored (Raft paper, sections 5.3 and 5.4).
  *
- * <p>Nodes that are no members get the log, too: so they are ready when they join, and know that
- * they have left.
+ * <p>Non-members also receive the log, so that they are up to date when they join and learn when
+ * they have been removed.
  */
 final class Leader {
-  /** How many times as long as its followers a leader waits, lest a busy machine have no leader. */
+  /**
+   * The number of election timeouts without a majority after which the leader steps down. It is
+   * generous so that a busy machine keeps its leader.
+   */
   private static final int PATIENCE = 4;
 
   private final Server server;
@@ -29,19 +32,19 @@ final class Leader {
   private final Reads reads = new Reads();
   private final MemberChange change;
 
-  /** Who waits for which entry. */
+  /** The pending requests, by log index. */
   private final Map<Long, Ask> waiting = new HashMap<>();
 
-  /** What is being done: who asks for it again has to wait. */
+  /** The requests in progress. Retries of these are ignored. */
   private final Set<Ask> asked = new HashSet<>();
 
-  /** The entry with which this term begins: once it is committed, all before it is, too. */
+  /** The index of this term's first entry. Once it is committed, so are all earlier entries. */
   private final long begin;
 
   private boolean serves;
   private boolean over;
 
-  /** Begins to lead the current term. */
+  /** Starts to lead the current term. */
   Leader(Server server, Runnable resign) {
     this.server = server;
     this.resign = resign;
@@ -58,7 +61,7 @@ final class Leader {
     heartbeat();
   }
 
-  /** This node leads no more. */
+  /** Stops leading. */
   void end() {
     over = true;
     sender.end();
@@ -81,12 +84,12 @@ final class Leader {
     return Majority.reachedBy(server.members().stream().mapToLong(reached).toArray());
   }
 
-  /** Adds an entry of this term to the log. */
+  /** Appends an entry of the current term to the log, and returns its index. */
   long append(Map<String, @Nullable Object> content) {
     return sender.append(server.inTerm(content));
   }
 
-  /** A node has answered what the log sender sent. */
+  /** Handles a follower's response to a message of the log sender. */
   void answered(String node, Map<String, @Nullable Object> answer) {
     if (Bodies.type(answer).equals("appended")) {
       sender.appended(node, answer);
@@ -95,7 +98,10 @@ final class Leader {
     }
   }
 
-  /** Commits what a majority has, and answers reads that a majority has confirmed. */
+  /**
+   * Commits the entries that a majority has stored, and serves the reads that a majority has
+   * confirmed.
+   */
   private void advance() {
     long reached = reachedByMajority(sender::match);
     if (reached > server.applier.commit()
@@ -112,12 +118,18 @@ final class Leader {
     change.advance();
   }
 
-  /** Whether it knows all that was committed in earlier terms. */
+  /**
+   * Returns whether this leader has committed an entry of its own term, and thus knows all earlier
+   * commits.
+   */
   boolean hasBegun() {
     return server.applier.commit() >= begin;
   }
 
-  /** Takes what a client asked another node for, or this one; false if it cannot do it yet. */
+  /**
+   * Accepts a client request that a node has forwarded, or returns false if it cannot be served
+   * yet.
+   */
   boolean take(Ask ask, Map<String, @Nullable Object> body) {
     if (body.containsKey("read")) {
       read(ask, Bodies.fields(body, "read"));
@@ -146,7 +158,7 @@ final class Leader {
     }
   }
 
-  /** Will answer once this entry is committed. */
+  /** Responds to a request once the given entry is committed. */
   void await(long index, Ask ask) {
     waiting.put(index, ask);
   }
@@ -156,7 +168,7 @@ final class Leader {
     server.send(ask.node(), ask.told(answer));
   }
 
-  /** An entry is committed and applied. */
+  /** Called when an entry has been committed and applied. */
   void applied(long index, Map<String, @Nullable Object> answer) {
     Ask ask = waiting.remove(index);
     if (ask != null) {
@@ -164,7 +176,7 @@ final class Leader {
     }
   }
 
-  /** It has left, and the members know: others go on. */
+  /** Steps down, because this node's removal from the cluster has been committed. */
   void leave() {
     resign.run();
   }

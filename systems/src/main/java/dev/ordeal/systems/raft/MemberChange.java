@@ -9,20 +9,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the members, one node at a time, so that any majority before meets any after (thesis,
- * chapter 4). A node that joins must have caught up first (section 4.2.1).
+ * Raft membership changes. One node is added or removed at a time, so that every old majority
+ * overlaps every new one (Ongaro's thesis, chapter 4). A joining node must catch up first (section
+ * 4.2.1).
  */
 final class MemberChange {
   private final Server server;
   private final Leader leader;
   private final LogSender sender;
 
-  /** The node that is to join, and who asks for it. */
+  /** The node that is joining, and the request that asked for it. */
   private @Nullable String joining;
 
   private @Nullable Ask joiningFor;
 
-  /** What it must have, since when, and when it is given up. */
+  /**
+   * The log index that the joining node must reach, when that goal was set, and when the join times
+   * out.
+   */
   private long goal;
 
   private long goalSetAt;
@@ -34,7 +38,10 @@ final class MemberChange {
     this.sender = sender;
   }
 
-  /** Begins a change; false if it cannot be done yet, for another one is under way. */
+  /**
+   * Starts a membership change. Returns false if another change is in progress or the leader is not
+   * ready.
+   */
   boolean ask(Ask ask, String node, boolean join) {
     List<String> members = server.members();
     long version = server.log.members().version();
@@ -72,14 +79,15 @@ final class MemberChange {
   }
 
   /**
-   * Somebody has got further, or some time has passed. Whoever needs less than the patience of an
-   * election for what came while it caught up will not hold up the others.
+   * Continues the change after a follower has made progress or time has passed. A node that
+   * completes a catch-up round within the election timeout is fast enough to join.
    */
   void advance() {
     long now = server.host.now();
     if (joining != null && joiningFor != null) {
       if (now > deadline) {
-        refuse(joiningFor, ErrorCode.TEMPORARILY_UNAVAILABLE, joining + " does not catch up");
+        refuse(
+            joiningFor, ErrorCode.TEMPORARILY_UNAVAILABLE, joining + " did not catch up in time");
         joining = null;
       } else if (sender.match(joining) >= goal) {
         if (now - goalSetAt < server.options.election().toNanos()) {

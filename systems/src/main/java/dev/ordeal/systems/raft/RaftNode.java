@@ -10,7 +10,10 @@ import dev.ordeal.systems.service.Request;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One node: it brings messages to the part that they are for, and is a follower or a leader. */
+/**
+ * A Raft node, which acts as follower or leader and dispatches each message to the responsible
+ * component.
+ */
 final class RaftNode extends StoreNode {
   private final RaftOptions options;
   private final Rules rules;
@@ -38,12 +41,15 @@ final class RaftNode extends StoreNode {
         });
   }
 
-  /** Answers a leader of the current term, who will rely on it. */
+  /**
+   * Responds to the current leader once all local writes are durable, because the leader relies on
+   * them.
+   */
   private void answer(String leader, Map<String, @Nullable Object> body) {
     server().sendOnceDurable(leader, server().inTerm(body));
   }
 
-  /** The state that the parts share. */
+  /** Returns the state that the components share. */
   Server server() {
     return started(server);
   }
@@ -76,7 +82,7 @@ final class RaftNode extends StoreNode {
     }
   }
 
-  /** A later term has begun, and nobody is known to lead it. */
+  /** Enters a later term, whose leader is not known yet. */
   private void enter(long term) {
     resign();
     server().term.enter(term);
@@ -120,7 +126,7 @@ final class RaftNode extends StoreNode {
     if (host().nodes().contains(node)) {
       submit(request, Bodies.of("node", node, "join", join));
     } else {
-      request.refuse(ErrorCode.PRECONDITION_FAILED, "no node of this cluster is called " + node);
+      request.refuse(ErrorCode.PRECONDITION_FAILED, "unknown node " + node);
     }
   }
 
@@ -141,7 +147,8 @@ final class RaftNode extends StoreNode {
 
   @Override
   protected String vocabulary() {
-    return "Raft knows read, write, cas, add, session, join, leave, members, leader, role and ping";
+    return "Raft supports read, write, cas, add, session, join, leave, members, leader, role and"
+               + " ping";
   }
 
   @Override
@@ -149,13 +156,16 @@ final class RaftNode extends StoreNode {
     return reign != null && reign.take(ask, body);
   }
 
-  /** Messages of the protocol: whoever hears of a later term enters it (paper, section 5.1). */
+  /**
+   * Handles a Raft message. A node that sees a later term enters it, except in a pre-vote request
+   * (Raft paper, section 5.1).
+   */
   @Override
   protected void fromServer(String src, Map<String, @Nullable Object> body) {
     long term = Bodies.number(body, "term");
-    boolean inAdvance =
+    boolean isPreVote =
         Bodies.type(body).equals("vote") && Boolean.TRUE.equals(body.get("advance"));
-    if (term > server().term.number() && !inAdvance) {
+    if (term > server().term.number() && !isPreVote) {
       enter(term);
     }
     boolean current = term == server().term.number();
@@ -180,7 +190,7 @@ final class RaftNode extends StoreNode {
 
   private void fromLeader(String src, Map<String, @Nullable Object> body) {
     if (reign != null) {
-      // Two lead one term: only forgotten votes make that possible.
+      // Two leaders in one term, which is possible only if votes were forgotten.
       resign();
     }
     election().end();

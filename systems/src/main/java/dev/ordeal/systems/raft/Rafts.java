@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Raft by name. Options: {@code members} (all: how many of the nodes are members at first), {@code
- * snapshot-entries} (1000: after how many entries a snapshot replaces them); in milliseconds {@code
- * heartbeat-ms} (50: how often a leader is heard), {@code election-ms} (300: how long it may be
- * silent before others stand for election; up to twice as long, by chance), {@code timeout-ms}
- * (1000: how long a node tries to serve a request).
+ * The family of Raft systems. Options: {@code members} (the number of initial members, default all
+ * nodes), {@code snapshot-entries} (the number of entries after which a snapshot replaces them,
+ * default 1000), {@code heartbeat-ms} (the leader's heartbeat interval, default 50), {@code
+ * election-ms} (the minimum election timeout, randomised up to twice this value, default 300) and
+ * {@code timeout-ms} (the request timeout, default 1000).
  */
 public final class Rafts implements Family {
 
@@ -32,7 +32,7 @@ public final class Rafts implements Family {
     return switch (name) {
       case "raft-votes" -> () -> new RaftNode(all, new VotesAlone());
       case "raft" -> () -> new RaftNode(all, new Rules());
-      default -> throw new IllegalArgumentException("no Raft is called " + name);
+      default -> throw new IllegalArgumentException("unknown Raft system " + name);
     };
   }
 }

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the parts of one node share: its world, its persistent state, and whom it follows. */
+/**
+ * The state that the components of one Raft node share: its host, its persistent state and its
+ * current leader.
+ */
 final class Server {
   final Host host;
   final WriteAhead storage;
@@ -25,9 +28,9 @@ final class Server {
   private final Agent.Leadership leadership;
 
   /**
-   * As it was before a restart.
+   * Loads the node's persistent state.
    *
-   * @param leadership tells whom this node follows, and reaches the others
+   * @param leadership provides the current leader, and sends messages to other nodes
    */
   Server(
       Host host,
@@ -61,18 +64,19 @@ final class Server {
   }
 
   /**
-   * Sends once all that was written before is durable: nobody may hear what a crash could unsay.
+   * Sends a message once all earlier writes are durable, so that it reveals nothing that a crash
+   * could undo.
    */
   void sendOnceDurable(String dest, Map<String, @Nullable Object> body) {
     storage.whenDurable(() -> leadership.send(dest, body));
   }
 
-  /** Who leads the term, as far as this node knows. */
+  /** Returns the leader of the current term, or null if none is known. */
   @Nullable String leader() {
     return leadership.leader();
   }
 
-  /** The body, as something of the current term. */
+  /** Returns the body with the current term added. */
   Map<String, @Nullable Object> inTerm(Map<String, @Nullable Object> body) {
     return Bodies.with(body, "term", term.number());
   }

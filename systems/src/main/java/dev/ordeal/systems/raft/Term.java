@@ -4,7 +4,7 @@ import dev.ordeal.systems.port.Bodies;
 import dev.ordeal.systems.port.WriteAhead;
 import org.jspecify.annotations.Nullable;
 
-/** The latest term that a node has seen, and its vote in it (paper, figure 2). */
+/** The latest term that a node has seen, and its vote in that term (Raft paper, figure 2). */
 final class Term {
   private static final String RECORD = "term";
 
@@ -13,7 +13,7 @@ final class Term {
   private long number;
   private @Nullable String vote;
 
-  /** As it was before a restart, if it is remembered. */
+  /** Loads the stored term and vote. If {@code remembered} is false, they are never stored. */
   Term(WriteAhead storage, boolean remembered) {
     this.storage = storage;
     this.remembered = remembered;
@@ -30,14 +30,16 @@ final class Term {
     return number;
   }
 
-  /** Goes on to a later term, without a vote yet. */
+  /** Enters a later term, in which this node has not voted yet. */
   void enter(long later) {
     number = later;
     vote = null;
     save();
   }
 
-  /** Votes for a node, unless it has voted for another one in this term. */
+  /**
+   * Votes for a candidate and returns true, unless this node has voted for another in this term.
+   */
   boolean voteFor(String candidate) {
     if (vote == null) {
       vote = candidate;

@@ -3,9 +3,11 @@ package dev.ordeal.systems.raft;
 import dev.ordeal.systems.replicated.ReplicatedLog;
 
 /**
- * Raft as articles tell it: who gets the votes of a majority leads a term, and what a majority has
- * is committed. Nobody compares logs, a restarted node has forgotten whom it voted for, and whoever
- * believes to lead answers reads.
+ * The rules of naive Raft: a majority of votes elects a leader, and an entry on a majority is
+ * committed.
+ *
+ * <p><b>Bugs:</b> voters do not compare logs, a restarted node forgets its vote, and any node that
+ * believes it is the leader serves reads.
  */
 final class VotesAlone extends Rules {
 

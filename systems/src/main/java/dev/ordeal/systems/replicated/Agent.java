@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees to the requests of the clients that talk to this node: it asks the leader, the next one too
- * if that falls silent, and has an answer for each in time. A command counts once, however often it
- * is asked for; see {@link Sessions}.
+ * Forwards the requests of this node's clients to the leader. It retries when the leader changes or
+ * is silent, and responds to every request by its timeout. {@link Sessions} ensures that a retried
+ * command executes only once.
  */
 public final class Agent {
   private static final long LIVES = 1L << 52;
@@ -28,21 +28,21 @@ public final class Agent {
   private long lastId;
   private boolean ticking;
 
-  /** How an agent reaches who leads. */
+  /** Gives an agent access to the current leader. */
   public interface Leadership {
-    /** Who leads, as far as this node knows. */
+    /** Returns the leader as known to this node, or null if none is known. */
     @Nullable String leader();
 
-    /** Sends to another node or to this one. */
+    /** Sends a message to another node or to this one. */
     void send(String dest, Map<String, @Nullable Object> body);
   }
 
   /**
-   * How long an agent waits.
+   * The timeouts of an agent.
    *
-   * @param look how often it looks after its requests
-   * @param silence how long a leader may think before it is asked again
-   * @param timeout how long a request may take
+   * @param look the interval at which pending requests are checked
+   * @param silence how long to wait for the leader's response before a retry
+   * @param timeout the request timeout
    */
   public record Patience(Duration look, Duration silence, Duration timeout) {}
 
@@ -54,7 +54,7 @@ public final class Agent {
     private long sentAt;
     private long attempts;
 
-    /** The attempts that were not turned down: one of them may have been taken. */
+    /** The attempts that were not rejected, any of which may have been accepted. */
     private final Set<Long> open = new HashSet<>();
 
     private Waiting(Request request, Map<String, @Nullable Object> content, long deadline) {
@@ -64,7 +64,7 @@ public final class Agent {
     }
   }
 
-  /** An agent that nobody has asked for anything yet. */
+  /** Creates an agent with no pending requests. */
   public Agent(Host host, Leadership leadership, Patience patience) {
     this.host = host;
     this.leadership = leadership;
@@ -72,7 +72,7 @@ public final class Agent {
     this.life = 1 + host.random().nextLong(LIVES);
   }
 
-  /** Has a command executed. */
+  /** Submits an operation to the leader, as a command for the replicated log. */
   public void execute(Request request, Map<String, @Nullable Object> operation) {
     long id = lastId + 1;
     Command command;
@@ -86,7 +86,9 @@ public final class Agent {
     submit(request, Bodies.of("command", command.body()));
   }
 
-  /** Has the leader do something else, with a message of this content. */
+  /**
+   * Submits a request with the given content to the leader, such as a read or a membership change.
+   */
   public void submit(Request request, Map<String, @Nullable Object> content) {
     long id = ++lastId;
     long deadline = host.now() + patience.timeout.toNanos();
@@ -127,7 +129,10 @@ public final class Agent {
     }
   }
 
-  /** Asks again where the leader has changed or been silent for long, and ends what is overdue. */
+  /**
+   * Retries the requests whose leader has changed or been silent too long, and fails those that
+   * have timed out.
+   */
   public void lookAfterAll() {
     long now = host.now();
     for (long id : new ArrayList<>(waiting.keySet())) {
@@ -148,11 +153,14 @@ public final class Agent {
     asked.request.refuse(
         harmless ? ErrorCode.TEMPORARILY_UNAVAILABLE : ErrorCode.TIMEOUT,
         harmless
-            ? "no leader could do it in time, and nothing was done"
-            : "no leader answered in time; it may yet be done");
+            ? "no leader served the request in time; it had no effect"
+            : "no leader responded in time; the request may yet take effect");
   }
 
-  /** A node says that it cannot do it now, or does not lead, and did nothing. */
+  /**
+   * Handles a rejection from a node that is not the leader or is not ready. That attempt had no
+   * effect.
+   */
   public void turnedDown(Map<String, @Nullable Object> body) {
     Waiting asked = Bodies.number(body, "life") == life ? waiting.get(id(body)) : null;
     if (asked != null) {
@@ -161,7 +169,7 @@ public final class Agent {
     }
   }
 
-  /** The leader has an answer. */
+  /** Handles the leader's response, and passes it to the client. */
   public void told(Map<String, @Nullable Object> body) {
     Waiting asked = Bodies.number(body, "life") == life ? waiting.remove(id(body)) : null;
     if (asked != null) {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Applies what is committed to the state machine, and takes snapshots of that. */
+/** Applies committed log entries to the state machine, and takes snapshots of it. */
 public final class Applier {
 
-  /** Told what an entry came to. */
+  /** Receives the result of each applied entry. */
   @FunctionalInterface
   public interface Listener {
     void applied(long index, Map<String, @Nullable Object> answer);
@@ -21,9 +21,9 @@ public final class Applier {
   private long commit;
 
   /**
-   * The state of the last snapshot; what was committed since then is learned anew.
+   * Creates an applier that starts from the log's snapshot. Later commits are learned again.
    *
-   * @param snapshotAfter how many entries are kept, at least, when a snapshot replaces the others
+   * @param snapshotAfter the minimum number of entries to keep when a snapshot replaces the others
    */
   public Applier(ReplicatedLog log, int snapshotAfter) {
     this.log = log;
@@ -34,23 +34,23 @@ public final class Applier {
     }
   }
 
-  /** Who is told from now on. */
+  /** Sets the listener, replacing any previous one. */
   public void listener(Listener newListener) {
     listener = newListener;
   }
 
-  /** The last entry that is known to be committed; it is applied, too. */
+  /** Returns the commit index. All entries up to it have also been applied. */
   public long commit() {
     return commit;
   }
 
-  /** Takes up the snapshot that the log has now. */
+  /** Resets the state machine to the log's current snapshot. */
   void restart() {
     machine = new StateMachine(Bodies.records(log.snapshot(), "items"));
     commit = Bodies.number(log.snapshot(), "last");
   }
 
-  /** All entries up to this one are committed. */
+  /** Commits and applies all entries up to the given index. */
   public void commitTo(long index) {
     while (commit < index) {
       commit++;
@@ -64,7 +64,10 @@ public final class Applier {
     return command == null ? Map.of() : machine.apply(Command.of(command));
   }
 
-  /** A large state is saved less often, so that an entry's share of the work stays the same. */
+  /**
+   * Takes a snapshot if the log is long. A large state is saved less often, so that the cost per
+   * entry is constant.
+   */
   private void compactIfLong() {
     int kept = Math.max(snapshotAfter, machine.size());
     if (commit - log.first() >= 2L * kept) {
@@ -72,7 +75,7 @@ public final class Applier {
     }
   }
 
-  /** Answers a read from the state as it is here. */
+  /** Serves a read from the local state machine. */
   public Map<String, @Nullable Object> read(Map<String, @Nullable Object> request) {
     return machine.read(request);
   }

@@ -5,27 +5,28 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request on its way through a log, which may hold it several times.
+ * A client request in a replicated log. After retries, the log may contain the same command several
+ * times.
  *
- * @param session whose it is: a node's name, or what a client was given by {@link Sessions#open}
- * @param life the number that the node drew for its life; 0 for a client
- * @param serial its number in the session
- * @param done the least number of the session whose answer is still waited for
- * @param request what is asked for
+ * @param session the session: a node's name, or the ID that {@link Sessions#open} gave to a client
+ * @param life the random ID of the node's incarnation, or 0 for a client's session
+ * @param serial the sequence number within the session
+ * @param done the lowest sequence number in the session whose response is still awaited
+ * @param request the operation to execute
  */
 public record Command(
     String session, long life, long serial, long done, Map<String, @Nullable Object> request) {
 
-  /** As it travels and is stored. */
+  /** Returns this command in the form in which it is sent and stored. */
   public Map<String, @Nullable Object> body() {
     return Bodies.of(
         "session", session, "life", life, "serial", serial, "done", done, "request", request);
   }
 
   /**
-   * The command of a body.
+   * Parses a command from a message body.
    *
-   * @throws dev.ordeal.systems.port.MalformedBodyException if it is none
+   * @throws dev.ordeal.systems.port.MalformedBodyException if the body is not a command
    */
   public static Command of(Map<String, @Nullable Object> body) {
     return new Command(

@@ -12,24 +12,24 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log of numbered entries on a node's storage. It grows at its end; its tail can be cut off, and
- * its head replaced by a snapshot of what it came to.
+ * A log of numbered entries in a node's storage. Entries are appended at the end, the tail can be
+ * truncated, and the head can be replaced by a snapshot.
  *
- * <p>Everything is durable once {@link WriteAhead#whenDurable} says so, and all that was appended
- * meanwhile is synced at once. A crash before that may undo it in part, but what is found then is
- * always a log that there was: entries without a gap, in their order, none of them cut off.
+ * <p>Changes are durable once {@link WriteAhead#whenDurable} runs its callback, and all appends
+ * since the last sync share one sync. An earlier crash may undo some changes, but always leaves a
+ * log that once existed: its entries are in order, without gaps, and include no truncated ones.
  *
- * <p>The storage has records that can be replaced and not removed. So an entry lies in a slot that
- * is used again when its entry is durably gone, and names the slot of the next one. What a crash
- * left in a slot is told from the entry that belongs there by its number and by the run in which
- * its predecessor was written: each start and each cut begins another run.
+ * <p>Storage records can be replaced but not deleted. Each entry therefore occupies a slot, which
+ * is reused once the entry's removal is durable, and points to the slot of the next entry. Stale
+ * contents that a crash left in a slot are recognised by their index and by the ID of the run in
+ * which their predecessor was written. Each start and each truncation begins a new run.
  */
 public final class DurableLog {
   private static final String INDEX = "index";
   private static final String NEXT = "next";
   private static final String AFTER = "after";
 
-  /** So large that two runs hardly ever get the same number. */
+  /** The range of random run IDs, large enough to make collisions negligible. */
   private static final long RUNS = 1L << 52;
 
   private final WriteAhead storage;
@@ -46,15 +46,15 @@ public final class DurableLog {
   /** The run of the entry before the first. */
   private long before;
 
-  /** Where the next entry will lie. */
+  /** The slot for the next entry. */
   private long next;
 
   private record Placed(long slot, long run, Map<String, @Nullable Object> entry) {}
 
   /**
-   * The log as the storage has it, empty at first.
+   * Opens the log in the given storage. A new log is empty.
    *
-   * @param name that of its records, for other things may be in the same storage
+   * @param name the key prefix of the log's records, so that other data can share the storage
    */
   public DurableLog(WriteAhead storage, String name, RandomGenerator random) {
     this.storage = storage;
@@ -106,30 +106,30 @@ public final class DurableLog {
     return entries.isEmpty() ? before : entries.get(entries.size() - 1).run;
   }
 
-  /** The number of the first entry that is kept, or will be. */
+  /** Returns the index of the first retained entry, or of the next entry if the log is empty. */
   public long first() {
     return first;
   }
 
-  /** The number of the last entry; one less than {@link #first} if there is none. */
+  /** Returns the index of the last entry, or one less than {@link #first} if the log is empty. */
   public long last() {
     return first + entries.size() - 1;
   }
 
   /**
-   * One entry.
+   * Returns the entry at an index.
    *
-   * @param index from {@link #first} to {@link #last}
+   * @param index from {@link #first} to {@link #last}, inclusive
    */
   public Map<String, @Nullable Object> get(long index) {
     return entries.get(Math.toIntExact(index - first)).entry;
   }
 
   /**
-   * Some entries in their order.
+   * Returns consecutive entries.
    *
-   * @param index the first of them
-   * @param most how many they are, if there are so many
+   * @param index the index of the first entry
+   * @param most the maximum number of entries
    */
   List<Map<String, @Nullable Object>> from(long index, int most) {
     int begin = Math.toIntExact(index - first);
@@ -137,12 +137,12 @@ public final class DurableLog {
     return entries.subList(begin, end).stream().map(Placed::entry).toList();
   }
 
-  /** What was said when the head was last cut off; empty if it never was. */
+  /** Returns the latest snapshot, or an empty map if there is none. */
   public Map<String, @Nullable Object> snapshot() {
     return snapshot;
   }
 
-  /** Adds an entry, which gets the next number. */
+  /** Appends an entry at the next index. */
   public void append(Map<String, @Nullable Object> entry) {
     long slot = next;
     next = takeSlot();
@@ -157,10 +157,18 @@ public final class DurableLog {
     return freed == null ? slots++ : freed;
   }
 
-  /** Cuts off the tail, from this entry on. */
+  /**
+   * Removes the entry at the given index and all later entries.
+   *
+   * @throws IllegalArgumentException if {@code from} is less than {@link #first}
+   */
   public void truncate(long from) {
     if (from < first) {
-      throw new IllegalArgumentException("entry " + from + " is in the snapshot: " + first);
+      throw new IllegalArgumentException(
+          "from must be at least "
+              + first
+              + " (earlier entries are in the snapshot), but was "
+              + from);
     }
     if (from > last()) {
       return;
@@ -177,14 +185,18 @@ public final class DurableLog {
   }
 
   /**
-   * Cuts off the head, and keeps in its place what it came to. Entries that the snapshot covers may
-   * stay, for those who lag behind a little.
+   * Replaces the head of the log with a snapshot. Entries that the snapshot covers may be retained
+   * for nodes that lag slightly.
    *
-   * @param from the first entry to keep; one more than {@link #last} if none
+   * @param from the index of the first entry to retain, or one more than {@link #last} to retain
+   *     none
+   * @throws IllegalArgumentException if {@code from} is less than {@link #first} or greater than
+   *     {@code last() + 1}
    */
   public void compact(long from, Map<String, @Nullable Object> snapshot) {
     if (from < first || from > last() + 1) {
-      throw new IllegalArgumentException(from + " is not from " + first + " to " + (last() + 1));
+      throw new IllegalArgumentException(
+          "from must be between " + first + " and " + (last() + 1) + ", but was " + from);
     }
     List<Placed> head = entries.subList(0, Math.toIntExact(from - first));
     var freed = new ArrayList<Long>();
@@ -196,7 +208,10 @@ public final class DurableLog {
     freeOnceDurable(freed);
   }
 
-  /** Begins anew with a snapshot from elsewhere, and without any entry. */
+  /**
+   * Discards all entries and installs a snapshot from another node. The next entry gets the index
+   * {@code from}.
+   */
   public void restart(long from, Map<String, @Nullable Object> snapshot) {
     var freed = new ArrayList<Long>();
     entries.forEach(placed -> freed.add(placed.slot));
@@ -214,7 +229,10 @@ public final class DurableLog {
         name, Bodies.of(INDEX, first, AFTER, before, NEXT, firstSlot, "snapshot", snapshot));
   }
 
-  /** Until then, a crash may bring back what lies there. */
+  /**
+   * Frees slots only once their removal is durable, because until then a crash may restore their
+   * entries.
+   */
   private void freeOnceDurable(List<Long> freed) {
     storage.whenDurable(() -> free.addAll(freed));
   }

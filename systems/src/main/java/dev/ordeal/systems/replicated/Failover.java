@@ -4,35 +4,35 @@ import dev.ordeal.systems.port.Host;
 import java.time.Duration;
 
 /**
- * How long clients are without a leader, in the parts that articles add up: until its silence is
- * noticed, until another node is chosen, and until that one has caught up. The node that takes over
- * tells them as phases: {@code failover-detect}, {@code failover-elect}, {@code failover-catch-up}.
+ * Measures a failover in three phases: detecting that the leader is silent, electing a new leader,
+ * and the new leader's catch-up. The node that takes over logs them as {@code failover-detect},
+ * {@code failover-elect} and {@code failover-catch-up}.
  */
 public final class Failover {
   private final Host host;
   private long since;
 
-  /** Of one node; it tells nothing until it suspects somebody. */
+  /** Creates the failover timer of one node. It logs nothing until the node suspects the leader. */
   public Failover(Host host) {
     this.host = host;
   }
 
   /**
-   * This node tries to take over.
+   * Ends the detection phase, when this node starts to take over.
    *
-   * @param lastHeard when it last heard of a leader
+   * @param lastHeard when it last received a message from a leader, by {@link Host#now}
    */
   public void suspects(long lastHeard) {
     since = lastHeard;
     tell("failover-detect");
   }
 
-  /** It is chosen. */
+  /** Ends the election phase, when this node has been elected. */
   public void isChosen() {
     tell("failover-elect");
   }
 
-  /** It serves clients. */
+  /** Ends the catch-up phase, when this node starts to serve clients. */
   public void serves() {
     tell("failover-catch-up");
   }

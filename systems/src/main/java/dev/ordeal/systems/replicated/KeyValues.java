@@ -11,14 +11,14 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Values by key, in memory: what a request makes of them, and how it is answered. */
+/** An in-memory key-value map that executes client requests and builds their responses. */
 public final class KeyValues {
   private final TreeMap<String, Object> values = new TreeMap<>();
 
   /**
-   * What a client asks for, without what does not matter.
+   * Validates a client request and returns it without irrelevant fields.
    *
-   * @throws MalformedBodyException if a field is missing or of a wrong type
+   * @throws MalformedBodyException if a field is missing or has the wrong type
    */
   public static Map<String, @Nullable Object> request(Map<String, @Nullable Object> body) {
     KeyFields.key(body);
@@ -42,20 +42,23 @@ public final class KeyValues {
   }
 
   /**
-   * Serves {@code read}, {@code write}, {@code cas} or {@code add}.
+   * Executes a {@code read}, {@code write}, {@code cas} or {@code add} request, and returns the
+   * response.
    *
-   * @throws MalformedBodyException if a field is missing or of a wrong type, or it asks for
-   *     something else; then nothing has changed
+   * @throws MalformedBodyException if a field is missing or has the wrong type, or the request type
+   *     is unknown; nothing is changed in that case
    */
   public Map<String, @Nullable Object> execute(Map<String, @Nullable Object> request) {
     return execute(request, values::get, values::put);
   }
 
   /**
-   * The same with values that lie elsewhere.
+   * Executes a {@code read}, {@code write}, {@code cas} or {@code add} request against values that
+   * are stored elsewhere, and returns the response.
    *
-   * @param get finds the value of a key, or null
-   * @param put replaces it
+   * @param get returns the value of a key, or null
+   * @param put replaces the value of a key
+   * @throws MalformedBodyException if the request is invalid
    */
   public static Map<String, @Nullable Object> execute(
       Map<String, @Nullable Object> request,
@@ -73,43 +76,43 @@ public final class KeyValues {
         Object to = KeyFields.value(request, "to");
         Object value = get.apply(key);
         if (value == null) {
-          return ErrorCode.KEY_DOES_NOT_EXIST.body("the key " + key + " holds nothing");
+          return ErrorCode.KEY_DOES_NOT_EXIST.body("the key " + key + " has no value");
         }
         if (!value.equals(from)) {
-          return ErrorCode.PRECONDITION_FAILED.body("the key " + key + " holds something else");
+          return ErrorCode.PRECONDITION_FAILED.body("the key " + key + " has a different value");
         }
         put.accept(key, to);
       }
       case "add" -> {
         return add(request, get.apply(key), sum -> put.accept(key, sum));
       }
-      default -> throw new MalformedBodyException("a store knows read, write, cas and add");
+      default -> throw new MalformedBodyException("a store supports read, write, cas and add");
     }
     return Bodies.of("type", type + "_ok", "key", request.get("key"));
   }
 
-  /** What holds nothing counts as 0. */
+  /** Executes an {@code add}. A key without a value counts as 0. */
   private static Map<String, @Nullable Object> add(
       Map<String, @Nullable Object> request, @Nullable Object value, LongConsumer put) {
     if (value != null && !(value instanceof Long)) {
-      return ErrorCode.PRECONDITION_FAILED.body("the key holds no integer");
+      return ErrorCode.PRECONDITION_FAILED.body("the value of the key is not an integer");
     }
     long sum = (value instanceof Long count ? count : 0) + Bodies.number(request, "amount");
     put.accept(sum);
     return Bodies.of("type", "add_ok", "key", request.get("key"), "value", sum);
   }
 
-  /** The request that writes a value. */
+  /** Returns a request that writes a value. */
   static Map<String, @Nullable Object> write(String key, Object value) {
     return Bodies.of("type", "write", "key", key, "value", value);
   }
 
-  /** How many keys hold something. */
+  /** Returns the number of keys that have a value. */
   public int size() {
     return values.size();
   }
 
-  /** All values by key, in the order of the keys' texts. */
+  /** Returns all values, sorted by key as a string. */
   Map<String, Object> all() {
     return values;
   }

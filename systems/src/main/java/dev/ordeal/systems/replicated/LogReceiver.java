@@ -7,22 +7,24 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a node does with what its leader sends: entries and snapshots. */
+/**
+ * The follower side of log replication, which handles the entries and snapshots that the leader
+ * sends.
+ */
 public final class LogReceiver {
   private final ReplicatedLog log;
   private final Applier applier;
   private final BiConsumer<String, Map<String, @Nullable Object>> answer;
 
-  /** What has arrived of a snapshot, and which one it is. */
+  /** The chunks received so far of a snapshot, and the metadata that identifies it. */
   private final List<Map<String, @Nullable Object>> items = new ArrayList<>();
 
   private Map<String, @Nullable Object> receiving = Map.of();
 
   /**
-   * The receiver of a node.
+   * Creates the receiver of a node.
    *
-   * @param answer sends an answer, once all that was written before is durable: the leader relies
-   *     on it
+   * @param answer sends a response to the leader; it must wait until all earlier writes are durable
    */
   public LogReceiver(
       ReplicatedLog log,
@@ -34,8 +36,8 @@ public final class LogReceiver {
   }
 
   /**
-   * Entries that follow one that this node must have, too. What is committed is the same in every
-   * log, so nobody looks at it again.
+   * Handles an AppendEntries request, which is accepted only if this log contains the preceding
+   * entry. Committed entries are identical in all logs, so they are not compared again.
    */
   public void append(String leader, Map<String, @Nullable Object> body) {
     long after = Bodies.number(body, "after");
@@ -55,12 +57,15 @@ public final class LogReceiver {
     told(leader, body, true, match);
   }
 
-  /** A guess, so that the leader need not try each entry. */
+  /**
+   * Estimates the last index at which both logs agree, so that the leader need not step back one
+   * entry at a time.
+   */
   private long lastCommon(long after) {
     return after > log.last() ? log.last() : log.beginningOfTerm(after) - 1;
   }
 
-  /** A part of a snapshot, which is taken up once it is whole. */
+  /** Handles a snapshot chunk, and installs the snapshot once it is complete. */
   public void install(String leader, Map<String, @Nullable Object> body) {
     Map<String, @Nullable Object> about = Bodies.fields(body, "about");
     long last = Bodies.number(about, "last");
@@ -99,9 +104,10 @@ public final class LogReceiver {
   }
 
   /**
-   * Answers the leader.
+   * Responds to the leader.
    *
-   * @param match the last entry that is the same here; if not ok, the last that may be
+   * @param match the last index that matches the leader's log or, if {@code ok} is false, that may
+   *     match
    */
   private void told(String leader, Map<String, @Nullable Object> body, boolean ok, long match) {
     answer.accept(

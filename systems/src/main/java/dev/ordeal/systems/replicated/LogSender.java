@@ -12,19 +12,18 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a leader's log to all other nodes, and knows how far each is; what that means for an entry
- * is for the protocol to say.
+ * The leader side of log replication. It sends the log to all other nodes and tracks their
+ * progress. The protocol that uses it decides when an entry is committed.
  *
- * <p>What is appended in one pass of the event loop is written, synced and sent together, and the
- * next entries are sent before the last were acknowledged (Ongaro 2014, section 10.2). A message
- * that was lost is noticed by the next one, which follows on it. All messages of one pass are a
- * round.
+ * <p>Entries appended in one pass of the event loop are written, synced and sent as a batch, and
+ * batches are pipelined (Ongaro 2014, section 10.2). A follower detects a lost message when the
+ * next one does not fit its log. The messages of one pass form a round.
  *
- * <p>Whoever refuses entries gets none, but is asked for earlier and earlier ones, until both logs
- * are the same up to there (section 10.2.1): each wrong guess would cost the rest of the log.
+ * <p>A follower that rejects entries is probed with empty messages at decreasing indexes until the
+ * logs match (section 10.2.1). Otherwise each wrong guess would resend the rest of the log.
  */
 public final class LogSender {
-  /** How many entries may be on their way to a node. */
+  /** The maximum number of entries in flight to one node. */
   private static final int WINDOW = 4_096;
 
   private final Host host;
@@ -37,7 +36,7 @@ public final class LogSender {
 
   private long round;
 
-  /** The last entry that is durable here. */
+  /** The index of the last entry that is durable on this node. */
   private long durable;
 
   private boolean flushing;
@@ -45,10 +44,10 @@ public final class LogSender {
   private boolean over;
 
   /**
-   * The sender of a node that begins to lead.
+   * Creates the sender for a node that has just become the leader.
    *
    * @param send sends a message to another node
-   * @param progressed told whenever a node has got further or was heard
+   * @param progressed called whenever a node has made progress or responded
    */
   public LogSender(
       Host host,
@@ -70,19 +69,19 @@ public final class LogSender {
     }
   }
 
-  /** This node leads no more. */
+  /** Stops sending, because this node is no longer the leader. */
   public void end() {
     over = true;
   }
 
-  /** Adds an entry to the log, to be sent soon. */
+  /** Appends an entry to the log, schedules its replication, and returns its index. */
   public long append(Map<String, @Nullable Object> entry) {
     long index = log.append(new WrittenOnce(entry));
     flushLater();
     return index;
   }
 
-  /** Will soon send a message to everybody, and gives its round. */
+  /** Schedules a message to all other nodes, and returns the number of its round. */
   public long ping() {
     toAll = true;
     flushLater();
@@ -113,7 +112,7 @@ public final class LogSender {
     }
   }
 
-  /** Sends to everybody what it lacks, or at least that this node leads. */
+  /** Sends each node the entries that it lacks, or else an empty heartbeat. */
   public void heartbeat() {
     broadcast(true);
   }
@@ -164,7 +163,9 @@ public final class LogSender {
     send.accept(node, Bodies.with(progress.part(log.snapshot()), "round", round));
   }
 
-  /** A node has taken entries or a whole snapshot, or refused entries. */
+  /**
+   * Handles a node's response that it accepted entries or a complete snapshot, or rejected entries.
+   */
   public void appended(String node, Map<String, @Nullable Object> answer) {
     Progress progress = heard(node, answer);
     long match = Bodies.number(answer, "match");
@@ -172,7 +173,7 @@ public final class LogSender {
     boolean refused = !Boolean.TRUE.equals(answer.get("ok"));
     if (refused) {
       refused = progress.refused(match, answered, round);
-      // What is sent now may be refused, too, and that will be news.
+      // Start a new round, so that a rejection of the next message is not taken as stale.
       round++;
     } else {
       progress.installed();
@@ -182,7 +183,7 @@ public final class LogSender {
     progressed.run();
   }
 
-  /** A node has taken a part of a snapshot. */
+  /** Handles a node's acknowledgement of a snapshot chunk. */
   public void received(String node, Map<String, @Nullable Object> answer) {
     Progress progress = heard(node, answer);
     if (progress.received(Bodies.number(answer, "last"), Bodies.number(answer, "offset"))) {
@@ -200,7 +201,7 @@ public final class LogSender {
   private Progress other(String node) {
     Progress progress = others.get(node);
     if (progress == null) {
-      throw new IllegalArgumentException("no other node is called " + node);
+      throw new IllegalArgumentException("unknown peer " + node);
     }
     return progress;
   }
@@ -209,22 +210,25 @@ public final class LogSender {
     return node.equals(host.name());
   }
 
-  /** The last entry that a node has for sure, on its disk. */
+  /** Returns the index of the last entry known to be durable on a node. */
   public long match(String node) {
     return isSelf(node) ? durable : other(node).match;
   }
 
-  /** The last round that a node has answered. */
+  /** Returns the last round that a node has responded to. */
   public long answered(String node) {
     return isSelf(node) ? round : other(node).answered;
   }
 
-  /** When a node was last heard. */
+  /** Returns when a node last responded, by {@link Host#now}. */
   public long heardAt(String node) {
     return isSelf(node) ? host.now() : other(node).heardAt;
   }
 
-  /** From now on, only what a node says anew counts: it may have lost its disk. */
+  /**
+   * Forgets a node's progress and counts only its future responses, because it may have lost its
+   * disk.
+   */
   public void distrust(String node) {
     if (!isSelf(node)) {
       other(node).distrust(round);

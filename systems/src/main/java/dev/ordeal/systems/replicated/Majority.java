@@ -5,28 +5,25 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Set;
 
-/** More than half of a group: any two majorities of it have a node in common. */
+/** Static methods for majority quorums. Any two majorities of a group have a node in common. */
 public final class Majority {
 
   private Majority() {}
 
-  /** Whether these nodes have a majority of the group among them. */
+  /** Returns whether the given nodes include a majority of the group. */
   public static boolean isIn(Set<String> nodes, Collection<String> group) {
     return group.stream().filter(nodes::contains).count() > group.size() / 2;
   }
 
-  /**
-   * Tells with how many votes of a group something is decided here, as the figure {@code votes} of
-   * the run.
-   */
+  /** Logs the number of votes with which a decision was made, as the run's {@code votes} metric. */
   public static void tell(Host host, long votes, Collection<String> group) {
     host.figure("votes", votes, group.size() + " nodes");
   }
 
   /**
-   * The greatest number that a majority has reached.
+   * Returns the greatest value that a majority of the nodes has reached.
    *
-   * @param reached how far each node of the group is
+   * @param reached the progress of each node in the group
    */
   public static long reachedBy(long... reached) {
     long[] sorted = reached.clone();

@@ -5,44 +5,44 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Who counts, by the entry that says so: a node uses the latest that is in its log, committed or
- * not (Ongaro 2014, section 4.1).
+ * The cluster's membership configurations, by the log index that introduced each. A node uses the
+ * latest configuration in its log, whether or not it is committed (Ongaro 2014, section 4.1).
  */
 public final class Members {
   private final TreeMap<Long, List<String>> byEntry = new TreeMap<>();
 
-  /** Those of a log that says nothing about them. */
+  /** Creates the membership of a log that contains no configuration entry. */
   public Members(List<String> initial) {
     byEntry.put(0L, initial);
   }
 
-  /** An entry, or a snapshot up to it, says who the members are. */
+  /** Records the configuration of a log entry, or of a snapshot that ends at that entry. */
   void set(long entry, List<String> members) {
     byEntry.put(entry, members);
   }
 
-  /** A snapshot takes the place of all entries. */
+  /** Replaces all configurations with that of a snapshot. */
   void restart(long entry, List<String> members) {
     byEntry.clear();
     byEntry.put(entry, members);
   }
 
-  /** Entries from this one on are gone. */
+  /** Removes the configurations at or after the given index. */
   void truncate(long from) {
     byEntry.tailMap(from).clear();
   }
 
-  /** Those that count now. */
+  /** Returns the current members. */
   public List<String> current() {
     return byEntry.lastEntry().getValue();
   }
 
-  /** The entry that says so. */
+  /** Returns the log index of the current configuration, or 0 for the initial one. */
   public long version() {
     return byEntry.lastKey();
   }
 
-  /** Those of the last entry up to this one, with that entry. */
+  /** Returns the latest configuration at or before the given index, together with its own index. */
   public Map.Entry<Long, List<String>> upTo(long entry) {
     Map.Entry<Long, List<String>> known = byEntry.floorEntry(entry);
     return known == null ? byEntry.firstEntry() : known;

@@ -5,29 +5,29 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How far another node is, as its leader knows. */
+/** The leader's view of one follower's replication progress. */
 final class Progress {
-  /** The next entry to send; those before are on their way, or there. */
+  /** The index of the next entry to send. Earlier entries are in flight or have arrived. */
   long next;
 
-  /** The last entry that is known to be the same there. */
+  /** The last index at which the follower's log is known to match the leader's. */
   long match;
 
-  /** The last round of messages that it has answered. */
+  /** The last round of messages that the follower has responded to. */
   long answered;
 
   long heardAt;
 
-  /** What it refused in rounds up to this one is mended already. */
+  /** Rejections from rounds up to this one have already been handled. */
   private long mended;
 
-  /** Where its log and the leader's part is not known yet, so entries may well be refused. */
+  /** Whether the leader is still searching for the index at which the two logs diverge. */
   private boolean probing;
 
-  /** Only what it says in later rounds tells what it has on its disk. */
+  /** Only responses to rounds after this one count as evidence of what the follower has stored. */
   private long trustedAfter;
 
-  /** What is being sent of a snapshot. */
+  /** The snapshot that is being sent, if any. */
   private Map<String, @Nullable Object> snapshot = Map.of();
 
   private int offset;
@@ -42,7 +42,7 @@ final class Progress {
     heardAt = now;
   }
 
-  /** It has the leader's entries up to this one. */
+  /** Records that the follower has the leader's entries up to the given index. */
   void matched(long last, long round) {
     probing &= round <= mended;
     if (round > trustedAfter) {
@@ -52,9 +52,10 @@ final class Progress {
   }
 
   /**
-   * It lacks what went before the entries of a round: back to the last that it may have.
+   * Records that the follower rejected a round's entries, and steps back to the last index that may
+   * match.
    *
-   * @return whether that is news
+   * @return false if the rejection is stale
    */
   boolean refused(long last, long round, long currentRound) {
     boolean news = round > mended;
@@ -66,18 +67,21 @@ final class Progress {
     return news;
   }
 
-  /** Whether it takes more entries: so many may be on their way, and none to a log that differs. */
+  /**
+   * Returns whether more entries may be sent: the window is not full, and the logs are not known to
+   * differ.
+   */
   boolean takes(int window) {
     return !probing && next - match <= window;
   }
 
-  /** It may have lost its disk since it said what it has. */
+  /** Forgets the follower's progress, because it may have lost its disk. */
   void distrust(long currentRound) {
     trustedAfter = currentRound;
     match = 0;
   }
 
-  /** The next part of the leader's snapshot: as many items as fit into a message. */
+  /** Returns the next chunk of the leader's snapshot, with as many items as fit into a message. */
   Map<String, @Nullable Object> part(Map<String, @Nullable Object> latest) {
     if (snapshot.isEmpty()) {
       snapshot = latest;
@@ -110,7 +114,10 @@ final class Progress {
         snapshot.get("members"));
   }
 
-  /** It has received so many items of a snapshot; whether that is news. */
+  /**
+   * Records how many snapshot items the follower has received, and returns whether that number
+   * changed.
+   */
   boolean received(long last, long items) {
     boolean news = Long.valueOf(last).equals(snapshot.get("last")) && items != offset;
     if (news) {
@@ -119,7 +126,7 @@ final class Progress {
     return news;
   }
 
-  /** No snapshot is on its way any more. */
+  /** Records that no snapshot is being sent any more. */
   void installed() {
     snapshot = Map.of();
   }

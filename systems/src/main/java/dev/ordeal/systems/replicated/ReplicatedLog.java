@@ -8,16 +8,18 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's copy of a log that a leader writes. Each leader has a term of its own, a number that
- * grows, and each entry says in which it was made. So two copies that have the same term at one
- * place are the same up to there (Ongaro and Ousterhout 2014, section 5.3, log matching).
+ * One node's copy of a log that a leader writes. Each leader has its own term, terms increase, and
+ * each entry records the term in which it was created. Two copies with the same term at an index
+ * are therefore identical up to that index (the log matching property, Ongaro and Ousterhout 2014,
+ * section 5.3).
  *
- * <p>An entry is {@code {term}}, and {@code command} or {@code members} with it. A snapshot is
- * {@code {last, term, version, members, items}}: the last entry that it covers, the one that names
- * the members, and the state in small pieces.
+ * <p>An entry has a {@code term}, and optionally a {@code command} or {@code members}. A snapshot
+ * is {@code {last, term, version, members, items}}: the index and term of the last entry that it
+ * covers, the index and contents of the membership configuration, and the state as a list of small
+ * items.
  */
 public final class ReplicatedLog {
-  /** How many entries a message holds at most. */
+  /** The maximum number of entries in one message. */
   private static final int BATCH = 512;
 
   private final DurableLog entries;
@@ -25,7 +27,7 @@ public final class ReplicatedLog {
   private long snapshotLast;
   private long snapshotTerm;
 
-  /** The copy that the storage has, empty at first. */
+  /** Opens the log in the given storage. A new log is empty. */
   public ReplicatedLog(WriteAhead storage, RandomGenerator random, Members members) {
     this.entries = new DurableLog(storage, "log", random);
     this.members = members;
@@ -49,47 +51,50 @@ public final class ReplicatedLog {
     }
   }
 
-  /** Who the members are, as far as entries say. */
+  /** Returns the membership configurations that the log contains. */
   public Members members() {
     return members;
   }
 
-  /** The last entry; 0 if there was never one. */
+  /** Returns the index of the last entry, or 0 if there has never been one. */
   public long last() {
     return entries.last();
   }
 
-  /** The term of the last entry. */
+  /** Returns the term of the last entry. */
   public long lastTerm() {
     return termOf(last());
   }
 
-  /** The first entry that is still there. */
+  /** Returns the index of the first retained entry. */
   public long first() {
     return entries.first();
   }
 
-  /** Whether the term of this entry is known: it is there, or the last of the snapshot. */
+  /**
+   * Returns whether the term at an index is known: the entry is retained, or is the last one of the
+   * snapshot.
+   */
   public boolean knows(long index) {
     return index == snapshotLast || (entries.first() <= index && index <= last());
   }
 
-  /** The term of an entry that it knows; 0 before the first. */
+  /** Returns the term at an index for which {@link #knows} is true. The term at index 0 is 0. */
   public long termOf(long index) {
     return index == snapshotLast ? snapshotTerm : Bodies.number(entries.get(index), "term");
   }
 
-  /** One entry, from {@link #first} to {@link #last}. */
+  /** Returns the entry at an index from {@link #first} to {@link #last}, inclusive. */
   public Map<String, @Nullable Object> get(long index) {
     return entries.get(index);
   }
 
-  /** Some entries from this one on, as many as fit into a message. */
+  /** Returns as many entries from the given index as fit into one message. */
   List<Map<String, @Nullable Object>> batch(long from) {
     return Weight.fitting(entries.from(from, BATCH));
   }
 
-  /** Adds an entry, and gives its number. */
+  /** Appends an entry and returns its index. */
   long append(Map<String, @Nullable Object> entry) {
     entries.append(entry);
     noteMembers(last(), entry);
@@ -97,8 +102,8 @@ public final class ReplicatedLog {
   }
 
   /**
-   * Adds what a leader has after an entry that both know. What conflicts with it is cut off, and
-   * all that follows; what is there already stays (paper, section 5.3).
+   * Merges the leader's entries that follow a matching index. A conflicting entry and all later
+   * ones are truncated, and matching entries are kept (Raft paper, section 5.3).
    */
   void merge(long after, List<Map<String, @Nullable Object>> sent) {
     long index = after;
@@ -114,12 +119,12 @@ public final class ReplicatedLog {
     }
   }
 
-  /** The first entry of the term that this one is of, as far as entries are there. */
+  /** Returns the first retained index that has the same term as the given index. */
   long beginningOfTerm(long index) {
     long term = termOf(index);
     long begin = Math.min(first(), index);
     long end = index;
-    // Terms never fall along a log.
+    // Binary search works because terms never decrease along a log.
     while (begin < end) {
       long middle = (begin + end) >>> 1;
       if (termOf(middle) < term) {
@@ -131,17 +136,17 @@ public final class ReplicatedLog {
     return end;
   }
 
-  /** The last snapshot; empty if there is none. */
+  /** Returns the latest snapshot, or an empty map if there is none. */
   public Map<String, @Nullable Object> snapshot() {
     return entries.snapshot();
   }
 
   /**
-   * Puts a snapshot in the place of the entries that it covers, but for the latest of them, which
-   * spares those who lag behind a little the whole state.
+   * Replaces entries with a snapshot. The most recent ones are retained, so that a node that lags
+   * slightly does not need the whole state.
    *
-   * @param last the last entry that it covers
-   * @param kept how many of those stay
+   * @param last the index of the last entry that the snapshot covers
+   * @param kept the number of covered entries to retain
    */
   void compact(long last, int kept, List<Map<String, @Nullable Object>> items) {
     long term = termOf(last);
@@ -163,7 +168,7 @@ public final class ReplicatedLog {
     snapshotTerm = term;
   }
 
-  /** Puts a leader's snapshot in the place of all that is there. */
+  /** Replaces the whole log with a snapshot from the leader. */
   void restart(Map<String, @Nullable Object> snapshot) {
     entries.restart(Bodies.number(snapshot, "last") + 1, snapshot);
     noteSnapshot(snapshot);

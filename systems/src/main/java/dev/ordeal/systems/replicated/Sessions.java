@@ -12,19 +12,24 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has each command count once, however often it is in the log: the answer of the first time is kept
- * until whoever asked has it (Ongaro, <a href="https://github.com/ongardie/dissertation">Consensus:
- * Bridging Theory and Practice</a>, 2014, section 6.3). It is a part of the state: all replicas
- * apply the same commands, so they all remember the same.
+ * Client sessions, which make each command execute once even if it is in the log several times. The
+ * first response is cached until the requester has received it (Ongaro, <a
+ * href="https://github.com/ongardie/dissertation">Consensus: Bridging Theory and Practice</a>,
+ * 2014, section 6.3). Sessions are part of the replicated state, so they are the same on all
+ * replicas.
  *
- * <p>A node has one session for each of its lives, and the first command of a life ends the one
- * before; lives are told apart by random numbers, for a node may have lost its disk. A client's
- * must be opened; of these the {@value #CLIENTS} last used are known.
+ * <p>Each incarnation of a node has one session, and its first command closes the previous
+ * incarnation's session. Incarnations have random IDs, because a node may have lost its disk. A
+ * client must open its session explicitly. The {@value #CLIENTS} most recently used client sessions
+ * are kept.
  */
 public final class Sessions {
   private static final int CLIENTS = 1_000;
 
-  /** How many former lives of a node are known, whose commands may still be under way. */
+  /**
+   * The number of earlier incarnations to remember per node, because their commands may still be in
+   * flight.
+   */
   private static final int LIVES = 16;
 
   private final Map<String, Session> nodes = new TreeMap<>();
@@ -41,7 +46,7 @@ public final class Sessions {
       this.ended = ended;
     }
 
-    /** That of the same node's next life. */
+    /** Returns the session of the same node's next incarnation. */
     private Session next(long nextLife) {
       var lives = new ArrayList<>(ended);
       lives.add(life);
@@ -49,7 +54,7 @@ public final class Sessions {
     }
   }
 
-  /** Opens a client's session, and closes the one that has not been used for the longest time. */
+  /** Opens a client session. If there are too many, the least recently used one is closed. */
   public void open(String session) {
     clients.putIfAbsent(session, new Session(0, List.of()));
     if (clients.size() > CLIENTS) {
@@ -60,17 +65,17 @@ public final class Sessions {
   }
 
   /**
-   * The answer to a command, which is executed only if it was not before. It is an error that
-   * leaves open what happened if the session is closed, or the answer was not waited for any more.
+   * Executes a command unless it was executed before, and returns its response. The response is an
+   * indeterminate error if the session is closed or the cached response has been discarded.
    */
   public Map<String, @Nullable Object> execute(
       Command command, Function<Command, Map<String, @Nullable Object>> execution) {
     Session session = session(command);
     if (session == null || command.serial() < session.done) {
       return ErrorCode.TIMEOUT.body(
-          "it is not known any more what became of command "
+          "the outcome is no longer known for command "
               + command.serial()
-              + " of the session "
+              + " of session "
               + command.session());
     }
     session.done = Math.max(session.done, command.done());
@@ -100,7 +105,7 @@ public final class Sessions {
     return fresh;
   }
 
-  /** All of it as plain data, an item for each session. */
+  /** Returns all sessions as plain data, one item per session. */
   List<Map<String, @Nullable Object>> save() {
     var saved = new ArrayList<Map<String, @Nullable Object>>();
     nodes.forEach((name, session) -> saved.add(save(name, session)));
@@ -124,7 +129,7 @@ public final class Sessions {
         List.copyOf(session.answers.values()));
   }
 
-  /** Adds a session as it was saved. */
+  /** Restores a saved session. */
   void load(Map<String, @Nullable Object> saved) {
     var session = new Session(Bodies.number(saved, "life"), Bodies.numbers(saved, "ended"));
     session.done = Bodies.number(saved, "done");

@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.function.LongConsumer;
 
 /**
- * Notices that nobody was heard to lead for a while: at least for a time, and by chance for up to
- * twice as long, so that those who miss a leader together do not all act at once.
+ * A randomised election timer, which fires when no message has arrived from a leader for a while.
+ * The timeout is between one and two times a minimum, so that the nodes do not all start an
+ * election at once.
  */
 public final class Silence {
   private final Host host;
@@ -16,9 +17,10 @@ public final class Silence {
   private long patience;
 
   /**
-   * Time begins now; {@link #watch} has it noticed.
+   * Creates a timer that counts from now. It does not fire until {@link #watch} has been called.
    *
-   * @param noticed told when a leader was heard last; after that, time begins anew
+   * @param least the minimum timeout
+   * @param noticed called at each timeout with the time of the last reset; the timer then restarts
    */
   public Silence(Host host, Duration least, LongConsumer noticed) {
     this.host = host;
@@ -27,18 +29,18 @@ public final class Silence {
     heard();
   }
 
-  /** A leader was heard, or somebody who may soon lead: time begins anew. */
+  /** Resets the timer, after a message from a leader or a promising candidate. */
   public void heard() {
     heardAt = host.now();
     patience = least + host.random().nextLong(least);
   }
 
-  /** When that was last. */
+  /** Returns the time of the last reset, by {@link Host#now}. */
   public long heardAt() {
     return heardAt;
   }
 
-  /** To be called once; from then on silence is noticed. */
+  /** Starts to watch for timeouts. Call this method once. */
   public void watch() {
     long left = heardAt + patience - host.now();
     if (left <= 0) {

@@ -9,17 +9,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the commands of a log come to: a key-value store, and sessions in which each command counts
- * once. Whoever applies the same commands in the same order has the same state, and answers alike.
+ * The replicated state machine: a key-value store, and the sessions that deduplicate commands. It
+ * is deterministic, so replicas that apply the same commands in the same order have the same state
+ * and responses.
  */
 public final class StateMachine {
-  /** Asks for a client's session. */
+  /** The type of the request that opens a client session. */
   public static final String OPEN = "session";
 
   private final KeyValues values = new KeyValues();
   private final Sessions sessions = new Sessions();
 
-  /** The state after no command, or as it was saved. */
+  /**
+   * Creates a state machine from the items that {@link #save} returned, or an empty one from an
+   * empty list.
+   */
   public StateMachine(List<Map<String, @Nullable Object>> saved) {
     for (Map<String, @Nullable Object> item : saved) {
       if (item.containsKey("key")) {
@@ -30,7 +34,7 @@ public final class StateMachine {
     }
   }
 
-  /** Applies a command, unless it was applied before, and gives its answer. */
+  /** Applies a command unless it was applied before, and returns its response. */
   public Map<String, @Nullable Object> apply(Command command) {
     return sessions.execute(command, this::execute);
   }
@@ -44,12 +48,15 @@ public final class StateMachine {
     return Bodies.of("type", "session_ok", "session", session);
   }
 
-  /** Answers a {@code read}, which needs no command. */
+  /** Serves a {@code read} request, which needs no log entry. */
   public Map<String, @Nullable Object> read(Map<String, @Nullable Object> request) {
     return answer(request);
   }
 
-  /** A malformed request is answered like any other: it must not stop what comes after it. */
+  /**
+   * Executes a request. A malformed one gets an error response, so that it does not block later
+   * commands.
+   */
   private Map<String, @Nullable Object> answer(Map<String, @Nullable Object> request) {
     try {
       return values.execute(request);
@@ -58,12 +65,12 @@ public final class StateMachine {
     }
   }
 
-  /** How many keys hold something. */
+  /** Returns the number of keys that have a value. */
   public int size() {
     return values.size();
   }
 
-  /** The whole state in small pieces: a write for each key, and the sessions. */
+  /** Returns the whole state as a list of small items: one per session, and one write per key. */
   public List<Map<String, @Nullable Object>> save() {
     var saved = new ArrayList<Map<String, @Nullable Object>>(sessions.save());
     values.all().forEach((key, value) -> saved.add(KeyValues.write(key, value)));

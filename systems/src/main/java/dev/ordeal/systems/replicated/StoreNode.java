@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a replicated key-value store, whatever protocol orders the commands: it takes the
- * requests of any client, and has the leader serve them.
+ * The base class of the nodes of a replicated key-value store, independent of the replication
+ * protocol. It accepts requests from any client and forwards them to the leader.
  */
 public abstract class StoreNode extends ServiceNode implements Agent.Leadership {
   private final Agent.Patience patience;
@@ -18,21 +18,24 @@ public abstract class StoreNode extends ServiceNode implements Agent.Leadership 
   private boolean isBack;
 
   /**
-   * A node that is not started yet.
+   * Creates a node that has not been started.
    *
-   * @param patience how long it waits for a leader to serve its clients
+   * @param patience the timeouts for forwarding client requests to the leader
    */
   protected StoreNode(Agent.Patience patience) {
     this.patience = patience;
   }
 
-  /** Makes the parts of the protocol, with what they kept. */
+  /** Creates the protocol's components and loads their stored state. */
   protected abstract void assemble();
 
-  /** Serves {@code {read}} or {@code {command}} as the leader; false if this node is none. */
+  /**
+   * Serves a forwarded {@code {read}} or {@code {command}}, or returns false if this node is not
+   * the leader.
+   */
   protected abstract boolean take(Ask ask, Map<String, @Nullable Object> body);
 
-  /** Another node says something of the protocol's own. */
+  /** Handles a protocol-specific message from another node. */
   protected abstract void fromServer(String src, Map<String, @Nullable Object> body);
 
   @Override
@@ -55,20 +58,20 @@ public abstract class StoreNode extends ServiceNode implements Agent.Leadership 
   }
 
   /**
-   * Serves what only this protocol knows.
+   * Serves a protocol-specific client request.
    *
-   * @return false if it does not know it either
+   * @return false if the request type is not supported, which is the default
    */
   protected boolean serveMore(String type, Request request) {
     return false;
   }
 
-  /** Has the leader execute a request to {@link KeyValues}, once. */
+  /** Submits a {@link KeyValues} request to the leader, which executes it at most once. */
   protected final void execute(Request request) {
     started(agent).execute(request, operation(request));
   }
 
-  /** Has the leader do something else, with a message of this content. */
+  /** Submits a protocol-specific request with the given content to the leader. */
   protected final void submit(Request request, Map<String, @Nullable Object> content) {
     started(agent).submit(request, content);
   }
@@ -81,10 +84,10 @@ public abstract class StoreNode extends ServiceNode implements Agent.Leadership 
 
   @Override
   protected String vocabulary() {
-    return "here one can ask for read, write, cas, session, role and ping";
+    return "this store supports read, write, cas, session, role and ping";
   }
 
-  /** From now on, that node serves this one's clients; null if nobody is known to lead. */
+  /** Sets the leader to which client requests are forwarded. Null means that no leader is known. */
   protected final void follow(@Nullable String newLeader) {
     if (newLeader != null && !isBack) {
       isBack = true;

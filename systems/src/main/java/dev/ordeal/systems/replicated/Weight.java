@@ -8,14 +8,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How heavy plain data is on the wire. An entry that fits into no message would stop all after it
- * for good, so it must not get into a log.
+ * Estimates the size of plain data as JSON. An entry that is too large for a message would block
+ * all later entries permanently, so it must be kept out of the log.
  */
 public final class Weight {
-  /** The heaviest command that is taken: half of what a line may hold. */
+  /** The maximum size of a command, in bytes: half the maximum length of a message line. */
   public static final int MOST = 1 << 19;
 
-  /** How deep a command may be nested; on its way it is wrapped a few times more. */
+  /** The maximum nesting depth of a command. Messages add a few more levels around it. */
   private static final int DEPTH = 80;
 
   private static final int NUMBER = 24;
@@ -23,7 +23,10 @@ public final class Weight {
 
   private Weight() {}
 
-  /** At most how many bytes it takes as JSON: a rough guess, for it is made for each message. */
+  /**
+   * Returns an upper bound for the size of the data as JSON, in bytes. The bound is loose because
+   * it is computed for every message.
+   */
   public static long atMost(@Nullable Object data) {
     if (data instanceof String text) {
       return 2 + (long) ESCAPED * text.length();
@@ -46,9 +49,10 @@ public final class Weight {
   }
 
   /**
-   * The same of something that is to be a command.
+   * Validates a request that is to become a command, and returns an upper bound for its size as
+   * JSON, in bytes.
    *
-   * @throws MalformedBodyException if it is too heavy or nested too deep
+   * @throws MalformedBodyException if the request is larger than {@link #MOST} or nested too deeply
    */
   public static long ofCommand(Map<String, @Nullable Object> request) {
     long weight = of(request, DEPTH);
@@ -58,7 +62,10 @@ public final class Weight {
     return weight;
   }
 
-  /** The first of these, as many as fit into one message; at least one, if there is any. */
+  /**
+   * Returns the longest prefix of the items that fits into one message, but at least one item if
+   * there is any.
+   */
   public static List<Map<String, @Nullable Object>> fitting(
       Iterable<Map<String, @Nullable Object>> items) {
     var fitting = new ArrayList<Map<String, @Nullable Object>>();

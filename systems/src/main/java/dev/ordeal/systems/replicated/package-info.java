@@ -1,9 +1,9 @@
 /**
- * What replicated state machines have in common, whichever protocol orders their commands: a
- * durable log, a key-value store, sessions that make each command count once, and majorities.
+ * The parts of a replicated state machine that do not depend on the consensus protocol: a durable
+ * log, a key-value store, sessions that deduplicate commands, and majority quorums.
  *
- * <p>Schneider, <a href="https://doi.org/10.1145/98163.98167">Implementing Fault-Tolerant Services
- * Using the State Machine Approach</a>, 1990.
+ * <p>See Schneider, <a href="https://doi.org/10.1145/98163.98167">Implementing Fault-Tolerant
+ * Services Using the State Machine Approach</a>, 1990.
  */
 @NullMarked
 package dev.ordeal.systems.replicated;

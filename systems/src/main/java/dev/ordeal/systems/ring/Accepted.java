@@ -4,9 +4,9 @@ import dev.ordeal.systems.port.Bodies;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A state that an acceptor accepted, and the ballot under which it did. */
+/** A state that an acceptor has accepted, and the ballot in which it did so. */
 record Accepted(long ballot, KeyState state) {
-  /** Nothing was accepted yet. */
+  /** The value for a key for which nothing has been accepted. */
   static final Accepted NONE = new Accepted(ViewBallot.NONE, KeyState.NONE);
 
   Map<String, @Nullable Object> body() {

@@ -15,13 +15,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repair of replicas that have drifted apart (Dynamo, section 4.7): every so often a node compares
- * the {@link MerkleTree} of each of its ranges with that of another replica of it, descends where
- * they differ, and the two exchange the entries of the leaves that differ.
+ * Anti-entropy, which repairs replicas that have diverged (Dynamo, section 4.7). Periodically, a
+ * node compares the {@link MerkleTree} of each of its ranges with that of another replica. The two
+ * nodes descend into subtrees that differ, and exchange the entries of differing leaves.
  *
- * <p>A range is all arcs of the ring with the same set of replicas, named after them: what Dynamo
- * has a tree for each virtual node for, since the arcs of one set need no telling apart. Messages
- * carry the version of the view, and are dropped by a node that knows another one.
+ * <p>A range consists of all arcs of the ring that have the same set of replicas, and is named
+ * after that set. Dynamo has one tree per virtual node instead, but arcs with the same replicas
+ * need not be distinguished. Messages carry the view's version, and a node with a different view
+ * drops them.
  */
 final class AntiEntropy {
   private static final int MOST_ENTRIES = 500;
@@ -32,32 +33,38 @@ final class AntiEntropy {
   private final Map<String, Range> ranges = new TreeMap<>();
   private long version;
 
-  /** How many entries changed: who learned nothing from an exchange does not ask for more. */
+  /**
+   * The number of entry changes so far. An exchange that changes nothing is not followed by
+   * another.
+   */
   private long changes;
 
-  /** What is kept here. */
+  /** The local data that anti-entropy repairs. */
   interface Replicated {
     Set<String> keys();
 
     List<String> replicas(String key);
 
-    /** What must be equal at all replicas, as text; null if nothing is kept. */
+    /**
+     * Returns the text that must be equal on all replicas of a key, or null if the key is not
+     * stored here.
+     */
     @Nullable String held(String key);
 
-    /** A key's entry as it travels. */
+    /** Returns a key's entry in the form in which it is sent. */
     @Nullable Map<String, @Nullable Object> entry(String key);
 
-    /** Another replica has this entry. */
+    /** Merges an entry from another replica. */
     void offer(String key, Map<String, @Nullable Object> entry);
   }
 
   private record Range(String name, List<String> others, MerkleTree tree) {}
 
   /**
-   * A node's repairs; they begin at once.
+   * Starts anti-entropy on a node.
    *
-   * @param every how often each range is compared
-   * @param allowed whether it may be done now
+   * @param every the interval at which each range is compared
+   * @param allowed whether repairs are currently allowed
    */
   AntiEntropy(Host host, Replicated data, Duration every, BooleanSupplier allowed) {
     this.host = host;
@@ -76,7 +83,7 @@ final class AntiEntropy {
     host.after(every, () -> again(every));
   }
 
-  /** Keys belong elsewhere from now on. */
+  /** Rebuilds the trees for a new view, in which keys may have different replicas. */
   void viewChanged(RingView view) {
     version = view.version();
     ranges.clear();
@@ -88,7 +95,7 @@ final class AntiEntropy {
     }
   }
 
-  /** What is kept of a key has changed; null is nothing. */
+  /** Updates the trees after a key's content has changed. Null means that the key is absent. */
   void changed(String key, @Nullable String before, @Nullable String after) {
     if (!Objects.equals(before, after)) {
       changes++;
@@ -120,7 +127,7 @@ final class AntiEntropy {
     return new Range(name, others, new MerkleTree());
   }
 
-  /** The root of each range. */
+  /** Returns the root hash of each range. */
   Map<String, @Nullable Object> roots() {
     Map<String, @Nullable Object> roots = new TreeMap<>();
     ranges.forEach(
@@ -144,7 +151,10 @@ final class AntiEntropy {
             nodes.stream().map(range.tree::hash).toList()));
   }
 
-  /** A range of which this node keeps nothing yet is one whose tree is empty. */
+  /**
+   * Returns the range that a message refers to, or null to ignore the message. A range without
+   * local keys has an empty tree.
+   */
   private @Nullable Range rangeOf(Map<String, @Nullable Object> body) {
     String name = Bodies.text(body, "range");
     boolean mine = List.of(name.split("\\+")).contains(host.name());
@@ -153,7 +163,7 @@ final class AntiEntropy {
         : null;
   }
 
-  /** Another replica tells some hashes of its tree: go down where they differ. */
+  /** Compares another replica's hashes with the local tree, and descends where they differ. */
   void compared(String src, Map<String, @Nullable Object> body) {
     Range range = rangeOf(body);
     if (range == null) {
@@ -224,7 +234,10 @@ final class AntiEntropy {
     return keys;
   }
 
-  /** Another replica tells what it has in some leaves; it gets what this one has. */
+  /**
+   * Merges another replica's entries for some leaves and, if requested, replies with the local
+   * entries.
+   */
   void exchanged(String src, Map<String, @Nullable Object> body) {
     Range range = rangeOf(body);
     if (range == null) {

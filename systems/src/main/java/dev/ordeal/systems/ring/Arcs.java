@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The arcs of a ring that change hands when its members change. */
+/** Finds the arcs of a hash ring whose replicas differ after a membership change. */
 final class Arcs {
 
   private Arcs() {}
 
   /**
-   * The groups of old replicas, one for each arc whose replicas are not the same on the new ring.
+   * Returns the old replica groups of the arcs whose replicas differ on the new ring.
    *
-   * <p>Both preference lists are constant between two neighbours among the tokens of both rings.
+   * <p>Both preference lists are constant between adjacent tokens of the union of both rings.
    */
   static Set<List<String>> oldGroups(HashRing before, HashRing after, int replicas) {
     var ends = new TreeSet<Long>();

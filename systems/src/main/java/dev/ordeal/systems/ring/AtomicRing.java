@@ -9,35 +9,37 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sound store: each key is a register replicated by CASPaxos on its replicas, with the reads of
- * ABD, and stays linearizable through joins and leaves, whatever is lost and whoever restarts.
+ * The correct hash-ring store. Each key is a register that is replicated by CASPaxos on the key's
+ * replicas, with ABD reads (Attiya, Bar-Noy and Dolev). It stays linearizable through joins,
+ * leaves, message loss and restarts.
  *
- * <p>One protocol serves reads, writes and compare-and-set, in {@link KeyCoordinator} and {@link
- * KeyAcceptors}: ABD's writes alone cannot compare, and two protocols on one key would have to be
- * fenced off from each other.
+ * <p>One protocol, in {@link KeyCoordinator} and {@link KeyAcceptors}, serves reads, writes and
+ * compare-and-set. ABD writes alone cannot implement compare-and-set, and two protocols on one key
+ * would have to be fenced off from each other.
  *
- * <p><b>How the members change.</b> A view v is followed by a view v + 1 with the members of before
- * and after, in which each key is served by {@link Quorums joint quorums}: a majority of its old
- * replicas and one of its new ones. A {@link Mover} seals the old replicas, has every key that they
- * know read through joint quorums, and then the register of views takes v + 2, in which the new
- * replicas serve alone. The argument why nothing acknowledged is lost:
+ * <p><b>Membership changes.</b> View v is followed by a transitional view v + 1 that has both the
+ * old and the new members. In it, each key is served by {@link Quorums joint quorums}: a majority
+ * of its old replicas and a majority of its new ones. A {@link Mover} seals the old replicas and
+ * reads each of their keys through joint quorums. The view register then moves to v + 2, in which
+ * the new replicas serve alone. No acknowledged write is lost, for these reasons:
  *
  * <ol>
- *   <li>Each message names the view it was sent in, and an acceptor answers only in the view it
- *       knows, which it remembers durably and leaves only for a newer one. So a quorum is of one
- *       view, and once a majority of a key's old replicas knows v + 1, no round of v can end.
- *   <li>Rounds of v and v + 1 meet in the old replicas, those of v + 1 and v + 2 in the new ones,
- *       since each majority of a group meets each other.
- *   <li>Before v + 2, the mover has a majority of the old replicas of each arc that changes hands
- *       know v + 1, and only then asks them for their keys. What was chosen in v was accepted by
- *       one of them before; so its key is listed, and the joint read sees it, or what came after,
- *       and leaves it at a majority of the new replicas. What was chosen in v + 1 is there anyway.
- *   <li>A {@link ViewBallot} begins with the view. What a node accepted in an older view, and was
- *       never chosen, cannot outrank what is chosen in a newer one when that node comes back.
+ *   <li>Each message carries its view, and an acceptor responds only in its current view, which is
+ *       durable and only advances. A quorum therefore belongs to one view, and once a majority of a
+ *       key's old replicas knows v + 1, no round of v can complete.
+ *   <li>Quorums of v and v + 1 intersect in the old replicas, and quorums of v + 1 and v + 2 in the
+ *       new ones, because any two majorities of a group intersect.
+ *   <li>Before v + 2, the mover brings a majority of the old replicas of each moving arc into v +
+ *       1, and only then lists their keys. Any value chosen in v was accepted by one of them
+ *       earlier, so its key is listed. The joint read sees that value or a later one, and writes it
+ *       to a majority of the new replicas. A value chosen in v + 1 is already there.
+ *   <li>A {@link ViewBallot} is ordered by view first. When a node returns with a value that it
+ *       accepted in an older view and that was never chosen, that value cannot outrank one chosen
+ *       in a newer view.
  * </ol>
  *
- * <p>Keys whose replicas stay the same are not touched. A view has no quorum of its own that could
- * fail: if the mover stops, another node takes over, and every step may be done twice.
+ * <p>Keys whose replicas do not change are not touched. A view change does not depend on any one
+ * node: if the mover fails, another node takes over, and every step is idempotent.
  */
 final class AtomicRing extends RingNode {
   private @Nullable KeyAcceptors acceptors;
@@ -83,7 +85,7 @@ final class AtomicRing extends RingNode {
     return view.moving(members);
   }
 
-  /** The quorums of a key in the view that this node knows. */
+  /** Returns the quorums of a key in this node's current view. */
   Quorums quorums(String key) {
     List<String> now = replicas(key);
     return Quorums.of(now, before == null ? now : before.replicas(key, options().replicas()));
@@ -195,9 +197,9 @@ final class AtomicRing extends RingNode {
   }
 
   /**
-   * What another replica has accepted is its proposer's accept message, come late: it is taken as
-   * such. If a promise is in the way, whose proposer may be long gone, a round of the own settles
-   * it.
+   * Treats a state that another replica has accepted as a delayed accept message from its proposer.
+   * If a promise blocks it, possibly from a proposer that has failed, this node runs a repair round
+   * of its own.
    */
   @Override
   void offer(String key, Map<String, @Nullable Object> entry) {

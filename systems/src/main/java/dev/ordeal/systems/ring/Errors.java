@@ -4,17 +4,17 @@ import dev.ordeal.systems.port.ErrorCode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a client is told when it does not get what it asked for. */
+/** Builds error responses for clients. */
 final class Errors {
 
   private Errors() {}
 
-  /** Nothing was done and nothing will be. */
+  /** Returns a definite error: the request had no effect and will have none. */
   static Map<String, @Nullable Object> unavailable(String why) {
     return ErrorCode.TEMPORARILY_UNAVAILABLE.body(why);
   }
 
-  /** Something was sent that may still count. */
+  /** Returns an indeterminate error: the request may still take effect. */
   static Map<String, @Nullable Object> timeout(String why) {
     return ErrorCode.TIMEOUT.body(why);
   }

@@ -8,9 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a view gets around (Dynamo, section 4.8.1): every so often a node tells a random other one
- * which view it knows; whoever knows a newer one says so. After a change all nodes know it in a
- * number of rounds that grows with the logarithm of theirs.
+ * Spreads membership views by gossip (Dynamo, section 4.8.1). Periodically, a node sends its view
+ * to a random other node, which replies if it has a newer one. A change reaches all nodes in a
+ * number of rounds that is logarithmic in the cluster size.
  */
 final class Gossip {
   private final Host host;
@@ -18,7 +18,7 @@ final class Gossip {
   private final Duration every;
   private final List<String> others;
 
-  /** A node's gossip; it begins at once. */
+  /** Starts gossiping on a node. */
   Gossip(Host host, Views views, Duration every) {
     this.host = host;
     this.views = views;
@@ -38,17 +38,17 @@ final class Gossip {
         });
   }
 
-  /** Tells everybody. */
+  /** Sends this node's view to all other nodes. */
   void spread() {
     others.forEach(this::tell);
   }
 
-  /** Tells a node which view this one knows. */
+  /** Sends this node's view to the given node. */
   void tell(String node) {
     host.send(node, views.gossip());
   }
 
-  /** Hears of a view. */
+  /** Handles another node's view: adopts it, or replies with a newer one. */
   void hear(String src, Map<String, @Nullable Object> body) {
     RingView heard = RingView.of(Bodies.fields(body, "view"));
     if (views.current().newerThan(heard)) {

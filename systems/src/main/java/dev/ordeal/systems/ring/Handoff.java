@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Passes on what no longer belongs to this node after a change of the view: each key to all of its
- * replicas, and it is dropped here once all of them have it.
+ * Hands off the keys that this node no longer replicates after a view change. Each key is sent to
+ * all of its new replicas, and deleted here once all of them have it.
  *
- * <p>Nothing waits for this: the new replicas serve the key at once, with what they have.
+ * <p>Requests do not wait for the handoff: the new replicas serve the key immediately with whatever
+ * they have.
  */
 final class Handoff {
   private static final int AT_ONCE = 64;
 
   private final VersionedRing node;
   private final Deque<String> waiting = new ArrayDeque<>();
-  private final Set<String> underWay = new HashSet<>();
+  private final Set<String> inFlight = new HashSet<>();
   private long round;
   private long began;
 
@@ -26,12 +27,12 @@ final class Handoff {
     this.node = node;
   }
 
-  /** Looks what belongs to others now. */
+  /** Starts to hand off the keys that now belong to other nodes. */
   void begin() {
     round++;
     began = node.world().now();
     waiting.clear();
-    underWay.clear();
+    inFlight.clear();
     for (String key : node.store().keys()) {
       if (!node.replicas(key).contains(node.world().name())) {
         waiting.add(key);
@@ -43,11 +44,11 @@ final class Handoff {
   }
 
   boolean isDone() {
-    return waiting.isEmpty() && underWay.isEmpty();
+    return waiting.isEmpty() && inFlight.isEmpty();
   }
 
   private void pump() {
-    while (underWay.size() < AT_ONCE && !waiting.isEmpty()) {
+    while (inFlight.size() < AT_ONCE && !waiting.isEmpty()) {
       pass(waiting.remove());
     }
     if (isDone()) {
@@ -59,7 +60,7 @@ final class Handoff {
     long mine = round;
     List<String> replicas = node.replicas(key);
     VersionedValue passed = node.kept(key);
-    underWay.add(key);
+    inFlight.add(key);
     new Gather(
             node.world(),
             node.calls(),
@@ -82,7 +83,7 @@ final class Handoff {
 
   private void ended(String key, long mine, boolean again) {
     if (mine == round) {
-      underWay.remove(key);
+      inFlight.remove(key);
       if (again) {
         waiting.add(key);
       }

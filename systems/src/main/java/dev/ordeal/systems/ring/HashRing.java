@@ -10,26 +10,26 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The ring of Karger et al. 1997, section 4: nodes and keys are hashed to one circle, and a key
- * belongs to the first node that is met clockwise from it. A node that joins takes over the arcs
- * before its tokens and nothing else moves; on the average that is its fair share.
+ * A consistent hash ring (Karger et al. 1997, section 4). Nodes and keys are hashed onto one
+ * circle, and a key belongs to the first node clockwise from it. A joining node takes over only the
+ * arcs before its own tokens, which on average are its fair share.
  *
- * <p>Each node has many tokens (Dynamo, section 4.2, virtual nodes), for one arc may be of any
- * length: with V tokens a node, the share of one of n nodes deviates from 1/n by a factor of the
- * standard deviation sqrt((n - 1) / (nV + 1)), 11 % for 5 nodes of 64 tokens. The replicas of a key
- * are the first <em>different</em> nodes met (Dynamo, section 4.3, the preference list).
+ * <p>Arc lengths vary widely, so each node has many tokens (virtual nodes, Dynamo, section 4.2).
+ * With n nodes and V tokens per node, a node's share has a relative standard deviation of sqrt((n -
+ * 1) / (nV + 1)), which is 11% for 5 nodes with 64 tokens. A key's replicas are the first
+ * <em>distinct</em> nodes clockwise from it (the preference list, Dynamo, section 4.3).
  */
 final class HashRing implements Placement {
   /**
-   * Part of the hashed text, and chosen: with it no join or leave between three and five nodes
-   * called n1 to n5 of 64 tokens moves more than 1.12 times the ideal share of the first 1,000
-   * keys. A token is any number; a bad draw for the clusters that all use is not to be kept.
+   * A salt for the token hashes, selected to avoid an unlucky distribution in the usual test
+   * clusters. With three to five nodes named n1 to n5 and 64 tokens each, no join or leave moves
+   * more than 1.12 times the ideal share of the first 1,000 keys.
    */
   private static final String SALT = "#4";
 
   private static final int KEPT = 8;
 
-  /** The latest rings: in a simulated net, a thousand nodes have the same one. */
+  /** A cache of recent rings, because up to a thousand simulated nodes need the same one. */
   private static final Map<List<Object>, HashRing> LATEST =
       new LinkedHashMap<>() {
         @Override
@@ -43,10 +43,10 @@ final class HashRing implements Placement {
   private final int members;
 
   /**
-   * A ring.
+   * Creates a ring.
    *
-   * @param members its nodes, at least one
-   * @param virtualNodes how many tokens each of them has
+   * @param members the nodes, at least one
+   * @param virtualNodes the number of tokens per node
    */
   HashRing(List<String> members, int virtualNodes) {
     var byToken = new TreeMap<Long, String>();
@@ -60,7 +60,10 @@ final class HashRing implements Placement {
     owners = byToken.values().toArray(String[]::new);
   }
 
-  /** The ring of some members, which nobody changes; the constructor says what they are. */
+  /**
+   * Returns an immutable, possibly cached ring with the given members and number of tokens per
+   * node.
+   */
   static HashRing of(List<String> members, int virtualNodes) {
     synchronized (LATEST) {
       return LATEST.computeIfAbsent(
@@ -68,7 +71,7 @@ final class HashRing implements Placement {
     }
   }
 
-  /** The different nodes met clockwise from a token on. */
+  /** Returns the first distinct nodes clockwise from the token at the given index. */
   private List<String> walk(int start, int count) {
     var met = new LinkedHashSet<String>();
     for (int i = 0; i < owners.length && met.size() < count; i++) {
@@ -77,7 +80,7 @@ final class HashRing implements Placement {
     return List.copyOf(met);
   }
 
-  /** The first of the preference list of whatever is hashed to this place. */
+  /** Returns the first {@code count} nodes of the preference list for a position on the ring. */
   List<String> replicas(long place, int count) {
     int found = Arrays.binarySearch(tokens, place);
     int next = found >= 0 ? found : -found - 1;
@@ -94,7 +97,7 @@ final class HashRing implements Placement {
     return replicas(Token.of(key), count);
   }
 
-  /** All tokens, clockwise. */
+  /** Returns all tokens in clockwise order. */
   long[] tokens() {
     return tokens.clone();
   }

@@ -9,16 +9,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node keeps for others that were not reached (Dynamo, section 4.6, hinted handoff):
- * values with a hint for which replica they were meant. They are as durable as its own.
+ * The values that this node stores for unreachable replicas (hinted handoff, Dynamo, section 4.6).
+ * Each has a hint that names the intended replica, and is as durable as the node's own data.
  */
 final class Hints {
   private final KeyStore store;
 
-  /** By key, the number of hints: reads need to know without a search whether there is any. */
+  /**
+   * The number of hints per key, so that a read can tell without a search whether there are any.
+   */
   private final Map<String, Integer> kept = new TreeMap<>();
 
-  /** A value kept for somebody. */
+  /** A value that is stored for another replica. */
   record Hint(String name, String meantFor, String key, VersionedValue stamped) {}
 
   Hints(WriteAhead storage) {
@@ -37,7 +39,7 @@ final class Hints {
         name, name.substring(0, space), name.substring(space + 1), VersionedValue.of(record));
   }
 
-  /** Keeps a value for a replica, unless it has a newer one for it. */
+  /** Stores a value for a replica, unless a newer one is already stored for it. */
   void keep(String meantFor, String key, VersionedValue stamped) {
     String name = name(meantFor, key);
     Map<String, @Nullable Object> record = store.get(name);
@@ -51,7 +53,7 @@ final class Hints {
     }
   }
 
-  /** Drops a hint that was delivered, unless a newer value took its place meanwhile. */
+  /** Drops a delivered hint, unless a newer value has replaced it. */
   void delivered(Hint hint) {
     if (hint.stamped.equals(VersionedValue.of(store.get(hint.name)))) {
       store.remove(hint.name);
@@ -59,7 +61,7 @@ final class Hints {
     }
   }
 
-  /** The newest value of a key that is kept for anybody. */
+  /** Returns the newest value of a key that is stored for any of the given nodes. */
   VersionedValue newest(String key, List<String> nodes) {
     VersionedValue newest = VersionedValue.NONE;
     if (kept.containsKey(key)) {
@@ -71,7 +73,7 @@ final class Hints {
     return newest;
   }
 
-  /** Some hints for a node. */
+  /** Returns up to {@code most} hints for a node. */
   List<Hint> of(String meantFor, int most) {
     var hints = new ArrayList<Hint>();
     String prefix = name(meantFor, "");

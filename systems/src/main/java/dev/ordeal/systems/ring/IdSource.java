@@ -1,8 +1,8 @@
 package dev.ordeal.systems.ring;
 
 /**
- * Numbers that no other node and no other life of this one gives out: 10 bits tell the node, 16 its
- * life, 37 count.
+ * Generates IDs that are unique across nodes and incarnations. An ID has 10 bits for the node, 16
+ * for its incarnation and 37 for a counter.
  */
 final class IdSource {
   private static final int COUNT_BITS = 37;
@@ -13,16 +13,18 @@ final class IdSource {
   private final long life;
   private long count;
 
-  /** The numbers of one life of a node; which life it is must be durable before one is used. */
+  /**
+   * Creates the generator of one incarnation. The incarnation number must be durable before an ID
+   * is used.
+   */
   IdSource(int node, long life) {
     if (node < 0 || node >= 1 << NODE_BITS || life >= 1 << LIFE_BITS) {
       throw new IllegalArgumentException(
           "node "
               + node
-              + " in its life "
+              + " in incarnation "
               + life
-              + " has no numbers left: at most 1,024 nodes, each"
-              + " started 65,535 times");
+              + " does not fit into an ID: at most 1,024 nodes, each started 65,535 times");
     }
     this.node = node;
     this.life = life;

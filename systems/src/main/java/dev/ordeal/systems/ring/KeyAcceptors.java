@@ -6,19 +6,20 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acceptors of this node, one for each key that it was ever asked about (Rystsov 2018, section
- * 2.2). Whoever uses it sends its answers only once all that was written is durable.
+ * This node's CASPaxos acceptors, one per key (Rystsov 2018, section 2.2). The caller must send
+ * their responses only once all writes are durable.
  *
- * <p>All requests are idempotent: repeated, they get the same answer or a refusal.
+ * <p>All requests are idempotent: a repeated request gets the same response or a rejection.
  */
 final class KeyAcceptors {
   private final KeyStore store;
   private final BiConsumer<String, @Nullable String> changed;
 
   /**
-   * The acceptors of the keys in a store.
+   * Creates the acceptors for the keys in a store.
    *
-   * @param changed told of a key, and of what was {@link #held} of it before, when that changed
+   * @param changed called with a key and its previous {@link #held} text when the key's state
+   *     changes
    */
   KeyAcceptors(KeyStore store, BiConsumer<String, @Nullable String> changed) {
     this.store = store;
@@ -30,24 +31,27 @@ final class KeyAcceptors {
     return record == null ? ViewBallot.NONE : Bodies.number(record, "promised");
   }
 
-  /** What was accepted last. */
+  /** Returns the last accepted state of a key. */
   Accepted accepted(String key) {
     Map<String, @Nullable Object> record = store.get(key);
     return record == null ? Accepted.NONE : Accepted.of(record);
   }
 
-  /** Version and value of what was accepted last; null if the key was never written. */
+  /**
+   * Returns the version and value of the last accepted state as text, or null if the key was never
+   * written.
+   */
   @Nullable String held(String key) {
     KeyState state = accepted(key).state();
     return state.version() == 0 ? null : state.version() + ":" + state.value();
   }
 
-  /** Answers with what was accepted, promising nothing. */
+  /** Returns the accepted state, without making a promise. */
   Map<String, @Nullable Object> peek(String key) {
     return accepted(key).body();
   }
 
-  /** Promises to accept nothing below a ballot; answers with what was accepted so far. */
+  /** Promises to accept no lower ballot, and returns the accepted state. */
   Map<String, @Nullable Object> prepare(String key, long ballot) {
     if (ballot < promised(key)) {
       return conflict(key);
@@ -58,7 +62,7 @@ final class KeyAcceptors {
     return accepted(key).body();
   }
 
-  /** Accepts a state, unless a greater ballot was promised. */
+  /** Accepts a state, unless a higher ballot has been promised. */
   Map<String, @Nullable Object> accept(String key, Accepted proposed) {
     if (proposed.ballot() < promised(key)) {
       return conflict(key);

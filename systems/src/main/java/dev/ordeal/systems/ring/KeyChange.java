@@ -2,22 +2,22 @@ package dev.ordeal.systems.ring;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a client wants of a key: the change function of Rystsov 2018. */
+/** A client's operation on a key, as a CASPaxos change function (Rystsov 2018). */
 sealed interface KeyChange {
 
-  /** What becomes of the key. */
+  /** The effect of a change on the key. */
   sealed interface Decision {
-    /** It takes this value. */
+    /** The key takes the given value. */
     record Become(Object value) implements Decision {}
 
-    /** It stays as it is. */
+    /** The key is unchanged. */
     record Stay() implements Decision {}
   }
 
-  /** Decides, given what the key holds; null is nothing. */
+  /** Returns the effect of this change, given the key's current value, or null if it has none. */
   Decision apply(@Nullable Object value);
 
-  /** Only looks. */
+  /** Reads the value. */
   record Read() implements KeyChange {
     @Override
     public Decision apply(@Nullable Object value) {
@@ -25,7 +25,7 @@ sealed interface KeyChange {
     }
   }
 
-  /** Changes nothing, but has all replicas accept what there is. */
+  /** Changes nothing, but makes the replicas accept the current state. */
   record Repair() implements KeyChange {
     @Override
     public Decision apply(@Nullable Object value) {
@@ -33,7 +33,7 @@ sealed interface KeyChange {
     }
   }
 
-  /** Writes, whatever there is. */
+  /** Writes a value unconditionally. */
   record Write(Object value) implements KeyChange {
     @Override
     public Decision apply(@Nullable Object before) {
@@ -41,7 +41,7 @@ sealed interface KeyChange {
     }
   }
 
-  /** Writes if there is what is expected. */
+  /** Writes a value if the current value is the expected one. */
   record CompareAndSet(Object from, Object to) implements KeyChange {
     @Override
     public Decision apply(@Nullable Object value) {

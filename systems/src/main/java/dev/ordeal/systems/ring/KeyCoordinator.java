@@ -16,28 +16,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leads each read and change of {@link AtomicRing} through its steps; every node has one, for the
- * clients that talk to it.
+ * Drives each read and change of {@link AtomicRing} through its phases. Every node has one
+ * coordinator, which serves that node's clients.
  *
- * <p><b>A change</b> is a round of Rystsov 2018, section 2.2: prepare a ballot at a quorum, apply
- * the change to the state of the greatest ballot among the answers, have a quorum accept the new
- * state under the own ballot.
+ * <p><b>A change</b> is a CASPaxos round (Rystsov 2018, section 2.2). The coordinator prepares a
+ * ballot at a quorum, applies the change to the state with the highest ballot among the responses,
+ * and has a quorum accept the new state in its own ballot.
  *
- * <p><b>A read</b> is that of Attiya, Bar-Noy and Dolev 1995: ask a quorum, take the newest state,
- * write it back to a quorum, answer. If the whole quorum has it already the second phase is void.
- * What is written back keeps its ballot: it is the proposer's own accept message, sent once more,
- * and acceptors that promised a greater ballot refuse it. Then somebody is at work on the key; the
- * read looks again, and in the end goes through a round of its own.
+ * <p><b>A read</b> is an ABD read (Attiya, Bar-Noy and Dolev 1995). The coordinator queries a
+ * quorum, takes the newest state, writes it back to a quorum, and responds. The write-back is
+ * skipped if the whole quorum already has that state. It keeps the original ballot, so it is a
+ * retransmission of the proposer's accept message, and acceptors that have promised a higher ballot
+ * reject it. In that case another change is in progress. The read retries, and eventually runs a
+ * full round of its own.
  *
- * <p><b>A change that met a conflict after it was proposed</b> may live on in one acceptor, and
- * must not be applied twice. So states carry the numbers of their last eight changes. The prepare
- * that follows learns a state on which all that can ever be chosen will rest: if our change is in
- * it, it is done; if it is not, although the state would remember it, it is out for good as soon as
- * what we propose now is chosen, even if that is only the learned state itself. If the state
- * remembers less, nobody knows.
+ * <p><b>A change that meets a conflict after it was proposed</b> may survive at one acceptor, and
+ * must not be applied twice. Each state therefore carries the IDs of its last eight changes. The
+ * next prepare phase learns a state from which every state that can still be chosen descends. If
+ * that state includes the change, the change is done. If it does not, and its history reaches back
+ * far enough, the change is permanently excluded once the new proposal is chosen, even if that
+ * proposal is just the learned state. If the history is too short, the outcome is indeterminate.
  *
- * <p><b>In another view</b> everything begins again: answers of acceptors in different views do not
- * make a quorum.
+ * <p><b>A view change</b> restarts every operation, because responses from different views do not
+ * form a quorum.
  */
 final class KeyCoordinator {
   private static final int LOOKS = 3;
@@ -52,11 +53,14 @@ final class KeyCoordinator {
   private final Duration timeout;
   private final Duration retry;
 
-  private final Set<KeyOperation> underWay = new LinkedHashSet<>();
+  private final Set<KeyOperation> inFlight = new LinkedHashSet<>();
   private final Map<String, Deque<KeyOperation>> lines = new HashMap<>();
   private long count;
 
-  /** How long a step takes of late, in nanoseconds: the unit of the backoff after a conflict. */
+  /**
+   * A moving average of a phase's duration, in nanoseconds. It is the unit of the backoff after a
+   * conflict.
+   */
   private long stepNanos = Duration.ofMillis(1).toNanos();
 
   KeyCoordinator(RingNode node, Function<String, Quorums> quorums) {
@@ -70,11 +74,11 @@ final class KeyCoordinator {
     this.retry = node.options().retry();
   }
 
-  /** Submits a read or change; the outcome is told once, within the time-out. */
+  /** Submits a read or change. The callback receives the outcome once, within the timeout. */
   void submit(String key, KeyChange change, Consumer<KeyOutcome> done) {
     var operation = new KeyOperation(key, change, ids.next(), done);
     operation.cancelTimer = host.after(timeout, () -> giveUp(operation));
-    underWay.add(operation);
+    inFlight.add(operation);
     if (operation.isChange()) {
       Deque<KeyOperation> line = lines.computeIfAbsent(key, which -> new ArrayDeque<>());
       line.add(operation);
@@ -85,9 +89,9 @@ final class KeyCoordinator {
     start(operation);
   }
 
-  /** Another view is in force: what waits in a line begins in it anyway. */
+  /** Restarts the active operations in the new view. Waiting operations start in it anyway. */
   void viewChanged() {
-    for (KeyOperation operation : List.copyOf(underWay)) {
+    for (KeyOperation operation : List.copyOf(inFlight)) {
       if (operation.step != KeyOperation.Step.WAITING) {
         start(operation);
       }
@@ -173,7 +177,10 @@ final class KeyCoordinator {
     }
   }
 
-  /** Whoever knows an older view is told the newer one, and asked again. */
+  /**
+   * Handles a response from another view. A newer view is adopted. A node with an older view is
+   * sent the current one and queried again.
+   */
   private void inOtherView(KeyOperation operation, String node, RingView view) {
     if (view.newerThan(views.current())) {
       views.adopt(view);
@@ -187,7 +194,9 @@ final class KeyCoordinator {
     }
   }
 
-  /** Nobody waits for the silent while others have refused. */
+  /**
+   * Backs off instead of waiting for silent replicas, if others have already rejected the request.
+   */
   private void lookAfter(KeyOperation operation, long attempt) {
     if (operation.attempt == attempt) {
       if (operation.refused.isEmpty()) {
@@ -222,7 +231,10 @@ final class KeyCoordinator {
       return;
     }
     if (operation.isProposed() && learned.forgot(operation.proposedVersion)) {
-      finish(operation, new KeyOutcome.Unknown("others went on after it was proposed"));
+      finish(
+          operation,
+          new KeyOutcome.Unknown(
+              "later changes were chosen after the proposal, so its outcome is unknown"));
       return;
     }
     if (operation.change.apply(learned.value()) instanceof KeyChange.Decision.Become become) {
@@ -230,7 +242,7 @@ final class KeyCoordinator {
       operation.propose(next.version());
       accept(operation, new Accepted(operation.ballot, next), new KeyOutcome.Changed());
     } else {
-      // Choosing what was learned makes it the answer's ground, and buries what was tried before.
+      // Writing the learned state back makes the response valid and supersedes earlier attempts.
       var stayed = new KeyOutcome.Stayed(learned.value());
       accept(operation, new Accepted(operation.ballot, learned), stayed);
     }
@@ -252,16 +264,16 @@ final class KeyCoordinator {
   }
 
   private void giveUp(KeyOperation operation) {
-    String why = "no quorum of the replicas of " + operation.key + " answered in time";
+    String why = "no quorum of the replicas of " + operation.key + " responded in time";
     finish(
         operation,
         operation.isProposed()
-            ? new KeyOutcome.Unknown(why + "; what was proposed may yet be chosen")
+            ? new KeyOutcome.Unknown(why + "; the proposal may yet be chosen")
             : new KeyOutcome.Untouched(why + "; nothing was proposed"));
   }
 
   private void finish(KeyOperation operation, KeyOutcome outcome) {
-    if (!underWay.remove(operation)) {
+    if (!inFlight.remove(operation)) {
       return;
     }
     close(operation);

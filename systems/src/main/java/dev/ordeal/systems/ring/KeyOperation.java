@@ -7,9 +7,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A read or change of a key on its way: which step it is in, and what was learned in that step. */
+/**
+ * A read or change of a key in flight: its current phase, and the responses received in that phase.
+ */
 final class KeyOperation {
-  /** The step an operation is in. */
+  /** The protocol phase of an operation. */
   enum Step {
     WAITING,
     PEEK,
@@ -25,7 +27,9 @@ final class KeyOperation {
 
   Step step = Step.WAITING;
 
-  /** The step's own number: an answer to an earlier step is not an answer to this one. */
+  /**
+   * The ID of the current phase, which distinguishes its responses from those to earlier phases.
+   */
   long attempt;
 
   PeerCalls.@Nullable Call call;
@@ -37,21 +41,24 @@ final class KeyOperation {
   final Set<String> agreed = new HashSet<>();
   final Set<String> refused = new HashSet<>();
 
-  /** Who answered, before the call was at hand, that it knows an older view. */
+  /** The nodes that responded with an older view before {@code call} was assigned. */
   final Set<String> missed = new HashSet<>();
 
-  /** The ballot of this step. */
+  /** The ballot of the current phase. */
   long ballot;
 
-  /** What was accepted under the greatest ballot of which this step heard, and by how many. */
+  /**
+   * The accepted state with the highest ballot among the responses, and the number of nodes that
+   * reported it.
+   */
   Accepted highest = Accepted.NONE;
 
   int sameAsHighest;
 
-  /** What this operation ends with, once the step that it is in succeeds. */
+  /** The outcome of this operation if the current phase succeeds. */
   KeyOutcome outcome = new KeyOutcome.Changed();
 
-  /** The least version under which this change was proposed; 0 if it was not. */
+  /** The lowest version for which this change was proposed, or 0 if it has not been proposed. */
   long proposedVersion;
 
   KeyOperation(String key, KeyChange change, long id, Consumer<KeyOutcome> done) {
@@ -65,7 +72,7 @@ final class KeyOperation {
     return !(change instanceof KeyChange.Read);
   }
 
-  /** The change is about to be proposed, as that which makes a version. */
+  /** Records that the change is about to be proposed as the given version. */
   void propose(long version) {
     proposedVersion = proposedVersion == 0 ? version : Math.min(proposedVersion, version);
   }
@@ -74,7 +81,7 @@ final class KeyOperation {
     return proposedVersion != 0;
   }
 
-  /** Whether all that answered accepted the same. */
+  /** Returns whether all responses reported the same accepted state. */
   boolean isUnanimous() {
     return sameAsHighest == agreed.size();
   }

@@ -2,18 +2,21 @@ package dev.ordeal.systems.ring;
 
 import org.jspecify.annotations.Nullable;
 
-/** How what a client wanted of a key has ended. */
+/** The outcome of a client's operation on a key. */
 sealed interface KeyOutcome {
 
-  /** It was changed as wanted. */
+  /** The key was changed as requested. */
   record Changed() implements KeyOutcome {}
 
-  /** It holds this, and stays as it is; null is nothing. */
+  /** The key is unchanged and has the given value, or null if it has none. */
   record Stayed(@Nullable Object value) implements KeyOutcome {}
 
-  /** Nothing was proposed, and nothing will be. */
+  /** The operation failed before anything was proposed, and will never take effect. */
   record Untouched(String why) implements KeyOutcome {}
 
-  /** A change was proposed, and nobody knows whether it is or will be in. */
+  /**
+   * The outcome is indeterminate: a change was proposed, and may have been chosen or may be chosen
+   * later.
+   */
   record Unknown(String why) implements KeyOutcome {}
 }

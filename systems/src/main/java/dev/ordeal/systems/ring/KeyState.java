@@ -7,20 +7,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a key holds in {@link AtomicRing}.
+ * The state of a key in {@link AtomicRing}.
  *
- * @param version how many changes made it
- * @param value null if none was made
- * @param changes the numbers of the last of these changes, the latest first, at most eight: by them
- *     a coordinator knows whether its own is in, whoever carried it on
+ * @param version the number of changes so far
+ * @param value the value, or null if the key was never changed
+ * @param changes the IDs of the last eight changes at most, newest first; they show a coordinator
+ *     whether its change is included, even if another node completed it
  */
 record KeyState(long version, @Nullable Object value, List<Long> changes) {
   private static final int REMEMBERED = 8;
 
-  /** Of a key never written. */
+  /** The state of a key that was never written. */
   static final KeyState NONE = new KeyState(0, null, List.of());
 
-  /** The state after one more change. */
+  /** Returns the state after one more change. */
   KeyState next(long change, Object value) {
     var last = new ArrayList<Long>();
     last.add(change);
@@ -28,12 +28,15 @@ record KeyState(long version, @Nullable Object value, List<Long> changes) {
     return new KeyState(version + 1, value, List.copyOf(last));
   }
 
-  /** Whether a change is known to be in. */
+  /** Returns whether this state is known to include a change. */
   boolean includes(long change) {
     return changes.contains(change);
   }
 
-  /** Whether it cannot be told if a change is in that would have made this version or a later. */
+  /**
+   * Returns whether the list of changes is too short to tell if this state includes a change that
+   * was proposed as the given version or a later one.
+   */
   boolean forgot(long versionOfChange) {
     long oldestKnown = version - changes.size() + 1;
     return version >= versionOfChange && oldestKnown > versionOfChange;

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records by key that can be listed after a restart: one record a key, and an index of the keys in
- * 256 records, of which a new key changes one.
+ * A key-value store whose keys can be listed after a restart. It uses one storage record per key,
+ * and an index of 256 records, one of which changes for each new key.
  *
- * <p>A crash may keep a record and lose its place in the index, if neither was synced: the key is
- * then unknown, which is right, since nobody was told of it.
+ * <p>A crash before the sync may keep a record but lose its index entry. The key is then unknown,
+ * which is correct because the write was never acknowledged.
  */
 final class KeyStore {
   private static final int BUCKETS = 256;
@@ -26,10 +26,10 @@ final class KeyStore {
   private final List<List<Object>> index = new ArrayList<>();
 
   /**
-   * The records that survived.
+   * Loads the stored records.
    *
-   * @param storage where they are, among others
-   * @param name what they are, for there may be several such stores
+   * @param storage the storage, which may also hold other data
+   * @param name the key prefix, so that several stores can share the storage
    */
   KeyStore(WriteAhead storage, String name) {
     this.storage = storage;
@@ -67,12 +67,14 @@ final class KeyStore {
     return (int) (Token.of(key) >>> 56);
   }
 
-  /** The record of a key; null if it has none. */
+  /** Returns the record of a key, or null if it has none. */
   @Nullable Map<String, @Nullable Object> get(String key) {
     return records.get(key);
   }
 
-  /** Replaces a record, which is not empty; durable as the storage has it. */
+  /**
+   * Replaces the record of a key with a non-empty record, without waiting for it to become durable.
+   */
   void put(String key, Map<String, @Nullable Object> record) {
     if (records.put(key, record) == null) {
       int bucket = bucketOf(key);
@@ -82,7 +84,7 @@ final class KeyStore {
     storage.write(recordName(key), record);
   }
 
-  /** Forgets a key. */
+  /** Removes a key. */
   void remove(String key) {
     if (records.remove(key) != null) {
       int bucket = bucketOf(key);
@@ -96,7 +98,7 @@ final class KeyStore {
     storage.write(bucketName(bucket), Bodies.of("keys", List.copyOf(index.get(bucket))));
   }
 
-  /** All keys, in the order of their texts. */
+  /** Returns all keys in lexicographic order. */
   NavigableSet<String> keys() {
     return records.navigableKeySet();
   }

@@ -1,16 +1,16 @@
 package dev.ordeal.systems.ring;
 
 /**
- * A tree of hashes over what a node keeps of a range of keys (Dynamo, section 4.7): two replicas
- * whose roots are equal keep the same; where they differ, they find out in which leaf by comparing
- * the two children, and so on down.
+ * A Merkle tree over a node's entries in one key range (Dynamo, section 4.7). Replicas with equal
+ * roots have the same entries. Otherwise they find the differing leaves by comparing children
+ * recursively.
  *
- * <p>It is perfect, with 64 leaves; a key belongs to a leaf by its token, wherever the tree is, so
- * that the trees of all replicas have the same shape. A leaf is the sum of the digests of its
- * entries: a change costs one subtraction, one addition and a walk to the root, whatever else the
- * leaf holds. Sums resist accidents, not forgers.
+ * <p>The tree is a perfect binary tree with 64 leaves. A key's leaf depends only on its token, so
+ * the trees of all replicas have the same shape. A leaf is the sum of the digests of its entries,
+ * so an update costs one subtraction, one addition and a walk to the root, whatever the size of the
+ * leaf. Such sums detect accidental differences, but are not cryptographically secure.
  *
- * <p>Nodes are numbered as in a heap: 1 is the root, the children of i are 2i and 2i + 1.
+ * <p>Nodes are numbered as in a heap: 1 is the root, and the children of i are 2i and 2i + 1.
  */
 final class MerkleTree {
   static final int ROOT = 1;
@@ -19,7 +19,7 @@ final class MerkleTree {
 
   private final long[] hashes = new long[2 * LEAVES];
 
-  /** The leaf that a key belongs to. */
+  /** Returns the leaf that a key belongs to. */
   static int leafOf(String key) {
     return LEAVES + (int) (Token.of(key) >>> (Long.SIZE - DEPTH));
   }
@@ -28,17 +28,17 @@ final class MerkleTree {
     return node >= LEAVES;
   }
 
-  /** Whether there is a node of this number. */
+  /** Returns whether the given number is a valid node number. */
   static boolean isNode(long node) {
     return node >= ROOT && node < 2L * LEAVES;
   }
 
-  /** Counts an entry in. */
+  /** Adds an entry. */
   void add(String key, String content) {
     change(leafOf(key), digest(key, content));
   }
 
-  /** Counts an entry out, which must be in. */
+  /** Removes an entry, which must have been added. */
   void remove(String key, String content) {
     change(leafOf(key), -digest(key, content));
   }
@@ -54,7 +54,7 @@ final class MerkleTree {
     }
   }
 
-  /** The hash of a node. */
+  /** Returns the hash of a tree node. */
   long hash(int node) {
     return hashes[node];
   }

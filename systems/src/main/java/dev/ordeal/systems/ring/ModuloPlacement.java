@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Placement as it is first thought of: the hash of the key modulo the number of members. When that
- * number changes from n to n + 1, all keys but one in n + 1 belong to another node: what consistent
- * hashing was invented against.
+ * Naive key placement: the hash of the key modulo the number of members. When that number grows
+ * from n to n + 1, only one key in n + 1 stays on its node. Consistent hashing was invented to
+ * avoid this.
  */
 record ModuloPlacement(List<String> members) implements Placement {
 

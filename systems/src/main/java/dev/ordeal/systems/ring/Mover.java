@@ -15,13 +15,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings keys from the old replicas to the new ones while a view is not settled; see {@link
- * AtomicRing} for why it is right.
+ * Moves keys from their old replicas to their new ones during a transitional view. {@link
+ * AtomicRing} explains why this is correct.
  *
- * <p>In three steps: <b>seal</b> the old replicas, that is, have them know this view, and list the
- * keys that they keep of the arcs that change hands; <b>move</b> each of these keys, by reading it
- * through joint quorums; <b>settle</b> the view in the register. Any node may do so, and several at
- * a time: who hears that another one is at it waits.
+ * <p>There are three steps. <b>Seal</b>: bring the old replicas into this view, and list their keys
+ * in the arcs that move. <b>Move</b>: read each of these keys through joint quorums. <b>Settle</b>:
+ * write the final view to the register. Any node may do this, and several may do it concurrently,
+ * but a node waits while it receives heartbeats from another mover.
  */
 final class Mover {
   private static final int AT_ONCE = 32;
@@ -42,7 +42,7 @@ final class Mover {
     this.view = node.view();
   }
 
-  /** Another view is in force: what was moved for an older one is of no use any more. */
+  /** Switches to a new view, and abandons any move for an older one. */
   void viewChanged(RingView view) {
     this.view = view;
     if (move != null) {
@@ -55,7 +55,10 @@ final class Mover {
     }
   }
 
-  /** The new members begin, the first of them first, and the others if nobody does. */
+  /**
+   * Schedules a check whether to start the move. The first new member starts at once, and other
+   * nodes only if no mover is active.
+   */
   private void watch(RingView watched) {
     int rank = node.world().nodes().indexOf(node.world().name());
     node.world().after(HEARTBEAT.multipliedBy(1 + rank).dividedBy(4), () -> look(watched));
@@ -74,14 +77,17 @@ final class Mover {
     }
   }
 
-  /** Another node is at it. */
+  /** Handles a heartbeat from another mover. */
   void hear(Map<String, @Nullable Object> body) {
     if (Bodies.number(body, "view") == view.version()) {
       heardOfAnother = node.world().now();
     }
   }
 
-  /** What a sealed replica answers: some of the keys that change hands, and whether it was all. */
+  /**
+   * Returns a sealed replica's response: a page of the keys that move, and whether it is the last
+   * page.
+   */
   Map<String, @Nullable Object> sealed(Map<String, @Nullable Object> request) {
     var keys = new ArrayList<Object>();
     for (String key : node.store().keys().tailSet(Bodies.text(request, "after"), false)) {
@@ -95,7 +101,7 @@ final class Mover {
     return Bodies.of("keys", List.copyOf(keys), "all", true);
   }
 
-  /** One node's attempt to have a view settled. */
+  /** One node's attempt to complete a view change. */
   private final class Move {
     private final RingView moved;
     private final Set<List<String>> groups;
@@ -104,7 +110,7 @@ final class Mover {
     private final Deque<String> waiting = new ArrayDeque<>();
     private final List<PeerCalls.Call> calls = new ArrayList<>();
     private final long began = node.world().now();
-    private int underWay;
+    private int inFlight;
     private boolean allSealed;
     private boolean ended;
 
@@ -182,7 +188,7 @@ final class Mover {
       }
     }
 
-    /** From sealing to moving, once every old group is sealed. */
+    /** Starts to move keys once a majority of every old replica group is sealed. */
     private void moveOn() {
       if (!allSealed && !ended && groups.stream().allMatch(group -> Majority.isIn(sealed, group))) {
         allSealed = true;
@@ -193,19 +199,19 @@ final class Mover {
     }
 
     private void pump() {
-      while (!ended && underWay < AT_ONCE && !waiting.isEmpty()) {
+      while (!ended && inFlight < AT_ONCE && !waiting.isEmpty()) {
         String key = waiting.remove();
-        underWay++;
+        inFlight++;
         coordinator.submit(key, new KeyChange.Read(), outcome -> moved(key, outcome));
       }
-      if (!ended && underWay == 0 && waiting.isEmpty()) {
+      if (!ended && inFlight == 0 && waiting.isEmpty()) {
         node.world().phase("transfer", node.since(began));
         settle();
       }
     }
 
     private void moved(String key, KeyOutcome outcome) {
-      underWay--;
+      inFlight--;
       if (!(outcome instanceof KeyOutcome.Stayed)) {
         waiting.add(key);
       }
@@ -217,7 +223,7 @@ final class Mover {
           .change(
               now -> new Views.Step.To(now.equals(moved) ? moved.arrived() : now),
               result -> {
-                if (result instanceof Views.Result.InForce) {
+                if (result instanceof Views.Result.Chosen) {
                   node.gossip().spread();
                 } else if (!ended) {
                   settle();

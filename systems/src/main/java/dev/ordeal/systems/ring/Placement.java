@@ -4,21 +4,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** Which nodes a key belongs to. */
+/** Maps keys to the nodes that store them. */
 interface Placement {
 
-  /** All members, in the order in which they are to take the key. */
+  /**
+   * Returns the preference list of a key: all members, in the order in which they are chosen as its
+   * replicas.
+   */
   List<String> preference(String key);
 
-  /** The nodes that keep a key: the first of its preference list. */
+  /** Returns the replicas of a key: the first {@code count} nodes of its preference list. */
   default List<String> replicas(String key, int count) {
     List<String> all = preference(key);
     return all.subList(0, Math.min(count, all.size()));
   }
 
-  /** What part of all keys each member is the first to take. */
+  /** Returns, for each member, the fraction of all keys for which it is the first replica. */
   SortedMap<String, Double> owned();
 
-  /** The tokens of each member; empty where there are none. */
+  /** Returns the tokens of each member, or an empty map if this placement has no tokens. */
   Map<String, List<Long>> points();
 }

@@ -8,21 +8,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Strict quorums with versions, as they are often taken for enough: R + W &gt; N, so that each read
- * meets each finished write. A write asks R replicas for the greatest version and writes the next
- * one to all, until W have it. A read asks all and answers the newest value of the first R.
+ * A buggy store with strict quorums and versioned values. It relies only on R + W &gt; N, so that
+ * every read quorum intersects every completed write. A write queries R replicas for the highest
+ * version, and sends the next version to all replicas until W have stored it. A read queries all
+ * replicas and returns the newest value among the first R responses.
  *
- * <p><b>Its flaw</b> is what Attiya, Bar-Noy and Dolev 1995 have and it has not: the second phase
- * of a read, which writes back what it is about to answer. A write that has reached one replica of
- * three, and is held up there, is seen by a read that asks this replica and not by the next read
- * that asks the other two: a stale read after a newer one. Replicas are repaired in the background
- * only. And since new replicas serve before they have their keys, a join or leave loses what the
- * quorums promise: the R of after and the W of before need not meet.
+ * <p><b>Bugs:</b> reads lack the write-back phase of ABD (Attiya, Bar-Noy and Dolev 1995). If a
+ * write has reached only one of three replicas, a read that includes this replica sees the write,
+ * and a later read from the other two does not, which is a stale read. Replicas are repaired only
+ * in the background. In addition, new replicas serve before they have received their keys, so a
+ * read quorum after a join or leave need not intersect a write quorum from before it.
  *
- * <p>The same with one replica, placed by {@link ModuloPlacement}, is the store of the articles.
- * One replica needs no write-back. <b>Its flaws</b>: what the one node has is gone with the node,
- * and a node that leaves takes all it has with it, as an entry taken from a list does; meanwhile
- * those that stay re-hash everything they keep, and a key on its way is found at neither end.
+ * <p>With one replica and {@link ModuloPlacement}, this class is the naive sharded store, which
+ * needs no write-back. <b>Its bugs:</b> a node's data is lost with the node, and a node that leaves
+ * does not hand its keys off. The remaining nodes rehash all their keys, and a key in transit is
+ * found on neither its old nor its new node.
  */
 final class QuorumRing extends VersionedRing {
   private final boolean modulo;
@@ -36,12 +36,12 @@ final class QuorumRing extends VersionedRing {
     this.writeQuorum = writeQuorum;
   }
 
-  /** One replica, placed by the rest of a division. */
+  /** Returns a store with one replica per key and modulo placement. */
   static QuorumRing modulo(RingOptions options) {
     return new QuorumRing(options, true, 1, 1);
   }
 
-  /** Quorums on the ring, and reads that do not write back. */
+  /** Returns a store with quorums on a hash ring and reads without write-back. */
   static QuorumRing naive(RingOptions options, int readQuorum, int writeQuorum) {
     return new QuorumRing(options, false, readQuorum, writeQuorum);
   }
@@ -65,7 +65,7 @@ final class QuorumRing extends VersionedRing {
         readQuorum,
         getRequest(key),
         answers -> answerRead(request, newest(answers).value()),
-        () -> request.answer(Errors.unavailable("too few replicas of " + key + " answered")));
+        () -> request.answer(Errors.unavailable("too few replicas of " + key + " responded")));
   }
 
   @Override
@@ -79,7 +79,7 @@ final class QuorumRing extends VersionedRing {
                 request,
                 key,
                 new VersionedValue(newest(answers).number() + 1, ids().next(), value)),
-        () -> request.answer(Errors.unavailable("too few replicas of " + key + " answered")));
+        () -> request.answer(Errors.unavailable("too few replicas of " + key + " responded")));
   }
 
   private void update(Request request, String key, VersionedValue next) {
@@ -88,7 +88,9 @@ final class QuorumRing extends VersionedRing {
         writeQuorum,
         putRequest(key, next),
         answers -> confirm(request, "write_ok"),
-        () -> request.answer(Errors.timeout("too few replicas of " + key + " took the write")));
+        () ->
+            request.answer(
+                Errors.timeout("too few replicas of " + key + " acknowledged the write")));
   }
 
   private interface Enough {

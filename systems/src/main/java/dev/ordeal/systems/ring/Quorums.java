@@ -6,38 +6,39 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The quorums of one key in one view: a majority of its replicas; while its replicas change, a
- * majority of the old ones and a majority of the new ones, both (joint quorums).
+ * The quorum system of one key in one view. A quorum is a majority of the key's replicas. While the
+ * replicas change, it is a joint quorum: a majority of the old replicas and a majority of the new
+ * ones.
  *
- * @param groups the replicas; the old ones too if they differ
+ * @param groups the current replicas, and also the old ones if they differ
  */
 record Quorums(List<List<String>> groups) {
 
-  /** The quorums of a key. */
+  /** Returns the quorums for the given current and previous replicas. */
   static Quorums of(List<String> replicas, List<String> before) {
     return Set.copyOf(replicas).equals(Set.copyOf(before))
         ? new Quorums(List.of(replicas))
         : new Quorums(List.of(replicas, before));
   }
 
-  /** Whether the replicas change. */
+  /** Returns whether the replicas are changing, so that joint quorums are needed. */
   boolean isJoint() {
     return groups.size() > 1;
   }
 
-  /** All that may be asked. */
+  /** Returns all old and new replicas. */
   Set<String> nodes() {
     var nodes = new LinkedHashSet<String>();
     groups.forEach(nodes::addAll);
     return nodes;
   }
 
-  /** Whether these nodes are a quorum. */
+  /** Returns whether the given nodes form a quorum. */
   boolean reached(Set<String> nodes) {
     return groups.stream().allMatch(group -> Majority.isIn(nodes, group));
   }
 
-  /** Whether there is a quorum without these nodes. */
+  /** Returns whether a quorum is possible without the given nodes. */
   boolean reachableWithout(Set<String> nodes) {
     var others = nodes();
     others.removeAll(nodes);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a node tells about itself: its view, where keys belong, and what it keeps. */
+/** Builds a ring node's status responses: its view, the key placement and its stored entries. */
 final class Reports {
   private static final int MOST_ENTRIES = 10_000;
   private static final int MOST_SAMPLES = 100_000;
@@ -29,7 +29,10 @@ final class Reports {
         node.settled());
   }
 
-  /** With {@code sample: N}, also who is the first to take each of the keys 0 to N - 1. */
+  /**
+   * Reports the placement. With {@code sample: N}, it includes the first replica of each key from 0
+   * to N - 1.
+   */
   static Map<String, @Nullable Object> placement(
       RingNode node, Map<String, @Nullable Object> request) {
     RingView view = node.view();
@@ -67,7 +70,7 @@ final class Reports {
     return List.copyOf(owners);
   }
 
-  /** What the node keeps of what belongs to it. */
+  /** Reports the stored entries for which the node is a replica. */
   static Map<String, @Nullable Object> holds(RingNode node) {
     Map<String, @Nullable Object> entries = new TreeMap<>();
     for (String key : node.store().keys()) {

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every ring variant's node does alike: it understands the requests, knows the ring view,
- * changes it and passes it on, and repairs replicas that have drifted apart. Any node coordinates
- * any request, members or not.
+ * The base class of all hash-ring variants. It dispatches client requests, maintains, changes and
+ * gossips the membership view, and repairs replicas that have diverged. Any node can coordinate any
+ * request, whether or not it is a member of the ring.
  */
 abstract class RingNode extends ServiceNode {
   private static final String LIFE = "life";
@@ -62,7 +62,7 @@ abstract class RingNode extends ServiceNode {
     confirmView();
   }
 
-  /** It is back once it knows the view in force. */
+  /** Reports the end of recovery once this node has read the current view from the register. */
   private void confirmView() {
     views()
         .refresh(
@@ -91,49 +91,52 @@ abstract class RingNode extends ServiceNode {
     viewChanged(view);
   }
 
-  /** Makes the parts of the variant, once all parts of this class are there. */
+  /** Creates the variant's components, after all components of this class exist. */
   abstract void assemble();
 
-  /** Where keys belong in a view. */
+  /** Returns the key placement for a view. */
   abstract Placement place(RingView view);
 
-  /** This node knows a newer view, or begins. */
+  /** Called at start-up and whenever this node adopts a newer view. */
   abstract void viewChanged(RingView view);
 
-  /** The view that follows when a node joins or leaves. */
+  /** Returns the view that follows a join or leave. */
   abstract RingView next(RingView view, List<String> members);
 
   abstract void read(Request request, String key);
 
   abstract void write(Request request, String key, Object value);
 
-  /** Compares and sets; false if this variant cannot. */
+  /** Executes a compare-and-set, or returns false if this variant does not support it. */
   abstract boolean cas(Request request, String key, Object from, Object to);
 
-  /** Whether no keys are on their way, as far as this node knows. */
+  /** Returns whether no keys are being moved, as far as this node knows. */
   abstract boolean settled();
 
-  /** The version and the value of a key that this node keeps, as text. */
+  /** Returns the stored version and value of a key as text, or null if it is not stored here. */
   abstract @Nullable String held(String key);
 
-  /** A key's entry as it travels to other replicas; null if nothing is kept. */
+  /**
+   * Returns a key's entry in the form in which it is sent to other replicas, or null if it is not
+   * stored here.
+   */
   abstract @Nullable Map<String, @Nullable Object> entry(String key);
 
-  /** Another replica has this entry. */
+  /** Merges an entry from another replica. */
   abstract void offer(String key, Map<String, @Nullable Object> entry);
 
-  /** Whether replicas may be repaired now. */
+  /** Returns whether anti-entropy may currently repair replicas. */
   boolean mayRepair() {
     return true;
   }
 
-  /** Another node did not answer in time. */
+  /** Called when another node has not responded in time. */
   void fellSilent(String node) {}
 
-  /** Another node has said something. */
+  /** Called when a message has arrived from another node. */
   void heard(String node) {}
 
-  /** Whether the message was understood. */
+  /** Handles a variant-specific message, or returns false if its type is unknown. */
   abstract boolean fromReplica(String src, Map<String, @Nullable Object> body);
 
   @Override
@@ -174,12 +177,12 @@ abstract class RingNode extends ServiceNode {
     return true;
   }
 
-  /** Answers a read; null if there is nothing. */
+  /** Responds to a read. The value is null if the key has none. */
   static void answerRead(Request request, @Nullable Object value) {
     request.answer(Bodies.of("type", "read_ok", "key", request.body().get("key"), "value", value));
   }
 
-  /** Tells that what was asked of a key is done. */
+  /** Responds that an operation on a key has succeeded. */
   static void confirm(Request request, String type) {
     request.answer(Bodies.of("type", type, "key", request.body().get("key")));
   }
@@ -187,14 +190,14 @@ abstract class RingNode extends ServiceNode {
   private void change(Request request, String type, boolean join) {
     String node = Bodies.text(request.body(), "node");
     if (!host().nodes().contains(node)) {
-      request.answer(Errors.impossible("no node of this cluster is called " + node));
+      request.answer(Errors.impossible("unknown node " + node));
       return;
     }
     views()
         .change(
             view -> step(view, node, join),
             result -> {
-              if (result instanceof Views.Result.InForce now) {
+              if (result instanceof Views.Result.Chosen now) {
                 gossip().spread();
                 request.answer(Bodies.of("type", type, "version", now.view().version()));
               } else {
@@ -208,7 +211,7 @@ abstract class RingNode extends ServiceNode {
       return new Views.Step.To(view);
     }
     if (!view.settled()) {
-      return new Views.Step.Refused(Errors.unavailable("another change is under way"));
+      return new Views.Step.Refused(Errors.unavailable("another membership change is in progress"));
     }
     List<String> members =
         host().nodes().stream()
@@ -221,8 +224,8 @@ abstract class RingNode extends ServiceNode {
 
   @Override
   protected final String vocabulary() {
-    return "a ring knows read, write, cas (ring-atomic only), join, leave, members, placement, "
-        + "holds, role and ping";
+    return "a ring supports read, write, cas (ring-atomic only), join, leave, members, placement,"
+               + " holds, role and ping";
   }
 
   @Override
@@ -230,7 +233,7 @@ abstract class RingNode extends ServiceNode {
     return false;
   }
 
-  /** Sends to another node or to this one. */
+  /** Sends a message to another node or to this one. */
   final void send(String dest, Map<String, @Nullable Object> body) {
     if (dest.equals(host().name())) {
       fromPeer(dest, body);
@@ -239,7 +242,7 @@ abstract class RingNode extends ServiceNode {
     }
   }
 
-  /** Answers a call once all that was written before is durable. */
+  /** Responds to a call once all earlier writes are durable. */
   final void reply(
       String src, Map<String, @Nullable Object> request, Map<String, @Nullable Object> answer) {
     storage().whenDurable(() -> send(src, PeerCalls.answerTo(request, answer)));
@@ -267,7 +270,7 @@ abstract class RingNode extends ServiceNode {
     }
   }
 
-  /** The world that this node runs in, for its parts. */
+  /** Returns the host, for use by this node's components. */
   final Host world() {
     return host();
   }
@@ -308,12 +311,12 @@ abstract class RingNode extends ServiceNode {
     return started(entropy);
   }
 
-  /** The nodes that keep a key in the view that this node knows. */
+  /** Returns the replicas of a key in this node's current view. */
   final List<String> replicas(String key) {
     return placement().replicas(key, options.replicas());
   }
 
-  /** The same as a map of plain data. */
+  /** Returns a sorted copy of a map as plain data. */
   static Map<String, @Nullable Object> plain(Map<String, ?> map) {
     Map<String, @Nullable Object> plain = new TreeMap<>();
     plain.putAll(map);

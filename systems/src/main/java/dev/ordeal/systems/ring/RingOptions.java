@@ -3,15 +3,15 @@ package dev.ordeal.systems.ring;
 import java.time.Duration;
 
 /**
- * What a ring is told.
+ * The configuration of a hash ring.
  *
- * @param replicas how many nodes keep a key
- * @param virtualNodes how many tokens a node has
- * @param members how many of the nodes are on the ring at first
- * @param timeout how long a node tries to serve a request
- * @param retry how long a node may take to answer before it is asked again
- * @param gossip how often a node tells another one which view it knows
- * @param repair how often a node compares what it keeps with another one
+ * @param replicas the number of nodes that store each key
+ * @param virtualNodes the number of tokens per node
+ * @param members the number of nodes that are initially on the ring
+ * @param timeout the request timeout
+ * @param retry how long to wait for a node's response before the request is resent
+ * @param gossip the interval at which a node gossips its view
+ * @param repair the interval at which a node runs anti-entropy
  */
 record RingOptions(
     int replicas,

@@ -8,17 +8,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is on the ring. Each view but the first was chosen by the register of all nodes, so that
- * there is one view of each version.
+ * A membership view of the ring. Every view after the first is chosen in a register replicated on
+ * all nodes, so each version identifies one view.
  *
- * @param version grows by one with each change
- * @param members in the order of their names
- * @param from who was on the ring before, while keys are on their way from them to the members;
- *     empty once they have arrived
+ * @param version increases by one with each change
+ * @param members the members, in name order
+ * @param from the previous members while keys are moving from them, or an empty list once the move
+ *     is complete
  */
 record RingView(long version, List<String> members, List<String> from) {
 
-  /** Whether no keys are on their way. */
+  /** Returns whether no keys are being moved in this view. */
   boolean settled() {
     return from.isEmpty();
   }
@@ -27,17 +27,17 @@ record RingView(long version, List<String> members, List<String> from) {
     return version > other.version;
   }
 
-  /** The next view, in force at once. */
+  /** Returns the next view with the given members, without a transition. */
   RingView next(List<String> members) {
     return new RingView(version + 1, members, List.of());
   }
 
-  /** The next view, in which the keys are yet to move. */
+  /** Returns the transitional view in which keys move to the given members. */
   RingView moving(List<String> members) {
     return new RingView(version + 1, members, this.members);
   }
 
-  /** The next view, in which they have moved. */
+  /** Returns the view that follows once the keys have moved. */
   RingView arrived() {
     return next(members);
   }
@@ -47,9 +47,9 @@ record RingView(long version, List<String> members, List<String> from) {
   }
 
   /**
-   * The view that a body tells.
+   * Parses a view from a message body.
    *
-   * @throws MalformedBodyException if it tells none
+   * @throws MalformedBodyException if the body is not a view
    */
   static RingView of(Map<String, @Nullable Object> body) {
     return new RingView(

@@ -7,13 +7,15 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The rings by name. Options: {@code replicas} (3: how many nodes keep a key; always 1 in {@code
- * ring-modulo}), {@code virtual-nodes} (64 tokens a node), {@code members} (all: how many of the
- * nodes are on the ring at first), {@code read-quorum} and {@code write-quorum} (2; {@code
- * ring-sloppy} and {@code ring-quorum-naive} only); in milliseconds {@code timeout-ms} (1000: how
- * long a node tries to serve a request), {@code retry-ms} (40: how long a node may take to answer
- * another before it is asked again), {@code gossip-ms} (100) and {@code repair-ms} (500: how often
- * a node tells another its view, and compares with it what both keep).
+ * The family of hash-ring stores. Options: {@code replicas} (the number of nodes that store each
+ * key, default 3, always 1 in {@code ring-modulo}), {@code virtual-nodes} (tokens per node, default
+ * 64), {@code members} (the number of nodes initially on the ring, default all), and, for {@code
+ * ring-sloppy} and {@code ring-quorum-naive} only, {@code read-quorum} and {@code write-quorum}
+ * (default 2).
+ *
+ * <p>Options in milliseconds: {@code timeout-ms} (the request timeout, default 1000), {@code
+ * retry-ms} (the retransmission interval, default 40), {@code gossip-ms} (the gossip interval,
+ * default 100) and {@code repair-ms} (the anti-entropy interval, default 500).
  */
 public final class Rings implements Family {
 
@@ -47,7 +49,7 @@ public final class Rings implements Family {
         yield () -> QuorumRing.naive(all, read, write);
       }
       case "ring-atomic" -> () -> new AtomicRing(all);
-      default -> throw new IllegalArgumentException("no ring is called " + name);
+      default -> throw new IllegalArgumentException("unknown ring system " + name);
     };
   }
 }

@@ -15,19 +15,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store in the manner of DeCandia et al. 2007 (Dynamo): always writable. Quorums are sloppy: a
- * request goes to the first N <em>healthy</em> nodes of the preference list, and who stands in for
- * another keeps a {@link Hints hint} and hands it over later. Reads repair what they find stale;
- * Merkle trees find the rest.
+ * An always-writable store in the style of Dynamo (DeCandia et al. 2007), with sloppy quorums. A
+ * request goes to the first N <em>healthy</em> nodes of the preference list. A node that stands in
+ * for another stores a {@link Hints hint} and hands it off later. Read repair and Merkle trees fix
+ * stale replicas.
  *
- * <p>Of two values the one with the later time counts (last write wins), by the wall clock of the
- * node that coordinated the write.
+ * <p>Conflicts are resolved by last write wins, using the wall clock of the node that coordinated
+ * the write.
  *
- * <p><b>Its flaws</b>: the quorums of the two sides of a partition do not meet, so that a read may
- * be stale, or go back, while each side takes writes. And a write that is acknowledged is dropped,
- * at once or later, if another one bears a later time, although it came before: with clocks that
- * differ by a second, all writes of a second may be lost. Dynamo itself returns both values with
- * vector clocks, and leaves it to the client; Cassandra does it as this one does.
+ * <p><b>Anomalies:</b> quorums on the two sides of a network partition do not intersect, so both
+ * sides accept writes while reads may be stale or non-monotonic. In addition, an acknowledged write
+ * is discarded, immediately or later, if an earlier write has a later timestamp. With a clock skew
+ * of one second, a second's worth of writes may be lost. Dynamo itself uses vector clocks and
+ * returns conflicting values to the client, whereas Cassandra uses last write wins.
  */
 final class SloppyRing extends VersionedRing {
   private static final int HINTS_AT_ONCE = 200;
@@ -37,7 +37,6 @@ final class SloppyRing extends VersionedRing {
   private final Set<String> suspects = new HashSet<>();
   private @Nullable Hints hints;
 
-  /** A node of it. */
   SloppyRing(RingOptions options, int readQuorum, int writeQuorum) {
     super(options);
     this.readQuorum = readQuorum;
@@ -59,7 +58,10 @@ final class SloppyRing extends VersionedRing {
     return HashRing.of(view.members(), options().virtualNodes());
   }
 
-  /** Each node decides for itself who is healthy (Dynamo, section 4.8.3): who answers. */
+  /**
+   * Marks a node as unhealthy until it responds again. Each node decides this locally (Dynamo,
+   * section 4.8.3).
+   */
   @Override
   void fellSilent(String node) {
     if (!node.equals(host().name())) {
@@ -77,7 +79,7 @@ final class SloppyRing extends VersionedRing {
     return super.settled() && hints().isEmpty();
   }
 
-  /** What it keeps, for itself or for others. */
+  /** Returns the newest stored value of a key, including values that are hinted for other nodes. */
   @Override
   VersionedValue kept(String key) {
     VersionedValue own = super.kept(key);
@@ -105,7 +107,7 @@ final class SloppyRing extends VersionedRing {
               answerRead(request, newest.value());
               repair(key, newest, answers);
             },
-            () -> request.answer(Errors.unavailable("too few nodes answered")));
+            () -> request.answer(Errors.unavailable("too few nodes responded")));
     new SloppyQuorum(key, gather, false).ask(getRequest(key));
   }
 
@@ -116,7 +118,7 @@ final class SloppyRing extends VersionedRing {
         gather(
             writeQuorum,
             answers -> confirm(request, "write_ok"),
-            () -> request.answer(Errors.timeout("too few nodes took the write")));
+            () -> request.answer(Errors.timeout("too few nodes acknowledged the write")));
     new SloppyQuorum(key, gather, true).ask(putRequest(key, stamped));
   }
 
@@ -127,13 +129,13 @@ final class SloppyRing extends VersionedRing {
         host(), calls(), Math.min(needed, members), options().timeout(), enough, late);
   }
 
-  /** Nanoseconds of the wall clock since 1970. */
+  /** Returns the wall-clock time in nanoseconds since 1970. */
   private long time() {
     Instant now = host().wallClock();
     return now.getEpochSecond() * 1_000_000_000L + now.getNano();
   }
 
-  /** Read repair: who answered something older gets the newest. */
+  /** Performs read repair: sends the newest value to the replicas that returned an older one. */
   private void repair(
       String key, VersionedValue newest, Map<String, Map<String, @Nullable Object>> answers) {
     List<String> stale =
@@ -154,8 +156,8 @@ final class SloppyRing extends VersionedRing {
   }
 
   /**
-   * Hands over what is kept for nodes that are back; if a key is not theirs any more, to those
-   * whose it is.
+   * Hands hints off to nodes that are healthy again, or to a key's current replicas if the intended
+   * node is no longer one.
    */
   private void handOver() {
     for (String node : host().nodes()) {
@@ -170,7 +172,10 @@ final class SloppyRing extends VersionedRing {
     host().after(options().repair(), this::handOver);
   }
 
-  /** The first N healthy nodes of the preference list, and more as some of them fall silent. */
+  /**
+   * A sloppy quorum: the first N healthy nodes of the preference list, plus stand-ins for those
+   * that do not respond.
+   */
   private final class SloppyQuorum {
     private final Gather gather;
     private final boolean leavesHints;
@@ -200,7 +205,10 @@ final class SloppyRing extends VersionedRing {
       }
     }
 
-    /** Lets the next healthy node stand in for one of the first N; itself, if there is none. */
+    /**
+     * Sends the request to the next healthy stand-in for a replica, or to the replica itself if
+     * none is left.
+     */
     private void standIn(String node, Map<String, @Nullable Object> request) {
       if (gather.isDone()) {
         return;

@@ -1,11 +1,11 @@
 package dev.ordeal.systems.ring;
 
 /**
- * A place on the ring: a hash of 64 bits, the ring being all of them in the order of signed numbers
- * and the least following the greatest.
+ * Positions on the hash ring. A position is a 64-bit hash, and the ring consists of all {@code
+ * long} values in signed order, wrapping around from the greatest to the least.
  *
- * <p>The hash is FNV-1a, stirred by the finalizer of MurmurHash3, because FNV alone keeps names
- * that differ in their last character close together.
+ * <p>The hash is FNV-1a followed by the MurmurHash3 finalizer, because FNV alone places names that
+ * differ only in their last character close together.
  */
 final class Token {
   private static final long FNV_BASIS = 0xcbf29ce484222325L;
@@ -14,7 +14,7 @@ final class Token {
 
   private Token() {}
 
-  /** Where a text has its place. */
+  /** Returns the position of a string on the ring. */
   static long of(String text) {
     long hash = FNV_BASIS;
     for (int i = 0; i < text.length(); i++) {
@@ -23,7 +23,7 @@ final class Token {
     return stir(hash);
   }
 
-  /** A number that depends on every bit of another. */
+  /** Applies the MurmurHash3 finalizer, whose result depends on every input bit. */
   static long stir(long number) {
     long hash = number;
     hash = (hash ^ (hash >>> 33)) * 0xff51afd7ed558ccdL;
@@ -31,7 +31,7 @@ final class Token {
     return hash ^ (hash >>> 33);
   }
 
-  /** Which part of the ring lies behind one token, up to and with the other. */
+  /** Returns the fraction of the ring from one token, exclusive, to another, inclusive. */
   static double share(long behind, long upTo) {
     long distance = upTo - behind;
     double steps = (distance >>> 1) * 2.0 + (distance & 1);

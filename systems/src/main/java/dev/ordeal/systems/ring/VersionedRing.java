@@ -7,9 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the variants do alike whose replicas keep the newest of the values offered to them: a
- * register that only grows, so that it does not matter how often or in which order it is offered
- * something.
+ * The base class of ring variants whose replicas keep the highest version that they have received.
+ * Such a register is monotonic, so duplicated or reordered writes do not affect its final value.
  */
 abstract class VersionedRing extends RingNode {
   private static final Map<String, @Nullable Object> STORED = Bodies.of("stored", true);
@@ -20,7 +19,7 @@ abstract class VersionedRing extends RingNode {
     super(options);
   }
 
-  /** Makes further parts. */
+  /** Creates any further components of a subclass. */
   void assembleMore() {}
 
   @Override
@@ -41,7 +40,7 @@ abstract class VersionedRing extends RingNode {
     }
   }
 
-  /** Whether this node passes on what no longer belongs to it. */
+  /** Returns whether this node hands off the keys that it no longer replicates. */
   boolean handsOff(RingView view) {
     return true;
   }
@@ -72,12 +71,12 @@ abstract class VersionedRing extends RingNode {
     return false;
   }
 
-  /** The newest value that this node keeps. */
+  /** Returns the newest value of a key that this node stores. */
   VersionedValue kept(String key) {
     return VersionedValue.of(store().get(key));
   }
 
-  /** Keeps a value, unless it has a newer one. */
+  /** Stores a value, unless a newer one is already stored. */
   final void take(String key, VersionedValue offered) {
     Map<String, @Nullable Object> record = store().get(key);
     if (record == null || offered.newerThan(VersionedValue.of(record))) {
@@ -87,7 +86,7 @@ abstract class VersionedRing extends RingNode {
     }
   }
 
-  /** Keeps nothing of a key any more. */
+  /** Deletes a key from this node. */
   final void drop(String key) {
     entropy().changed(key, held(key), null);
     store().remove(key);
@@ -101,7 +100,7 @@ abstract class VersionedRing extends RingNode {
     return Bodies.of("type", "put", "key", key, "entry", stamped.body());
   }
 
-  /** Stores what a put request brings. */
+  /** Stores the value of a put request. */
   void put(String key, VersionedValue stamped, Map<String, @Nullable Object> request) {
     take(key, stamped);
   }
@@ -121,7 +120,7 @@ abstract class VersionedRing extends RingNode {
     return true;
   }
 
-  /** The newest of some answers to a get. */
+  /** Returns the newest value among the responses to a get request. */
   static VersionedValue newest(Iterable<Map<String, @Nullable Object>> answers) {
     VersionedValue newest = VersionedValue.NONE;
     for (Map<String, @Nullable Object> answer : answers) {

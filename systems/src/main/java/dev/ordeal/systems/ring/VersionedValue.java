@@ -5,14 +5,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value with the version under which it was written: of two, the one with the greater version
- * counts, and no two writes have the same version.
+ * A value and the version under which it was written. The higher version wins, and no two writes
+ * have the same version.
  *
- * @param number the greater, the newer: a counter or a time
- * @param by the number of the write itself, which tells apart two that counted alike
+ * @param number a counter or a timestamp; higher is newer
+ * @param by the unique ID of the write, which breaks ties
  */
 record VersionedValue(long number, long by, @Nullable Object value) {
-  /** Of a key that was never written. */
+  /** The value of a key that was never written. */
   static final VersionedValue NONE = new VersionedValue(0, 0, null);
 
   boolean newerThan(VersionedValue other) {
@@ -30,7 +30,7 @@ record VersionedValue(long number, long by, @Nullable Object value) {
             Bodies.number(body, "number"), Bodies.number(body, "by"), body.get("value"));
   }
 
-  /** Version and value, for reports. */
+  /** Returns the version and value as text, for status responses. */
   String text() {
     return number + "." + by + ":" + value;
   }

@@ -13,11 +13,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring view that this node knows, and the register from which all views come: one CASPaxos
- * register on all nodes, be they members or not. It is changed there and spread by {@link Gossip}.
+ * This node's current ring view, and the register in which all views are chosen. That is one
+ * CASPaxos register on all nodes, including non-members. A view is changed in the register and then
+ * spread by {@link Gossip}.
  *
- * <p>The view is written before anything is said in it, and a view never gives way to an older one,
- * not even across a restart.
+ * <p>A node stores a view before it sends any message in that view, and never returns to an older
+ * view, even after a restart.
  */
 final class Views {
   private static final String REGISTER = "ring";
@@ -30,10 +31,10 @@ final class Views {
   private RingView current;
 
   /**
-   * The view that this node knew last.
+   * Loads the last view that this node knew.
    *
-   * @param members how many of the nodes are members at first
-   * @param adopted told of each newer view once it counts
+   * @param members the number of nodes that are initially members
+   * @param adopted called with each newer view when it is adopted
    */
   Views(
       Host host, WriteAhead storage, CasPaxos registers, int members, Consumer<RingView> adopted) {
@@ -49,7 +50,7 @@ final class Views {
     return current;
   }
 
-  /** Takes a view that was chosen, unless it is old. */
+  /** Adopts a chosen view if it is newer than the current one. */
   void adopt(RingView view) {
     if (view.newerThan(current)) {
       current = view;
@@ -59,9 +60,9 @@ final class Views {
   }
 
   /**
-   * Asks the register for the view in force.
+   * Reads the current view from the register.
    *
-   * @param done told whether a majority answered
+   * @param done receives whether a majority responded
    */
   void refresh(Consumer<Boolean> done) {
     registers.read(
@@ -75,25 +76,25 @@ final class Views {
         });
   }
 
-  /** What is to become of a view: another one, itself, or an error. */
+  /** The intended effect of a request on the view: a new view, the same view, or an error. */
   sealed interface Step {
-    /** The next view; the same one if nothing needs to change. */
+    /** The next view, which is the current one if no change is needed. */
     record To(RingView view) implements Step {}
 
-    /** No change, and why. */
+    /** The change is rejected with the given error. */
     record Refused(Map<String, @Nullable Object> error) implements Step {}
   }
 
-  /** How a change of the view ended. */
+  /** The outcome of a view change. */
   sealed interface Result {
-    /** This view is in force. */
-    record InForce(RingView view) implements Result {}
+    /** The given view has been chosen. */
+    record Chosen(RingView view) implements Result {}
 
-    /** It is not; what to tell whoever asked. */
+    /** The change failed or is indeterminate, with the given error for the client. */
     record Failed(Map<String, @Nullable Object> error, boolean definite) implements Result {}
   }
 
-  /** Changes the view in the register; what is chosen is adopted here first. */
+  /** Changes the view in the register, and adopts the chosen view before it reports the result. */
   void change(Function<RingView, Step> step, Consumer<Result> done) {
     registers.change(
         REGISTER, state -> decide(viewIn(state), step), outcome -> done.accept(result(outcome)));
@@ -120,14 +121,14 @@ final class Views {
       }
       RingView view = RingView.of(answer);
       adopt(view);
-      return new Result.InForce(view);
+      return new Result.Chosen(view);
     }
     return outcome instanceof Outcome.Untouched untouched
         ? new Result.Failed(Errors.unavailable(untouched.why()), true)
         : new Result.Failed(Errors.timeout(((Outcome.Unknown) outcome).why()), false);
   }
 
-  /** The current view as gossip tells it. */
+  /** Returns the gossip message that carries the current view. */
   Map<String, @Nullable Object> gossip() {
     return Bodies.of("type", "gossip", "view", current.body());
   }

@@ -1,17 +1,17 @@
 package dev.ordeal.systems.runtime;
 
 /**
- * Where a node listens or is reached.
+ * The network address at which a node listens or can be reached.
  *
- * @param host a name or a literal address
- * @param port 1 to 65535; 0 to listen on any free port
+ * @param host a host name or an IP address
+ * @param port 1 to 65535, or 0 to listen on any free port
  */
 public record Address(String host, int port) {
 
   /**
-   * Reads {@code host:port}.
+   * Parses an address of the form {@code host:port}.
    *
-   * @throws IllegalArgumentException if it is something else
+   * @throws IllegalArgumentException if the text has another form or the port is out of range
    */
   public static Address parse(String text) {
     int colon = text.lastIndexOf(':');
@@ -21,7 +21,7 @@ public record Address(String host, int port) {
         return new Address(text.substring(0, colon), port);
       }
     } catch (NumberFormatException e) {
-      // Falls through to the one message for all mistakes.
+      // Falls through to the exception below.
     }
     throw new IllegalArgumentException("'" + text + "' is not an address; write HOST:PORT");
   }

@@ -11,9 +11,12 @@ import java.util.PriorityQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
-/** One thread that runs tasks, due timers and ready channels, one event at a time. */
+/**
+ * A single-threaded event loop that runs tasks, timers and the handlers of ready channels, one at a
+ * time.
+ */
 final class EventLoop implements AutoCloseable {
-  /** Told, on the loop's thread, that its channel is ready. */
+  /** Called on the loop's thread when a channel is ready. */
   interface Handler {
     void ready(SelectionKey key);
   }
@@ -56,25 +59,31 @@ final class EventLoop implements AutoCloseable {
     thread.start();
   }
 
-  /** Runs a task on the loop; may be called from any thread. */
+  /** Schedules a task on the loop. Any thread may call this method. */
   void post(Runnable task) {
     tasks.add(task);
     selector.wakeup();
   }
 
-  /** Runs a task on the loop after a while; only from the loop's thread. */
+  /**
+   * Schedules a task after a delay, and returns an action that cancels it. Call this only on the
+   * loop's thread.
+   */
   Runnable after(long nanos, Runnable task) {
     var timer = new Timer(System.nanoTime() + nanos, timersMade++, task);
     timers.add(timer);
     return () -> timer.cancelled = true;
   }
 
-  /** Runs a task when nothing else is to be done at once; only from the loop's thread. */
+  /** Schedules a task for just before the loop next waits. Call this only on the loop's thread. */
   void beforeWaiting(Runnable task) {
     endings.add(task);
   }
 
-  /** Hands a channel's events to a handler; only from the loop's thread or before the start. */
+  /**
+   * Registers a handler for a channel's events. Call this only on the loop's thread or before the
+   * loop starts.
+   */
   SelectionKey register(SelectableChannel channel, int events, Handler handler)
       throws ClosedChannelException {
     return channel.register(selector, events, handler);
@@ -85,7 +94,7 @@ final class EventLoop implements AutoCloseable {
       try {
         pass();
       } catch (IOException e) {
-        log.say("selecting failed", e);
+        log.say("select failed", e);
       }
     }
     for (SelectionKey key : selector.keys()) {
@@ -133,7 +142,7 @@ final class EventLoop implements AutoCloseable {
     }
   }
 
-  /** One event's failure is logged and must not end the node. */
+  /** Runs an event and logs any exception, which must not stop the node. */
   private void guarded(Runnable event) {
     try {
       event.run();
@@ -146,7 +155,7 @@ final class EventLoop implements AutoCloseable {
     try {
       open.close();
     } catch (Exception e) {
-      // It is closed as far as it can be.
+      // Nothing more can be done.
     }
   }
 

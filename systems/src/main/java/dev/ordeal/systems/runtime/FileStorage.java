@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Storage in a log file, written by a thread of its own: whatever syncs have queued while the disk
- * was busy are served by the next force together (group commit).
+ * Storage in a log file, with a dedicated writer thread. All syncs that queue up while the disk is
+ * busy share the next fsync (group commit).
  */
 final class FileStorage implements Storage, AutoCloseable {
   private final RecordLog log;
@@ -25,20 +25,25 @@ final class FileStorage implements Storage, AutoCloseable {
   private final Consumer<IOException> failed;
   private final Thread writer;
 
-  /** What was written since the last sync: the writer need not know it before. */
+  /**
+   * The writes since the last sync, which are not passed to the writer thread until the next one.
+   */
   private List<Write> unsynced = new ArrayList<>();
 
   private record Write(String key, Map<String, @Nullable Object> record) {}
 
-  /** What the writer thread is asked to do: to write, to force, and then to tell it, or to end. */
+  /**
+   * A job for the writer thread: write, fsync, and then run the callback, or exit if the callback
+   * is null.
+   */
   private record Work(List<Write> writes, @Nullable Runnable synced) {}
 
   /**
-   * Opens the storage in a folder, which is made if it is missing.
+   * Opens the storage in a directory, which is created if it does not exist.
    *
    * @param loop runs callbacks on the event loop
-   * @param failed told once that the disk failed; no sync calls back from then on
-   * @throws IOException if the folder or its log cannot be opened
+   * @param failed called once if the disk fails; no sync completes after that
+   * @throws IOException if the directory or its log cannot be opened
    */
   FileStorage(Path folder, Consumer<Runnable> loop, Consumer<IOException> failed)
       throws IOException {
@@ -90,7 +95,7 @@ final class FileStorage implements Storage, AutoCloseable {
     }
   }
 
-  /** Serves all at once; false if it is to end. */
+  /** Writes a batch with one fsync, and returns false if the writer thread is to exit. */
   private boolean serve(List<Work> batch) throws IOException {
     for (Work work : batch) {
       for (Write write : work.writes) {

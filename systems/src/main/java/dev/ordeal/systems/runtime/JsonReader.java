@@ -11,14 +11,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON as RFC 8259 has it, and nothing else, into plain data: integers are Long where they
- * fit, all other numbers Double. Of a name that comes twice, the last value counts.
+ * A strict RFC 8259 JSON parser that produces plain data. Integers that fit become Long, and all
+ * other numbers Double. If a field name is repeated, the last value wins.
  */
 final class JsonReader {
-  /** Up to so many fields a scan is faster than a hash. */
+  /** The maximum number of fields for which a linear scan is faster than hashing. */
   private static final int FEW = 12;
 
-  /** So many digits surely fit into a Long. */
+  /** The number of digits that always fits into a long. */
   private static final int SAFE_DIGITS = 18;
 
   private static final String ESCAPES = "\"\\/bfnrt";
@@ -28,7 +28,7 @@ final class JsonReader {
   private final int end;
   private int at;
 
-  /** How much deeper it may be nested. */
+  /** The remaining nesting depth. */
   private int depth;
 
   private JsonReader(byte[] text, int from, int to, int nesting) {
@@ -39,10 +39,10 @@ final class JsonReader {
   }
 
   /**
-   * Reads one object.
+   * Parses one JSON object.
    *
-   * @param nesting how deep it may be nested; deeper is malformed
-   * @throws IOException if the bytes from one place to the other are not exactly one JSON object
+   * @param nesting the maximum nesting depth
+   * @throws IOException if the byte range is not exactly one JSON object within that depth
    */
   static Map<String, @Nullable Object> read(byte[] text, int from, int to, int nesting)
       throws IOException {
@@ -51,12 +51,12 @@ final class JsonReader {
     Map<String, @Nullable Object> object = reader.object();
     reader.next();
     if (reader.at < reader.end) {
-      throw reader.wrong("something follows the JSON object");
+      throw reader.wrong("trailing characters");
     }
     return object;
   }
 
-  /** The next character that is no space; 0 at the end. */
+  /** Skips whitespace and returns the next character, or 0 at the end. */
   private char next() {
     while (at < end) {
       byte c = text[at];
@@ -68,12 +68,12 @@ final class JsonReader {
     return 0;
   }
 
-  /** The character here, 0 at the end. */
+  /** Returns the current character, or 0 at the end. */
   private char here() {
     return at < end ? (char) (text[at] & 0xff) : 0;
   }
 
-  /** Goes on if this is the next character. */
+  /** Consumes the next character if it is the expected one, and returns whether it was. */
   private boolean skip(char expected) {
     boolean found = next() == expected;
     if (found) {
@@ -94,7 +94,7 @@ final class JsonReader {
 
   private void enter() throws IOException {
     if (--depth < 0) {
-      throw wrong("it is nested too deep");
+      throw wrong("nesting is too deep");
     }
   }
 
@@ -199,7 +199,7 @@ final class JsonReader {
     return unusual(from);
   }
 
-  /** The number of the digits here, at least one; what it is of too many of them does not count. */
+  /** Reads one or more digits and returns their value, which is meaningless if it overflows. */
   private long digits() throws IOException {
     int begin = at;
     long number = 0;
@@ -213,7 +213,10 @@ final class JsonReader {
     return number;
   }
 
-  /** A number that is large, or has a fraction or an exponent: its first digits were read. */
+  /**
+   * Finishes a number that is large or has a fraction or an exponent, after its leading digits have
+   * been read.
+   */
   private Object unusual(int from) throws IOException {
     boolean whole = true;
     if (here() == '.') {
@@ -244,7 +247,7 @@ final class JsonReader {
     return inexact;
   }
 
-  /** A string whose first quote was read. */
+  /** Reads a string whose opening quote has been consumed. */
   private String string() throws IOException {
     int from = at;
     boolean ascii = true;
@@ -254,7 +257,7 @@ final class JsonReader {
         return escaped(from);
       }
       if (c >= 0 && c < ' ') {
-        throw wrong("a control character stands in a string");
+        throw wrong("unescaped control character in a string");
       }
       ascii &= c >= 0;
       at++;
@@ -269,7 +272,7 @@ final class JsonReader {
         text, from, at - from, ascii ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8);
   }
 
-  /** A string with characters that are written in another way; the first of them is here. */
+  /** Finishes a string that contains escape sequences, starting at the first of them. */
   private String escaped(int from) throws IOException {
     var string = new StringBuilder(piece(from, false));
     while (here() == '\\') {
@@ -278,7 +281,7 @@ final class JsonReader {
       int begin = at;
       while (at < end && text[at] != '"' && text[at] != '\\') {
         if (text[at] >= 0 && text[at] < ' ') {
-          throw wrong("a control character stands in a string");
+          throw wrong("unescaped control character in a string");
         }
         at++;
       }
@@ -296,7 +299,7 @@ final class JsonReader {
       return ESCAPED.charAt(known);
     }
     if (kind != 'u') {
-      throw wrong("an escape that JSON does not know");
+      throw wrong("invalid escape sequence");
     }
     int code = 0;
     for (int i = 0; i < 4; i++) {

@@ -8,13 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes plain data as JSON, straight into bytes. Nodes do little else: each message and each
- * record goes through here.
+ * Writes plain data as JSON directly into a byte array. Every message and storage record passes
+ * through this class, so it is a node's hot path.
  */
 final class JsonWriter {
   private static final String HEXADECIMAL = "0123456789abcdef";
 
-  /** The letters that stand for the characters from 8 on; v has none. */
+  /**
+   * The escape letters for the characters from 8 on. The v is a filler, because JSON has no such
+   * escape.
+   */
   private static final String ESCAPES = "btnvfr";
 
   private byte[] bytes;
@@ -24,7 +27,7 @@ final class JsonWriter {
     bytes = new byte[room];
   }
 
-  /** What was written so far. */
+  /** Returns the bytes written so far. */
   byte[] toBytes() {
     return Arrays.copyOf(bytes, length);
   }
@@ -73,7 +76,7 @@ final class JsonWriter {
     return value instanceof Number number && Double.isFinite(number.doubleValue());
   }
 
-  /** Ends a list, in the place of the comma after its last item. */
+  /** Closes an array or object, replacing the comma after its last item. */
   private JsonWriter end(char bracket) {
     if (bytes[length - 1] == ',') {
       length--;
@@ -114,7 +117,7 @@ final class JsonWriter {
     put('"');
   }
 
-  /** The slow way, for what has characters that are no single byte, or must not stand as such. */
+  /** The slow path for strings with non-ASCII characters or characters that must be escaped. */
   private void escaped(String text) {
     var escaped = new StringBuilder(text.length() + 16);
     for (int i = 0; i < text.length(); i++) {

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Lines of text over one connected socket that never blocks.
+ * Sends and receives lines of text over a non-blocking socket.
  *
- * <p>Both directions are bounded: a line that is longer than {@link #LONGEST_LINE} bytes ends the
- * connection, and while {@link #MOST_QUEUED} lines wait to be sent, newer ones are dropped.
+ * <p>Both directions are bounded. A line longer than {@link #LONGEST_LINE} bytes closes the
+ * connection, and new lines are dropped while {@link #MOST_QUEUED} lines are waiting to be sent.
  */
 final class LineSocket {
   static final int LONGEST_LINE = 1 << 20;
   static final int MOST_QUEUED = 1_000;
 
-  /** How many lines are sent at once, at most: what one event after the other says. */
+  /** The maximum number of lines that are collected before they are written together. */
   private static final int TOGETHER = 64;
 
   private final EventLoop loop;
@@ -33,7 +33,7 @@ final class LineSocket {
   private int unfinishedLength;
   private boolean flushing;
 
-  /** Lines over a channel whose key is registered with the loop. */
+  /** Wraps a channel whose key is registered with the loop. */
   LineSocket(EventLoop loop, SocketChannel channel, SelectionKey key, ByteBuffer incoming) {
     this.loop = loop;
     this.channel = channel;
@@ -41,7 +41,7 @@ final class LineSocket {
     this.incoming = incoming;
   }
 
-  /** Sends a line with its end soon, or queues it, or drops it if too many are queued. */
+  /** Queues a line, which includes its terminator, for sending. Drops it if the queue is full. */
   void send(byte[] line) throws IOException {
     if (queued.size() >= MOST_QUEUED) {
       return;
@@ -60,7 +60,7 @@ final class LineSocket {
     try {
       flush();
     } catch (IOException e) {
-      // Whoever watches this socket will meet it, too, and knows what to do.
+      // The socket's handler will get the same error and handle it.
       if (key.isValid()) {
         key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
       }
@@ -77,9 +77,9 @@ final class LineSocket {
   }
 
   /**
-   * Hands over the lines that have arrived, without their ends.
+   * Passes each complete line that has arrived to the consumer, without its terminator.
    *
-   * @throws IOException if the connection is lost or at its end, or a line is too long
+   * @throws IOException if the connection is lost or closed, or a line is too long
    */
   void receive(Consumer<byte[]> lines) throws IOException {
     incoming.clear();
@@ -102,7 +102,10 @@ final class LineSocket {
     }
   }
 
-  /** The lines that end after this place; what follows the last of them stays. */
+  /**
+   * Removes and returns the complete lines from the buffer, searching for terminators from the
+   * given offset.
+   */
   private List<byte[]> takeLines(int from) {
     var lines = new ArrayList<byte[]>();
     int begin = 0;

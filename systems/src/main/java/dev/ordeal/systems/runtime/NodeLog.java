@@ -3,7 +3,7 @@ package dev.ordeal.systems.runtime;
 import java.io.PrintStream;
 import java.time.Instant;
 
-/** What a node says to whoever reads its log: one line each, with a time stamp. */
+/** A node's log, which has one timestamped line per entry. */
 final class NodeLog {
   private final String node;
   private final PrintStream out;
@@ -22,7 +22,7 @@ final class NodeLog {
     say(text + ": " + why);
   }
 
-  /** A mistake of ours: with the stack, on one line. */
+  /** Logs an internal error with its stack trace, on one line. */
   void bug(String text, Throwable why) {
     var line = new StringBuilder(text).append(": ").append(why);
     for (StackTraceElement frame : why.getStackTrace()) {

@@ -31,11 +31,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of a cluster in this JVM: it listens on one port for clients and peers, and runs a
- * program on one thread.
+ * Runs one node of a cluster in this JVM. It listens on one port for clients and peers, and runs a
+ * {@link NodeProgram} on a single thread.
  */
 public final class NodeServer implements AutoCloseable {
-  /** Well below that of the storage, which wraps what arrives here. */
+  /**
+   * The maximum nesting depth of a message. It is well below the storage's limit, because the
+   * storage wraps messages.
+   */
   private static final int NESTING = 100;
 
   private static final Duration REST = Duration.ofMillis(50);
@@ -54,22 +57,22 @@ public final class NodeServer implements AutoCloseable {
   private boolean led;
 
   /**
-   * Where a node has its place.
+   * The name, addresses and data directory of a node.
    *
    * @param name the node's name
-   * @param listen where it listens
-   * @param peers where it reaches each other node
-   * @param data the folder of its storage
+   * @param listen the address that the node listens on
+   * @param peers the address of each other node, by name
+   * @param data the directory of the node's storage
    */
   public record Place(String name, Address listen, SortedMap<String, Address> peers, Path data) {}
 
   /**
-   * Starts a node; it serves when this returns.
+   * Starts a node, which accepts requests when this constructor returns.
    *
-   * @param out where its log goes
-   * @param failed told that the disk failed; the node then answers nothing that needs the disk, and
-   *     should be ended
-   * @throws IOException if it cannot listen or its storage cannot be opened
+   * @param out the stream for the node's log
+   * @param failed called if the disk fails; the node then stops responding to requests that need
+   *     the disk, and should be shut down
+   * @throws IOException if the node cannot listen or its storage cannot be opened
    */
   public NodeServer(Place place, NodeProgram program, PrintStream out, Consumer<IOException> failed)
       throws IOException {
@@ -113,22 +116,25 @@ public final class NodeServer implements AutoCloseable {
       return new FileStorage(data, loop::post, failed);
     } catch (IOException e) {
       EventLoop.closeQuietly(listener);
-      throw new IOException("cannot keep its data in " + data + ": " + e, e);
+      throw new IOException("cannot store its data in " + data + ": " + e, e);
     }
   }
 
-  /** The port on which it listens. */
+  /** Returns the port on which the node listens. */
   public int port() {
     return listener.socket().getLocalPort();
   }
 
-  /** Without file descriptors every accept fails at once: again when some may be free. */
+  /**
+   * Accepts a connection. After a failure it pauses, because without free file descriptors every
+   * accept fails immediately.
+   */
   private void accept(SelectionKey accepting) {
     SocketChannel channel;
     try {
       channel = listener.accept();
     } catch (IOException e) {
-      log.say("could not take a connection, and tries again in " + REST.toMillis() + " ms", e);
+      log.say("could not accept a connection; retrying in " + REST.toMillis() + " ms", e);
       accepting.interestOps(0);
       loop.after(REST.toNanos(), () -> acceptAgain(accepting));
       return;
@@ -153,11 +159,11 @@ public final class NodeServer implements AutoCloseable {
       connection.socket = new LineSocket(loop, channel, key, incoming);
     } catch (IOException e) {
       EventLoop.closeQuietly(channel);
-      log.say("could not take a connection", e);
+      log.say("could not accept a connection", e);
     }
   }
 
-  /** A connection that somebody else opened, a client or a peer. */
+  /** An incoming connection from a client or a peer. */
   private final class Connection implements EventLoop.Handler {
     private @Nullable LineSocket socket;
 
@@ -192,12 +198,12 @@ public final class NodeServer implements AutoCloseable {
       src = Bodies.text(message, "src");
       body = Bodies.fields(message, "body");
     } catch (IOException | MalformedBodyException e) {
-      log.say("got a malformed line, and answered error 12", e);
+      log.say("received a malformed line and responded with error 12", e);
       answer(from, "?", ErrorCode.MALFORMED_REQUEST.body(e.getMessage() + "; send {src, body}"));
       return;
     }
     if ("probe".equals(body.get("type"))) {
-      // Somebody looks whether this node is reached, and what its clock says.
+      // A probe checks that this node is reachable, and reads its clock.
       wallWatch.look(wallClock.instant(), System.nanoTime());
       answer(from, src, Bodies.of("type", "probe_ok", "clock", wallClock.millis()));
       return;
@@ -208,7 +214,7 @@ public final class NodeServer implements AutoCloseable {
     try {
       program.receive(new Message(src, body));
     } catch (RuntimeException e) {
-      log.bug("the program failed at " + new String(line, StandardCharsets.UTF_8), e);
+      log.bug("the program failed while handling " + new String(line, StandardCharsets.UTF_8), e);
     }
     noteRole();
   }
@@ -248,7 +254,7 @@ public final class NodeServer implements AutoCloseable {
     storage.close();
   }
 
-  /** What the program sees of this JVM. */
+  /** The {@link Host} that a program has in a real JVM. */
   private final class RealHost implements Host {
     private final List<String> nodes;
     private final RandomGenerator random =
@@ -321,7 +327,7 @@ public final class NodeServer implements AutoCloseable {
     }
   }
 
-  /** n2 before n10. */
+  /** Orders names by length first, so that n2 comes before n10. */
   private static int byLengthFirst(String one, String other) {
     return one.length() != other.length()
         ? Integer.compare(one.length(), other.length())

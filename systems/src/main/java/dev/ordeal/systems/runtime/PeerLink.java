@@ -12,12 +12,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to one other node: a connection on which this node only sends.
+ * The outgoing connection to one peer, on which this node only sends.
  *
- * <p>It is opened at the first line, and again at the next line after it was lost, at the earliest
- * 100 ms and at the latest 1 s later. While it is down the latest {@link LineSocket#MOST_QUEUED}
- * lines wait, the oldest are dropped. A line may be lost with the connection, but is never sent
- * twice.
+ * <p>It is opened for the first line. After it is lost, the next line reopens it, with a backoff of
+ * 100 ms to 1 s. While it is down, the latest {@link LineSocket#MOST_QUEUED} lines are queued and
+ * older ones are dropped. A line may be lost with the connection, but is never sent twice.
  */
 final class PeerLink implements EventLoop.Handler {
   private static final long FIRST_BACKOFF = TimeUnit.MILLISECONDS.toNanos(100);
@@ -62,7 +61,9 @@ final class PeerLink implements EventLoop.Handler {
     }
   }
 
-  /** Names are looked up anew for each connection, aside, since that can take seconds. */
+  /**
+   * Resolves the host name for each connection, in a separate thread because that can take seconds.
+   */
   private void resolve() {
     var lookup =
         new Thread(

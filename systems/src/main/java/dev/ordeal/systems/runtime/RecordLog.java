@@ -17,20 +17,20 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of records, one a line: the checksum (CRC-32, eight hexadecimal digits), a space, and
- * {@code {"key":..,"record":..}}. The last record of a key counts.
+ * An append-only file with one record per line: a CRC-32 in eight hexadecimal digits, a space, and
+ * {@code {"key":..,"record":..}}. The last record for a key wins.
  *
- * <p>A crash may tear the lines that were not forced yet; reading stops at the first line whose
- * checksum is wrong, and cuts the file there. What had been forced cannot be torn: if that is
- * wrong, it is rot, and to cut it off would silently forget what was promised. The two are told
- * apart by lines {@code {"synced":n}}, with which each batch but the first begins: they are written
- * once the first n bytes were forced. Rot in the last batch has no such witness, and passes for a
- * torn tail.
+ * <p>A crash may tear lines that were not yet synced. Replay stops at the first line with a wrong
+ * checksum, and truncates the file there. A synced line cannot be torn, so a wrong checksum in it
+ * means corruption, and truncating would silently lose acknowledged data. To distinguish the two
+ * cases, every batch after the first begins with a line {@code {"synced":n}}, which is written once
+ * the first n bytes have been synced. Corruption in the last batch has no such marker after it, and
+ * is treated as a torn tail.
  *
- * <p>The file is longer than its records: zeros are written ahead, since a sync takes half the time
- * when it need not record that the file has grown. They are read as a torn line.
+ * <p>The file is preallocated with zeros, because an fsync takes half the time if the file size
+ * does not change. The zeros are read as a torn line.
  *
- * <p>A file grown large is written anew with one line a key, and put in place by a rename.
+ * <p>A large file is compacted to one line per key, and replaced by an atomic rename.
  */
 final class RecordLog implements AutoCloseable {
   static final String FILE = "records.log";
@@ -41,7 +41,7 @@ final class RecordLog implements AutoCloseable {
   private static final int NESTING = 255;
   private static final int CHECKSUM_DIGITS = 8;
 
-  /** Stands where the checksum of a line will be. */
+  /** The placeholder for a line's checksum. */
   private static final byte[] NO_CHECKSUM = "........ ".getBytes(StandardCharsets.ISO_8859_1);
 
   private static final int ROOM = 1 << 18;
@@ -53,10 +53,10 @@ final class RecordLog implements AutoCloseable {
   private FileChannel channel;
   private long size;
 
-  /** How long the file is, with the zeros at its end. */
+  /** The length of the file, including the preallocated zeros. */
   private long length;
 
-  /** How much of the file was forced by this object. */
+  /** The number of bytes that this instance knows to be synced. */
   private long synced;
 
   private long large = LARGE;
@@ -67,9 +67,9 @@ final class RecordLog implements AutoCloseable {
   }
 
   /**
-   * Opens the log in a folder and replays it.
+   * Opens the log in a directory and replays it.
    *
-   * @throws IOException if that cannot be done, or if what was forced is no longer what it was
+   * @throws IOException if the log cannot be read, or if synced data is corrupt
    */
   static RecordLog open(Path folder) throws IOException {
     Files.createDirectories(folder);
@@ -85,13 +85,13 @@ final class RecordLog implements AutoCloseable {
     }
     log.replay(Files.readAllBytes(file));
     if (existed) {
-      // A killed process may have left it unsynced, and what is read now may be told at once.
+      // A killed process may have left unsynced data, which must be durable before it is used.
       channel.force(false);
     }
     return log;
   }
 
-  /** What the file held when it was opened, by key. */
+  /** Returns the records that the file held when it was opened, by key. */
   Map<String, Map<String, @Nullable Object>> replayed() {
     return replayed;
   }
@@ -115,18 +115,22 @@ final class RecordLog implements AutoCloseable {
     channel.position(start);
   }
 
-  /** Refuses what is wrong at a place that was forced: somebody has to decide what that means. */
+  /**
+   * Throws if the bad line had been synced, because that is corruption and an operator must decide
+   * what to do.
+   */
   private void requireTorn(byte[] content, int bad) throws IOException {
     if (forced(content, bad) > bad) {
       throw new IOException(
-          "%s is rotten at byte %d, which was synced, and %d bytes follow it: "
+          "%s is corrupt at byte %d, which was synced, and %d bytes follow it: "
                   .formatted(folder.resolve(FILE), bad, content.length - bad)
-              + "bring the file back from a copy, or erase the folder and let the node join anew");
+              + "restore the file from a backup, or delete the directory and let the node rejoin");
     }
   }
 
   /**
-   * How many bytes were forced, as far as what follows a place tells; lines may have run together.
+   * Returns the number of synced bytes according to the markers after an offset. Corruption may
+   * have merged lines.
    */
   private static long forced(byte[] content, int from) {
     var text = new String(content, StandardCharsets.ISO_8859_1);
@@ -142,7 +146,7 @@ final class RecordLog implements AutoCloseable {
     return forced;
   }
 
-  /** What a line says; null if its checksum is wrong. */
+  /** Parses a line, or returns null if it is corrupt. */
   private static @Nullable Map<String, @Nullable Object> entry(byte[] content, int start, int end) {
     int json = start + CHECKSUM_DIGITS + 1;
     if (json > end || content[json - 1] != ' ') {
@@ -184,7 +188,7 @@ final class RecordLog implements AutoCloseable {
     return "0".repeat(CHECKSUM_DIGITS - digits.length()) + digits;
   }
 
-  /** Adds a record, which is durable after the next {@link #force}. */
+  /** Appends a record, which is durable after the next {@link #force}. */
   void append(String key, Map<String, @Nullable Object> record) throws IOException {
     byte[] line = line(Bodies.of("key", key, "record", record));
     lines.put(key, line);
@@ -224,7 +228,7 @@ final class RecordLog implements AutoCloseable {
     }
   }
 
-  /** Writes the file anew if it is large and mostly of the past. */
+  /** Compacts the file if it is large and consists mostly of superseded records. */
   void compactIfLarge() throws IOException {
     if (size < large) {
       return;
@@ -234,7 +238,7 @@ final class RecordLog implements AutoCloseable {
     for (byte[] line : lines.values()) {
       content.write(line);
     }
-    // It gets its name only once it is forced whole.
+    // The file is renamed only after all of it has been synced.
     content.write(line(Bodies.of(SYNCED, (long) content.size())));
     Path fresh = folder.resolve(FRESH);
     FileChannel next =
@@ -266,7 +270,7 @@ final class RecordLog implements AutoCloseable {
     try {
       channel.truncate(size);
     } catch (IOException e) {
-      // Then the zeros stay, and do no harm.
+      // The trailing zeros remain, which is harmless.
     }
     channel.close();
   }

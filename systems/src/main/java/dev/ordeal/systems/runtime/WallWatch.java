@@ -6,20 +6,21 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Holds a node's wall clock against its monotonic one, and says what it sees: a jump, or another
- * rate. A rate is what two looks one after the other agree on; until then it looks like a jump.
+ * Compares a node's wall clock with its monotonic clock, and logs clock jumps and rate changes. A
+ * rate change is reported only when two consecutive samples agree on it. Until then it looks like a
+ * jump.
  */
 final class WallWatch {
-  /** How often to look. */
+  /** The sampling interval. */
   static final Duration EVERY = Duration.ofMillis(250);
 
-  /** Less apart, the two clocks' readings are too coarse to tell a rate. */
+  /** The minimum time between two samples from which a rate can be computed accurately. */
   private static final long APART_NANOS = 100_000_000;
 
-  /** A jump that is told at once, and not at the next regular look. */
+  /** The size of a jump that is reported immediately instead of at the next regular sample. */
   private static final long LARGE_NANOS = 50_000_000;
 
-  /** The thread may have stood for as long between the readings of the two clocks. */
+  /** The tolerance for a thread that is descheduled between the readings of the two clocks. */
   private static final long CHANCE_NANOS = 5_000_000;
 
   private static final double RATE_CHANCE = 0.1;
@@ -30,14 +31,14 @@ final class WallWatch {
   private double rate = 1;
   private double before = 1;
 
-  /** Begins with what both clocks say. */
+  /** Starts from the current readings of both clocks. */
   WallWatch(Consumer<String> log, Instant wall, long monotonicNanos) {
     this.log = log;
     this.wall = wall;
     this.monotonic = monotonicNanos;
   }
 
-  /** Looks at what both clocks say now. */
+  /** Takes a sample of both clocks. */
   void look(Instant nowWall, long nowMonotonicNanos) {
     long passed = nowMonotonicNanos - monotonic;
     long gained = Duration.between(wall, nowWall).toNanos() - passed;

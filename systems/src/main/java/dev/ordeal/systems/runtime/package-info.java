@@ -1,6 +1,6 @@
 /**
- * Running a node program in a real JVM: one event loop that owns the sockets, the timers and the
- * program, and one thread that writes the storage.
+ * Runs a node program in a real JVM. One event loop owns the sockets, the timers and the program,
+ * and a second thread writes the storage.
  */
 @NullMarked
 package dev.ordeal.systems.runtime;

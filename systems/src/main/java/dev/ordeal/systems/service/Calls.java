@@ -11,30 +11,34 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls from node to node. Each is done at most once; if no answer comes in time, its outcome is
- * unknown.
+ * Remote calls between nodes, with at-most-once semantics. If no response arrives in time, the
+ * outcome is indeterminate.
  *
- * <p>A node that was restarted does not remember what it has done. So a call is for one life of a
- * node, and no other life does it, however late the network delivers it once more.
+ * <p>A restarted node does not remember which calls it has executed. A call is therefore addressed
+ * to one incarnation of a node, and no other incarnation executes it, however late the network
+ * delivers a duplicate.
  */
 public final class Calls {
-  /** What a node does with a call: it answers, at once or later. */
+  /** The handler that executes calls on a node. */
   public interface Service {
-    /** Does it, and answers. */
+    /** Executes a call and passes the response to {@code answer}, immediately or later. */
     void serve(Map<String, @Nullable Object> call, Consumer<Map<String, @Nullable Object>> answer);
   }
 
-  /** For a call to a node whose life is not known yet: nobody does it. */
+  /**
+   * The address of a call to a node whose incarnation is not known yet. No incarnation executes
+   * such a call.
+   */
   private static final String NO_LIFE = "";
 
   private final Host host;
   private final Service service;
   private final Duration timeout;
 
-  /** Names this life of this node. */
+  /** The ID of this incarnation. */
   private final String life;
 
-  /** The lives of others, as far as they told. */
+  /** The known incarnation IDs of the other nodes. */
   private final Map<String, String> lives = new HashMap<>();
 
   private final ReplayWindow replays = new ReplayWindow();
@@ -48,10 +52,10 @@ public final class Calls {
       Runnable cancelTimeout) {}
 
   /**
-   * The ways to all nodes.
+   * Creates this node's endpoint, and announces its incarnation to all other nodes.
    *
-   * @param service what this node does when it is called
-   * @param timeout how long a caller waits
+   * @param service executes the calls that this node receives
+   * @param timeout how long a caller waits for the response
    */
   public Calls(Host host, Service service, Duration timeout) {
     this.host = host;
@@ -61,7 +65,10 @@ public final class Calls {
     Heartbeat.tellOthers(host, message("life", life, 0, Map.of()));
   }
 
-  /** Has a node do something, perhaps this one. */
+  /**
+   * Calls a node, which may be this one, and passes the response or a timeout error to {@code
+   * answer}.
+   */
   public void call(
       String dest,
       Map<String, @Nullable Object> call,
@@ -72,7 +79,8 @@ public final class Calls {
     }
     long id = ++lastCall;
     Runnable cancel =
-        host.after(timeout, () -> giveUp(id, "no answer from " + dest + ": it may have happened"));
+        host.after(
+            timeout, () -> giveUp(id, "no response from " + dest + ": it may have happened"));
     send(dest, id, new Call(lives.getOrDefault(dest, NO_LIFE), call, answer, cancel));
   }
 
@@ -94,7 +102,7 @@ public final class Calls {
     }
   }
 
-  /** Takes what another node says about calls. */
+  /** Handles a message of the call protocol from another node. */
   public void receive(String src, Map<String, @Nullable Object> body) {
     long id = Bodies.number(body, "id");
     String caller = Bodies.text(body, "session");
@@ -125,7 +133,10 @@ public final class Calls {
     }
   }
 
-  /** What no life was asked to do is asked of this one; what another one was may have happened. */
+  /**
+   * Handles a rejection by another incarnation. An unaddressed call is resent. A call to an earlier
+   * incarnation is indeterminate.
+   */
   private void refused(String src, String caller, long id, String current) {
     lives.put(src, current);
     Call call = caller.equals(life) ? calls.get(id) : null;

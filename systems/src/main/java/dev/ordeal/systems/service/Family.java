@@ -4,18 +4,18 @@ import dev.ordeal.systems.port.NodeProgram;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The systems that solve one problem, some of them wrongly. */
+/** A group of example systems that solve the same problem. Some of them have deliberate bugs. */
 public interface Family {
 
-  /** Their names. */
+  /** Returns the names of the systems in this family. */
   List<String> names();
 
   /**
-   * What makes the nodes of one: a fresh program for every start of a node.
+   * Returns a factory that creates a new program for the given system each time a node starts.
    *
    * @param name one of {@link #names}
-   * @param options all that are given, for the family to take what it knows
-   * @throws IllegalArgumentException if an option has a wrong value
+   * @param options all given options, from which the family reads those that it supports
+   * @throws IllegalArgumentException if an option has an invalid value
    */
   Supplier<NodeProgram> programs(String name, Options options);
 }

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** {@link Calls} from any node to the first one, which hosts what all nodes share. */
+/** {@link Calls} from any node to the first node of the cluster, which hosts the shared state. */
 public final class FirstNode {
   private final Calls calls;
   private final String first;
   private final boolean here;
 
   /**
-   * The way to the first node.
+   * Creates this node's endpoint for calls to the first node.
    *
-   * @param service what this node does if it is the first
-   * @param timeout how long a caller waits for the first node
+   * @param service executes the calls if this node is the first
+   * @param timeout how long a caller waits for the response
    */
   public FirstNode(Host host, Calls.Service service, Duration timeout) {
     this.calls = new Calls(host, service, timeout);
@@ -24,18 +24,18 @@ public final class FirstNode {
     this.here = first.equals(host.name());
   }
 
-  /** Whether this is the first node. */
+  /** Returns whether this is the first node. */
   public boolean isHere() {
     return here;
   }
 
-  /** Has the first node do something. */
+  /** Calls the first node, and passes the response or a timeout error to {@code answer}. */
   public void call(
       Map<String, @Nullable Object> call, Consumer<Map<String, @Nullable Object>> answer) {
     calls.call(first, call, answer);
   }
 
-  /** Takes what another node says about calls. */
+  /** Handles a message of the call protocol from another node. */
   public void receive(String src, Map<String, @Nullable Object> body) {
     calls.receive(src, body);
   }

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Answers from enough nodes, or the end of patience: exactly one of the two is told. */
+/**
+ * Collects responses from several nodes until enough have arrived or a timeout expires. Exactly one
+ * of the two callbacks is called.
+ */
 public final class Gather {
   private final PeerCalls calls;
   private final int needed;
@@ -23,12 +26,12 @@ public final class Gather {
   private boolean done;
 
   /**
-   * Nobody is asked yet.
+   * Starts the timeout. No request is sent until {@link #ask} is called.
    *
-   * @param needed how many answers are enough
-   * @param patience how long to wait for them
-   * @param enough told the answers by node
-   * @param late told that they did not come in time
+   * @param needed the number of responses to wait for
+   * @param patience the timeout
+   * @param enough receives the responses, by node
+   * @param late called if too few responses arrive in time
    */
   public Gather(
       Host host,
@@ -43,7 +46,10 @@ public final class Gather {
     this.cancelTimer = host.after(patience, () -> giveUp(late));
   }
 
-  /** Asks some nodes, of which none was asked before. */
+  /**
+   * Sends a request to the given nodes, none of which may have been asked before, and returns this
+   * object.
+   */
   public Gather ask(Collection<String> nodes, Map<String, @Nullable Object> request) {
     PeerCalls.Call call = calls.ask(nodes, request, this::answered);
     if (done) {
@@ -65,14 +71,14 @@ public final class Gather {
     }
   }
 
-  /** Who was asked and has not answered. */
+  /** Returns the nodes that were sent the request and have not responded. */
   public Set<String> silent() {
     var silent = new LinkedHashSet<String>();
     open.forEach(call -> silent.addAll(call.silent()));
     return silent;
   }
 
-  /** Whether one of the two was told. */
+  /** Returns whether one of the two callbacks has been called. */
   public boolean isDone() {
     return done;
   }

@@ -4,15 +4,16 @@ import dev.ordeal.systems.port.MalformedBodyException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a request to a key-value store. */
+/** Reads the fields of a request to a key-value store. */
 public final class KeyFields {
 
   private KeyFields() {}
 
   /**
-   * The field {@code key}, an integer or a string. A key is its text: 7 and "7" are the same.
+   * Returns the {@code key} field, an integer or a string, as a string. The keys 7 and "7" are the
+   * same.
    *
-   * @throws MalformedBodyException if it is missing or something else
+   * @throws MalformedBodyException if the field is missing or has another type
    */
   public static String key(Map<String, @Nullable Object> body) {
     Object key = body.get("key");
@@ -23,9 +24,9 @@ public final class KeyFields {
   }
 
   /**
-   * A field that holds a value: anything but null.
+   * Returns a field that holds a non-null value of any type.
    *
-   * @throws MalformedBodyException if there is none
+   * @throws MalformedBodyException if the field is missing or null
    */
   public static Object value(Map<String, @Nullable Object> body, String field) {
     Object value = body.get(field);

@@ -5,17 +5,20 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a system was told beside its name; each option is asked for once, by its name. */
+/**
+ * The options that were given to a system, by name. Reading an option consumes it, so read each
+ * only once.
+ */
 public final class Options {
   private final Map<String, String> left;
   private final TreeSet<String> known = new TreeSet<>();
 
-  /** The options by name. */
+  /** Creates a copy of the given option values, by name. */
   public Options(Map<String, String> options) {
     left = new TreeMap<>(options);
   }
 
-  /** Whatever was said of something; this if nothing was. */
+  /** Returns the value of an option, or {@code otherwise} if it was not given. */
   public String text(String name, String otherwise) {
     known.add(name);
     String text = left.remove(name);
@@ -23,24 +26,27 @@ public final class Options {
   }
 
   /**
-   * A time in milliseconds.
+   * Returns an option as a duration in milliseconds, or {@code otherwise} milliseconds if it was
+   * not given.
    *
-   * @throws IllegalArgumentException if it is not a positive number
+   * @throws IllegalArgumentException if the value is not a positive integer
    */
   public Duration millis(String name, long otherwise) {
-    return Duration.ofMillis(positive(name, otherwise, "milliseconds"));
+    return Duration.ofMillis(positive(name, otherwise, "a positive number of milliseconds"));
   }
 
   /**
-   * How many of something.
+   * Returns an option as a count, or {@code otherwise} if it was not given. Larger values are
+   * capped at {@link Integer#MAX_VALUE}.
    *
-   * @throws IllegalArgumentException if it is not a positive number below 2^31
+   * @throws IllegalArgumentException if the value is not a positive integer
    */
   public int count(String name, int otherwise) {
-    return Math.toIntExact(Math.min(Integer.MAX_VALUE, positive(name, otherwise, "things")));
+    return Math.toIntExact(
+        Math.min(Integer.MAX_VALUE, positive(name, otherwise, "a positive integer")));
   }
 
-  private long positive(String name, long otherwise, String of) {
+  private long positive(String name, long otherwise, String expected) {
     known.add(name);
     String text = left.remove(name);
     if (text == null) {
@@ -52,21 +58,22 @@ public final class Options {
         return number;
       }
     } catch (NumberFormatException e) {
-      // Falls through to the one message for both mistakes.
+      // Falls through to the exception below.
     }
     throw new IllegalArgumentException(
-        "the option " + name + " is " + text + ", not a positive number of " + of);
+        "option " + name + " must be " + expected + ", but was " + text);
   }
 
   /**
-   * To be called when all that is known was asked for.
+   * Rejects any option that has not been read. Call this after reading all supported options.
    *
-   * @throws IllegalArgumentException if something else was given
+   * @param system the system's name, for the error message
+   * @throws IllegalArgumentException if an unknown option was given
    */
   public void refuseOthers(String system) {
     if (!left.isEmpty()) {
       throw new IllegalArgumentException(
-          "no option is called "
+          "unknown option "
               + left.keySet().iterator().next()
               + "; "
               + system

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests of this node to others, each sent again to whoever stays silent until it is closed. So
- * whatever is asked for must be idempotent.
+ * Requests from this node to its peers. Each request is resent to the nodes that have not responded
+ * until the call is closed, so requests must be idempotent.
  */
 public final class PeerCalls {
   private static final int MOST_DOUBLINGS = 3;
@@ -29,19 +29,23 @@ public final class PeerCalls {
   private long lastId;
   private boolean ticking;
 
-  /** Told of an answer; each node answers once. */
+  /**
+   * Receives the responses to a call, at most one per node unless {@link Call#again} requests
+   * another.
+   */
   public interface Answer {
-    /** A node has answered. */
+    /** Called when a node has responded. */
     void from(String node, Map<String, @Nullable Object> answer);
   }
 
   /**
-   * The calls of one life of a node.
+   * Creates the call table for one incarnation of a node.
    *
-   * @param send how to send, to this node itself too
-   * @param silent told of a node that did not answer in time
-   * @param retry how long an answer may take before the request is sent again
-   * @param firstId numbers the calls; no other life of this node has used it or greater ones
+   * @param send sends a message to any node, including this one
+   * @param silent called with each node that has not responded in time
+   * @param retry how long to wait for a response before the request is first resent
+   * @param firstId the base of the call IDs; no other incarnation of this node may have used it or
+   *     a greater one
    */
   public PeerCalls(
       Host host,
@@ -56,7 +60,7 @@ public final class PeerCalls {
     this.lastId = firstId;
   }
 
-  /** A request on its way to several nodes. */
+  /** A request that is in flight to several nodes. */
   public final class Call {
     private final long id = ++lastId;
     private final Map<String, @Nullable Object> request;
@@ -71,17 +75,17 @@ public final class PeerCalls {
       this.waiting = new LinkedHashSet<>(nodes);
     }
 
-    /** Takes no more answers. */
+    /** Stops resending the request and ignores further responses. */
     public void close() {
       open.remove(id);
     }
 
-    /** Who has not answered. */
+    /** Returns the nodes that have not responded. */
     public Set<String> silent() {
       return new LinkedHashSet<>(waiting);
     }
 
-    /** Asks somebody once more who has answered. */
+    /** Sends the request again to a node that has already responded, unless the call is closed. */
     public void again(String node) {
       if (open.containsKey(id)) {
         waiting.add(node);
@@ -89,7 +93,7 @@ public final class PeerCalls {
       }
     }
 
-    /** To itself last: the answer may come at once, and be the last that was missing. */
+    /** Sends to this node last, because its response may be immediate and complete the call. */
     private void sendToSilent() {
       sentAt = host.now();
       List<String> nodes = new ArrayList<>(waiting);
@@ -114,7 +118,7 @@ public final class PeerCalls {
     }
   }
 
-  /** Asks nodes for something; the answers may come before this returns. */
+  /** Sends a request to the given nodes. Responses may arrive before this method returns. */
   public Call ask(Collection<String> nodes, Map<String, @Nullable Object> request, Answer answer) {
     var call = new Call(nodes, request, answer);
     open.put(call.id, call);
@@ -123,13 +127,13 @@ public final class PeerCalls {
     return call;
   }
 
-  /** The answer to a request that was asked by a call. */
+  /** Returns the message that carries the response to a call's request. */
   public static Map<String, @Nullable Object> answerTo(
       Map<String, @Nullable Object> request, Map<String, @Nullable Object> answer) {
     return Bodies.of("type", "answer", "call", request.get("call"), "answer", answer);
   }
 
-  /** Takes an answer, unless the call is closed or has one from this node. */
+  /** Handles a response, unless the call is closed or that node has already responded. */
   public void receive(String src, Map<String, @Nullable Object> body) {
     Call call = open.get(Bodies.number(body, "call"));
     if (call != null && call.waiting.remove(src)) {

@@ -4,9 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Tells a request from its replay: a network may deliver a message twice, and a write that is done
- * again later undoes what came between. Each sender numbers its requests; the last 64 numbers are
- * remembered one by one, and what is older counts as a replay (the anti-replay window of <a
+ * Detects duplicate requests. A network may deliver a message twice, and a replayed write would
+ * overwrite later writes. Each sender numbers its requests. The window tracks the last 64 numbers
+ * individually and treats anything older as a duplicate (the anti-replay window of <a
  * href="https://www.rfc-editor.org/rfc/rfc4303#section-3.4.3">RFC 4303</a>).
  */
 public final class ReplayWindow {
@@ -36,7 +36,7 @@ public final class ReplayWindow {
     }
   }
 
-  /** Whether this number comes from this sender for the first time; remembers it. */
+  /** Records a sender's sequence number, and returns whether it is new. */
   public boolean isNew(String sender, long number) {
     Window window = windows.get(sender);
     if (window == null) {

@@ -6,20 +6,20 @@ import dev.ordeal.systems.port.Host;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A client's request, and the way back to the client. */
+/** A client's request, with the means to respond to it. */
 public record Request(Host host, String client, Map<String, @Nullable Object> body) {
 
-  /** What is asked for. */
+  /** Returns the request's {@code type} field. */
   public String type() {
     return Bodies.type(body);
   }
 
-  /** Answers with this body, marked as the answer to this request. */
+  /** Sends a response, with {@code in_reply_to} set to the request's {@code msg_id}. */
   public void answer(Map<String, @Nullable Object> answer) {
     host.send(client, Bodies.with(answer, "in_reply_to", body.get("msg_id")));
   }
 
-  /** Answers with an error. */
+  /** Sends an error response. */
   public void refuse(ErrorCode code, String text) {
     answer(code.body(text));
   }

@@ -12,8 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every node of a service does alike: it tells clients from peers, drops replays, refuses what
- * is malformed, and answers {@code role} and {@code ping}.
+ * The base class of the nodes of all example systems. It separates client requests from peer
+ * messages, drops duplicate requests, rejects malformed ones, and serves {@code role} and {@code
+ * ping}.
  */
 public abstract class ServiceNode implements NodeProgram {
   private @Nullable Host host;
@@ -29,33 +30,46 @@ public abstract class ServiceNode implements NodeProgram {
     begin();
   }
 
-  /** Called once the host is known, before any message; it sees to {@link #resumed}. */
+  /**
+   * Initialises the node, after the host is set and before any message arrives. It must arrange for
+   * {@link #resumed} to be called.
+   */
   protected abstract void begin();
 
-  /** To be called once, when this node is again what it was: tells how long that took. */
+  /**
+   * Logs the time since the start as the {@code recovery-resume} phase. Call this once, when the
+   * node has recovered.
+   */
   protected final void resumed() {
     host().phase("recovery-resume", Duration.ofNanos(host().now() - began));
   }
 
   /**
-   * A client asks for something.
+   * Handles a client request.
    *
-   * @return false if this service knows no such request
-   * @throws MalformedBodyException if a field is missing or of a wrong type; it is answered for you
+   * @return false if this service does not support the request type
+   * @throws MalformedBodyException if a field is missing or has the wrong type; the caller sends
+   *     the error response
    */
   protected abstract boolean serve(String type, Request request);
 
-  /** What this service can be asked for, in words, for whoever asked for something else. */
+  /**
+   * Returns a description of the supported request types, for the error response to an unsupported
+   * one.
+   */
   protected abstract String vocabulary();
 
   /**
-   * Another node says something.
+   * Handles a message from another node.
    *
-   * @throws MalformedBodyException if a field is missing or of a wrong type; it is logged for you
+   * @throws MalformedBodyException if a field is missing or has the wrong type; the caller logs it
    */
   protected abstract void fromPeer(String src, Map<String, @Nullable Object> body);
 
-  /** Whether this node believes that it leads; asked only once it is started. */
+  /**
+   * Returns whether this node believes that it is the leader. It is called only after the node has
+   * started.
+   */
   protected abstract boolean isLeader();
 
   @Override
@@ -63,20 +77,32 @@ public abstract class ServiceNode implements NodeProgram {
     return host != null && isLeader();
   }
 
-  /** The world that this node runs in. */
+  /**
+   * Returns this node's host.
+   *
+   * @throws IllegalStateException if the node has not been started
+   */
   protected final Host host() {
     return started(host);
   }
 
-  /** What survives a crash of this node. */
+  /**
+   * Returns this node's persistent storage.
+   *
+   * @throws IllegalStateException if the node has not been started
+   */
   protected final WriteAhead storage() {
     return started(storage);
   }
 
-  /** A part that exists once the node is started. */
+  /**
+   * Returns a component that is created when the node starts.
+   *
+   * @throws IllegalStateException if the component is null because the node has not been started
+   */
   protected static <T> T started(@Nullable T part) {
     if (part == null) {
-      throw new IllegalStateException("the node has no host yet: call start first");
+      throw new IllegalStateException("the node has not been started; call start first");
     }
     return part;
   }
@@ -90,7 +116,7 @@ public abstract class ServiceNode implements NodeProgram {
         System.getLogger(getClass().getName())
             .log(
                 System.Logger.Level.WARNING,
-                "dropped a message of " + message.src() + ": " + e.getMessage());
+                "dropped a message from " + message.src() + ": " + e.getMessage());
       }
     } else {
       fromClient(new Request(host(), message.src(), message.body()));

@@ -1,4 +1,7 @@
-/** What the nodes of all systems do alike: understand requests, drop replays, read options. */
+/**
+ * Code that the nodes of all example systems share: request dispatch, duplicate detection, calls
+ * between nodes and option parsing.
+ */
 @NullMarked
 package dev.ordeal.systems.service;
 

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The blocks on a disk, each with a checksum. The disk has {@value #REGIONS} regions, and each of
- * them a list of its blocks. A region is whole if its list is there and undamaged: so a new disk,
- * and one that was killed while it was rebuilt, knows what it lacks.
+ * The checksummed blocks on one disk. The disk has {@value #REGIONS} regions, each with a list of
+ * its blocks. A region is complete ("whole") if its list is present and intact. A replacement disk,
+ * or one that crashed during a rebuild, therefore knows which regions it lacks.
  */
 final class Blocks {
   static final int REGIONS = 64;
@@ -30,7 +30,7 @@ final class Blocks {
     }
   }
 
-  /** What is on the disk. */
+  /** Loads the region lists from the disk. */
   Blocks(WriteAhead storage) {
     this.records = new Sealed(storage);
     for (int number = 0; number < REGIONS; number++) {
@@ -55,38 +55,41 @@ final class Blocks {
     records.write(region.record, List.copyOf(region.keys));
   }
 
-  /** This disk was there from the beginning: where nothing was written, nothing is missing. */
+  /**
+   * Marks all unwritten regions as complete. This is valid only for an original disk of the array,
+   * which has missed nothing.
+   */
   void format() {
     regions.stream().filter(region -> region.isNew).forEach(region -> region.whole = true);
   }
 
-  /** Whether all is there that was ever written. */
+  /** Returns whether all regions are complete. */
   boolean isWhole() {
     return regions.stream().allMatch(region -> region.whole);
   }
 
-  /** The same of the region of a block. */
+  /** Returns whether the region of the given block is complete. */
   boolean isWhole(String key) {
     return region(key).whole;
   }
 
-  /** The same of a region by its number. */
+  /** Returns whether the region with the given number is complete. */
   boolean isWhole(int region) {
     return regions.get(region).whole;
   }
 
-  /** The blocks of a region. */
+  /** Returns the keys of the blocks in a region. */
   List<String> keys(int region) {
     return List.copyOf(regions.get(region).keys);
   }
 
-  /** All that belongs to this region is there, and durable. */
+  /** Marks a region as complete, once all of its blocks are durable. */
   void complete(int region) {
     regions.get(region).whole = true;
     save(regions.get(region));
   }
 
-  /** Writes the list of a region again if it was damaged. */
+  /** Rewrites a region's list if it is corrupt. */
   void scrub(int region) {
     Region looked = regions.get(region);
     if (looked.whole && !looked.isNew && records.read(looked.record).isEmpty()) {
@@ -95,10 +98,11 @@ final class Blocks {
   }
 
   /**
-   * What a block holds, nothing if it was never written; empty if it is damaged.
+   * Returns a block's content, which is an empty list if it was never written, or an empty Optional
+   * if it is corrupt.
    *
-   * <p>A block that is not listed counts as never written: a crash kept it without its place in the
-   * list, so that nobody was told of it.
+   * <p>An unlisted block counts as never written: a crash kept the block but lost its list entry,
+   * so the write was never acknowledged.
    */
   Optional<List<?>> read(String key) {
     if (!region(key).keys.contains(key)) {
@@ -111,7 +115,7 @@ final class Blocks {
     return "block/" + key;
   }
 
-  /** Replaces what a block holds. */
+  /** Replaces a block's content. */
   void write(String key, List<?> content) {
     records.write(name(key), content);
     Region region = region(key);

@@ -3,16 +3,19 @@ package dev.ordeal.systems.storage;
 import dev.ordeal.systems.port.MalformedBodyException;
 import org.jspecify.annotations.Nullable;
 
-/** What a block holds, as the text that lies on disks: an integer, or a string behind a quote. */
+/**
+ * Converts a block's value to and from the text on disk: an integer, or a string prefixed with a
+ * quote.
+ */
 final class Content {
   private static final char QUOTE = '"';
 
   private Content() {}
 
   /**
-   * A value as text.
+   * Returns a value as text.
    *
-   * @throws MalformedBodyException if it is neither an integer nor a string
+   * @throws MalformedBodyException if the value is neither an integer nor a string
    */
   static String text(Object value) {
     if (value instanceof Long number) {
@@ -20,10 +23,10 @@ final class Content {
     } else if (value instanceof String text) {
       return QUOTE + text;
     }
-    throw new MalformedBodyException("a block holds an integer or a string, not " + value);
+    throw new MalformedBodyException("value must be an integer or a string, but was " + value);
   }
 
-  /** The value of a text, whatever became of it on the disk; null if there is none. */
+  /** Returns the value of a text, or null for null. Corrupt text is returned as a string. */
   static @Nullable Object value(@Nullable String text) {
     if (text == null) {
       return null;

@@ -14,9 +14,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question to disks, until enough of them have answered, or the end of patience. Who has lost
- * data since it answered, as another answer tells, is asked again: so those that count are a
- * crash-consistent quorum (Michael and others 2017, see {@link Label}).
+ * A request to several disks, which ends when enough have responded or a timeout expires. If one
+ * response shows that another disk has lost data since it responded, that disk is queried again.
+ * The responses that count therefore form a crash-consistent quorum (Michael et al. 2017; see
+ * {@link Label}).
  */
 final class DiskCall {
   private final Host host;
@@ -30,11 +31,11 @@ final class DiskCall {
   private boolean over;
 
   /**
-   * Nobody is asked yet.
+   * Starts the timeout. No request is sent yet.
    *
-   * @param enough whether the answers, by node, are enough
-   * @param done told them
-   * @param late told that they did not come in time
+   * @param enough tests whether the responses, by node, are sufficient
+   * @param done receives the sufficient responses
+   * @param late called if they do not arrive in time
    */
   DiskCall(
       Host host,
@@ -52,7 +53,7 @@ final class DiskCall {
     this.cancelTimer = host.after(patience, () -> giveUp(late));
   }
 
-  /** Asks some disks, of which none was asked before. */
+  /** Sends a request to the given disks, none of which may have been asked before. */
   void ask(List<String> nodes, Map<String, @Nullable Object> request) {
     PeerCalls.Call call =
         peers.ask(nodes, Bodies.with(request, "losses", label.losses()), this::answered);

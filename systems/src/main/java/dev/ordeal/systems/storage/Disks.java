@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Nodes that each are a disk, by name. Options, in milliseconds: {@code timeout-ms} (1000: how long
- * a node tries to serve a request), {@code retry-ms} (40: how long a disk may take to answer before
- * it is asked again), {@code scrub-ms} (1000: how long a disk takes to read all its blocks once, in
- * search of damage; not {@code storage-striped}).
+ * The family of disk arrays, in which each node is one disk. Options, in milliseconds: {@code
+ * timeout-ms} (the request timeout, default 1000), {@code retry-ms} (the retransmission interval,
+ * default 40) and {@code scrub-ms} (the duration of one scrub, which checks all blocks of a disk
+ * for corruption, default 1000). {@code storage-striped} does not scrub.
  */
 public final class Disks implements Family {
 
@@ -30,7 +30,7 @@ public final class Disks implements Family {
       case "storage-striped" -> () -> new StripedDisks(timings);
       case "storage-mirrored" -> () -> new MirroredDisks(timings);
       case "storage-parity" -> () -> new ParityDisks(timings);
-      default -> throw new IllegalArgumentException("no disks are called " + name);
+      default -> throw new IllegalArgumentException("unknown storage system " + name);
     };
   }
 }

@@ -11,12 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a disk that knows nothing finds out whether the array is new, too, or only itself.
+ * Lets an empty disk find out whether the whole array is new, or whether it is a replacement disk.
  *
- * <p>An array is made once, of the disks that are there when all of them are new: the first node
- * writes down their ids, and the others ask until they hear of it. A disk whose id is among them
- * has missed nothing; one that was put in later has another id. That the first node makes a second
- * array would take the loss of all disks.
+ * <p>The array is formed once, when all disks are new. The first node records their IDs, and the
+ * others poll until they learn that list. A disk whose ID is on the list has missed nothing,
+ * whereas a replacement disk has a different ID. The first node could form a second array only if
+ * all disks were lost.
  */
 final class Formation {
   private final Host host;
@@ -29,11 +29,12 @@ final class Formation {
   private PeerCalls.@Nullable Call call;
 
   /**
-   * Nobody is asked yet.
+   * Prepares the protocol without sending anything.
    *
-   * @param quorum so many others know how often this node has lost data, if anybody does
-   * @param pause how long to wait before those are asked again who knew nothing
-   * @param done told once that this disk knows where it belongs
+   * @param quorum the number of other disks that must respond, so that one of them knows this
+   *     node's loss count
+   * @param pause the delay before a disk that knows no array is queried again
+   * @param done called once, when this disk has joined the array
    */
   Formation(Host host, PeerCalls peers, Label label, int quorum, Duration pause, Runnable done) {
     this.host = host;
@@ -44,7 +45,7 @@ final class Formation {
     this.done = done;
   }
 
-  /** What this disk tells others who ask. */
+  /** Returns this disk's response to an {@code introduce} request. */
   static Map<String, @Nullable Object> introduction(Label label) {
     return Bodies.of("id", label.id(), "founders", label.founders());
   }

@@ -11,12 +11,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is written on a disk about the disks of the array, all lists in the order of the nodes: an
- * id that it drew when it was new, the ids of the disks that the array was made of, and how often
- * each node has lost data, as far as known.
+ * The array metadata that is stored on each disk: the disk's own random ID, the IDs of the array's
+ * original disks, and the known number of data losses of each node. The lists are in node order.
  *
- * <p>The last is the crash vector of Michael, Ports, Sharma and Szekeres, Recovering Shared Objects
- * Without Stable Storage, 2017.
+ * <p>The loss counts are the crash vector of Michael, Ports, Sharma and Szekeres, Recovering Shared
+ * Objects Without Stable Storage, 2017.
  */
 final class Label {
   private static final String RECORD = "label";
@@ -27,7 +26,7 @@ final class Label {
   private List<Long> founders = List.of();
   private List<Long> losses;
 
-  /** The label of this node's disk; it gets a new one if it has none, or a damaged one. */
+  /** Loads this disk's label, or creates a new one if it is missing or corrupt. */
   Label(Host host, WriteAhead storage) {
     this.records = new Sealed(storage);
     this.self = host.nodes().indexOf(host.name());
@@ -51,7 +50,7 @@ final class Label {
     records.write(RECORD, List.of(id, founders, losses));
   }
 
-  /** Writes it again if it was damaged. */
+  /** Rewrites the label if it is corrupt. */
   void scrub() {
     if (records.read(RECORD).isEmpty()) {
       save();
@@ -62,23 +61,28 @@ final class Label {
     return id;
   }
 
-  /** The ids of the first disks; none if this disk belongs to no array yet. */
+  /**
+   * Returns the IDs of the array's original disks, or an empty list if this disk has not joined an
+   * array.
+   */
   List<Long> founders() {
     return founders;
   }
 
-  /** This disk belongs to the array that was made of these; its own count is up to date. */
+  /**
+   * Joins the array with the given original disks. This node's own loss count must be up to date.
+   */
   void join(List<Long> ids) {
     founders = ids;
     save();
   }
 
-  /** Whether it belongs to an array, and so knows how often this node has lost data. */
+  /** Returns whether this disk has joined an array, and therefore knows this node's loss count. */
   boolean isMember() {
     return !founders.isEmpty();
   }
 
-  /** Whether this disk was there from the beginning, and so has never missed anything. */
+  /** Returns whether this is one of the array's original disks, which has never missed anything. */
   boolean isFounder() {
     return isMember() && founders.get(self) == id;
   }
@@ -87,7 +91,10 @@ final class Label {
     return losses;
   }
 
-  /** This node has lost data: what it answered before counts no more where that is known. */
+  /**
+   * Counts a data loss on this node, which invalidates its earlier responses wherever the new count
+   * is known.
+   */
   void lose() {
     var more = new ArrayList<>(losses);
     more.set(self, more.get(self) + 1);
@@ -95,7 +102,7 @@ final class Label {
     save();
   }
 
-  /** Somebody may know more. */
+  /** Merges the crash vector in a message into this one. */
   void learn(Map<String, @Nullable Object> body) {
     List<Long> others = Bodies.numbers(body, "losses");
     if (others.equals(losses)) {
@@ -111,7 +118,7 @@ final class Label {
     }
   }
 
-  /** Whether a node has lost data since it said this. */
+  /** Returns whether a node has lost data since it sent the given response. */
   boolean isOutdated(int node, Map<String, @Nullable Object> answer) {
     return Bodies.numbers(answer, "losses").get(node) < losses.get(node);
   }

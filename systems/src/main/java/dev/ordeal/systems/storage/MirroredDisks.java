@@ -9,12 +9,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each block on every disk, as an atomic register: who writes asks a majority for the newest
- * version and has a majority take the next one; who reads has a majority take what it is about to
- * answer, unless a majority has it (Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in
- * Message-Passing Systems, 1995; with several writers as Lynch and Shvartsman have it, 1997).
+ * A mirrored array, in which every disk stores every block as an atomic register. A write queries a
+ * majority for the newest version, and stores the next version on a majority. A read writes its
+ * value back to a majority before it responds, unless a majority already has it. This is ABD
+ * (Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, 1995), in the
+ * multi-writer form of Lynch and Shvartsman, 1997.
  *
- * <p>On disk a block is a list of the two parts of its version, and its text.
+ * <p>On disk, a block is a list of the two components of its version and its text.
  */
 final class MirroredDisks extends RedundantDisks {
   private static final Map<String, @Nullable Object> STORED = Bodies.of("stored", true);
@@ -53,7 +54,9 @@ final class MirroredDisks extends RedundantDisks {
               key,
               new Copy(next, text),
               () -> answer.accept(StoreAnswers.WRITTEN),
-              () -> answer.accept(ErrorCode.TIMEOUT.body("too few disks took " + key)));
+              () ->
+                  answer.accept(
+                      ErrorCode.TIMEOUT.body("too few disks acknowledged the write of " + key)));
         },
         () -> answer.accept(StoreAnswers.unavailable(key)));
   }

@@ -10,23 +10,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each block cut into parts, one on each disk, of which {@value #NEEDED} give back the block: the
- * coded atomic storage of Cadambe, Lynch, Médard and Musial, A Coded Shared Atomic Memory Algorithm
- * for Message Passing Architectures, 2014, that drops old versions.
+ * An erasure-coded array. Each block is encoded into one fragment ("part") per disk, and any
+ * {@value #NEEDED} fragments reconstruct it. This is coded atomic storage with garbage collection
+ * (Cadambe, Lynch, Médard and Musial, A Coded Shared Atomic Memory Algorithm for Message Passing
+ * Architectures, 2014).
  *
- * <p>A write gives each disk its part of a new version, and when a quorum has theirs, it has a
- * quorum take that version for final. A read asks for the newest final version, and then for its
- * parts, by which it makes it final at a quorum, too. Two quorums have as many disks in common as
- * parts are needed. So a write that is broken off leaves no hole: parts of different versions are
- * never put together, and what was not final is never read.
+ * <p>A write sends each disk its fragment of a new version. When a quorum has stored them, it marks
+ * the version as final at a quorum. A read queries the newest final version and then fetches its
+ * fragments, which also marks it as final at a quorum. Any two quorums have enough disks in common
+ * to reconstruct a block. An interrupted write therefore leaves no write hole: fragments of
+ * different versions are never combined, and a version that is not final is never read.
  *
- * <p>A disk keeps the newest final version, the one before it for readers under way, and what is
- * newer. A reader that comes too late all the same is told of the newest one.
+ * <p>A disk keeps the newest final version, the previous one for reads in flight, and any newer
+ * versions. A reader that requests a discarded version is directed to the newest one.
  */
 final class ParityDisks extends RedundantDisks {
   private static final int NEEDED = 3;
 
-  /** How many final versions a disk keeps while readers may be under way. */
+  /** The number of final versions that a disk keeps while reads may be in flight. */
   private static final int KEPT = 2;
 
   private static final Map<String, @Nullable Object> DONE = Bodies.of("done", true);
@@ -42,7 +43,10 @@ final class ParityDisks extends RedundantDisks {
     return new ReedSolomon(NEEDED, host().nodes().size());
   }
 
-  /** Half of all disks and of the parts that are needed, so that two have so many in common. */
+  /**
+   * Returns the smallest quorum size for which two quorums share enough disks to reconstruct a
+   * block.
+   */
   @Override
   int quorum() {
     return (host().nodes().size() + NEEDED + 1) / 2;
@@ -84,7 +88,7 @@ final class ParityDisks extends RedundantDisks {
         .ask(host().nodes(), question("fetch", key, version));
   }
 
-  /** The parts among the answers, by the number of the disk. */
+  /** Returns the fragments in the responses, by disk index. */
   private Map<Integer, byte[]> parts(Map<String, Map<String, @Nullable Object>> answers) {
     var parts = new HashMap<Integer, byte[]>();
     answers.forEach(
@@ -119,7 +123,10 @@ final class ParityDisks extends RedundantDisks {
         () -> answer.accept(StoreAnswers.unavailable(key)));
   }
 
-  /** What was never final is never read: if this takes too long, nothing has happened. */
+  /**
+   * Stores the fragments. A timeout here is a definite failure, because a version that is not final
+   * is never read.
+   */
   private void prepare(
       String key, Version next, String text, Consumer<Map<String, @Nullable Object>> answer) {
     DiskCall call =
@@ -141,8 +148,7 @@ final class ParityDisks extends RedundantDisks {
     askQuorum(
         question("finish", key, next),
         answers -> answer.accept(StoreAnswers.WRITTEN),
-        () ->
-            answer.accept(ErrorCode.TIMEOUT.body("too few disks know that " + key + " is whole")));
+        () -> answer.accept(ErrorCode.TIMEOUT.body("too few disks finalised the write of " + key)));
   }
 
   @Override
@@ -197,7 +203,10 @@ final class ParityDisks extends RedundantDisks {
     blocks().write(key, more.content());
   }
 
-  /** Readers of what was replaced a while ago are gone. A part that never came is made now. */
+  /**
+   * Discards superseded versions, whose readers have finished by now, and restores a fragment that
+   * never arrived.
+   */
   @Override
   void review(String key, List<?> content) {
     Parts parts = Parts.of(content);
@@ -206,7 +215,7 @@ final class ParityDisks extends RedundantDisks {
     stored += needed.room();
     size += needed.newest().size();
     if (needed.newest().bytes() == null && !needed.newest().equals(Parts.Part.NONE)) {
-      mender().complete(key);
+      repairer().complete(key);
     }
   }
 

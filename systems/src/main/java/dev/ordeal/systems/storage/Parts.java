@@ -8,15 +8,18 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one disk has of a block: its parts of those versions that may still be read, by age. */
+/**
+ * One disk's fragments ("parts") of a block, for the versions that may still be read, oldest first.
+ */
 record Parts(List<Part> all) {
 
   /**
-   * A part of one version.
+   * This disk's fragment of one version.
    *
-   * @param isFinal whether it is known that enough disks have theirs, so that it may be read
-   * @param size of the whole block, in bytes
-   * @param bytes in Base64; null if this disk never got it
+   * @param isFinal whether enough disks are known to have their fragments, so that the version may
+   *     be read
+   * @param size the size of the whole block, in bytes
+   * @param bytes the fragment in Base64, or null if this disk never received it
    */
   record Part(Version version, boolean isFinal, long size, @Nullable String bytes) {
     static final Part NONE = new Part(Version.NONE, true, 0, null);
@@ -43,7 +46,7 @@ record Parts(List<Part> all) {
     return Base64.getDecoder().decode(part);
   }
 
-  /** As they are on disk. */
+  /** Parses the fragments from their on-disk form. */
   static Parts of(List<?> content) {
     return new Parts(content.stream().map(part -> Part.of((List<?>) part)).toList());
   }
@@ -52,7 +55,7 @@ record Parts(List<Part> all) {
     return all.stream().map(Part::record).toList();
   }
 
-  /** That of a version; one without bytes if there is none. */
+  /** Returns the fragment of a version, which has no bytes if it is not stored. */
   Part get(Version version) {
     return all.stream()
         .filter(part -> part.version().equals(version))
@@ -60,7 +63,7 @@ record Parts(List<Part> all) {
         .orElse(new Part(version, false, 0, null));
   }
 
-  /** The newest version that may be read. */
+  /** Returns the fragment of the newest final version. */
   Part newest() {
     return all.stream()
         .filter(Part::isFinal)
@@ -68,12 +71,12 @@ record Parts(List<Part> all) {
         .orElse(Part.NONE);
   }
 
-  /** With the part of a version. */
+  /** Returns a copy that includes the fragment of a version. */
   Parts store(Version version, long size, String bytes) {
     return with(new Part(version, get(version).isFinal(), size, bytes));
   }
 
-  /** With a version that may be read from now on. */
+  /** Returns a copy in which a version is final. */
   Parts finish(Version version) {
     Part part = get(version);
     return with(new Part(version, true, part.size(), part.bytes()));
@@ -88,8 +91,8 @@ record Parts(List<Part> all) {
   }
 
   /**
-   * Without what is older than so many versions that may be read. Who is about to read an older one
-   * hears of the newest instead: it is whole, or it could not be read.
+   * Returns a copy without the versions that precede the last {@code kept} final ones. A reader of
+   * a discarded version is directed to the newest final version, which can always be reconstructed.
    */
   Parts trim(int kept) {
     List<Version> readable = all.stream().filter(Part::isFinal).map(Part::version).toList();
@@ -100,7 +103,7 @@ record Parts(List<Part> all) {
     return new Parts(all.stream().filter(part -> !oldest.isAfter(part.version())).toList());
   }
 
-  /** How many bytes they take. */
+  /** Returns the total size of the fragments, in bytes. */
   long room() {
     return all.stream()
         .map(Part::bytes)

@@ -14,65 +14,66 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the sound arrays share: any node serves clients by asking a quorum of all disks, and each
- * disk answers only for what it has whole and undamaged. Otherwise it is silent, and brings back
- * what it lacks.
+ * The base class of the correct disk arrays. Any node serves clients by contacting a quorum of all
+ * disks. A disk responds only for data that it holds complete and intact. Otherwise it stays silent
+ * and restores the missing data.
  *
- * <p><b>Why a disk that was lost and rebuilt takes no acknowledged write with it.</b> A write is
- * acknowledged when a quorum has it; two quorums have a disk in common, and for parity enough of
- * them to put the data together. Say that disk d was in the quorum of a write, and was lost.
+ * <p><b>Why replacing a disk loses no acknowledged write.</b> A write is acknowledged when a quorum
+ * has it. Two quorums share at least one disk, and with erasure coding enough disks to reconstruct
+ * the data. Suppose that disk d was in the quorum of a write and was then lost.
  *
  * <ol>
- *   <li>The new disk asks a quorum of others before it answers anybody. One of them, r, was in the
- *       quorum of the write, too.
- *   <li>If r had the write when it was asked, the new disk now has it, or a newer one.
- *   <li>If r got it later, then r knew already that d had lost data, for the question said so. Its
- *       answer tells that to whoever writes, and what d had answered before does not count ({@link
- *       DiskCall}): d is asked again, and answers when it has the write.
+ *   <li>The replacement queries a quorum of other disks before it responds to any request. One of
+ *       them, r, was also in the quorum of the write.
+ *   <li>If r already had the write when it was queried, the replacement now has that write or a
+ *       newer one.
+ *   <li>If r received the write later, it already knew from the query that d had lost data. Its
+ *       response passes this on to the writer, which discards d's earlier response ({@link
+ *       DiskCall}). The writer sends the request to d again, and d responds once it has the write.
  * </ol>
  *
- * <p>The same holds for a single block that is damaged. How often a node has lost data is on its
- * disk, and so may be lost, too: a quorum of others knows it ({@link Formation}). The argument
- * needs a quorum of disks that are whole, so fewer may be lost at once than it takes to leave none.
- * Mirrors of five withstand two, parity with three parts of five one. If more are lost, those that
- * are left stay silent for ever, and nothing wrong is read.
+ * <p>The same argument applies to a single corrupt block. A node's loss count is on its disk and
+ * may be lost too, but a quorum of other disks knows it ({@link Formation}). The argument requires
+ * a quorum of intact disks. With five disks, mirroring tolerates the loss of two at once, and
+ * 3-of-5 erasure coding the loss of one. If more are lost, the array remains unavailable forever,
+ * but never returns wrong data.
  */
 abstract class RedundantDisks extends ServiceNode {
   private final Timings timings;
   private @Nullable PeerCalls peers;
   private @Nullable Label label;
   private @Nullable Blocks blocks;
-  private @Nullable Mender mender;
+  private @Nullable Repairer repairer;
   private long damaged;
 
   RedundantDisks(Timings timings) {
     this.timings = timings;
   }
 
-  /** How many disks make a quorum. */
+  /** Returns the number of disks in a quorum. */
   abstract int quorum();
 
-  /** Reads a block, and sees to it that nobody reads an older one after that. */
+  /** Reads a block, and ensures that no later read returns an older version. */
   abstract void read(String key, Consumer<Copy> found, Runnable late);
 
   /** Writes a block. */
   abstract void write(String key, String text, Consumer<Map<String, @Nullable Object>> answer);
 
   /**
-   * What this disk does and says when a node asks something of a block.
+   * Executes a request for a block on this disk, and returns the response.
    *
-   * @param content what the disk has of it
+   * @param content this disk's stored content of the block
    */
   abstract Map<String, @Nullable Object> answer(
       String type, String key, List<?> content, Map<String, @Nullable Object> question);
 
-  /** Has this disk's share of a block that was read; what it has is damaged, or older. */
+  /** Stores this disk's share of a block that was read, replacing corrupt or older content. */
   abstract void keep(String key, Copy copy);
 
-  /** A block was found undamaged while its disk was searched. */
+  /** Called for each intact block during a scrub. */
   void review(String key, List<?> content) {}
 
-  /** How much room all disks take for what this one has a share of, in percent of its size. */
+  /** Returns the estimated space that all disks use together, as a percentage of the data size. */
   abstract long room();
 
   @Override
@@ -81,7 +82,7 @@ abstract class RedundantDisks extends ServiceNode {
     blocks = new Blocks(storage());
     long firstCall = host().random().nextLong() >>> 1;
     peers = new PeerCalls(host(), this::send, silent -> {}, timings.retry(), firstCall);
-    mender = new Mender(this, host(), blocks());
+    repairer = new Repairer(this, host(), blocks());
     var formation =
         new Formation(host(), peers(), label(), quorum(), timings.retry(), this::formed);
     storage().whenDurable(formation::begin);
@@ -91,7 +92,7 @@ abstract class RedundantDisks extends ServiceNode {
     if (label().isFounder()) {
       blocks().format();
     }
-    started(mender).rebuild(this::resumed);
+    started(repairer).rebuild(this::resumed);
     scrubLater(0);
   }
 
@@ -100,7 +101,7 @@ abstract class RedundantDisks extends ServiceNode {
         .after(
             timings.scrub().dividedBy(Blocks.REGIONS),
             () -> {
-              damaged += started(mender).scrub(region);
+              damaged += started(repairer).scrub(region);
               if (region + 1 == Blocks.REGIONS) {
                 tell();
               }
@@ -165,12 +166,15 @@ abstract class RedundantDisks extends ServiceNode {
     }
   }
 
-  /** Who is being rebuilt takes what is new, and says nothing. */
+  /**
+   * Handles a request for a block. During a rebuild, the disk applies new writes but does not
+   * respond.
+   */
   private void ofBlock(String type, String src, Map<String, @Nullable Object> question) {
     String key = Bodies.text(question, "key");
     Optional<List<?>> content = blocks().read(key);
     if (content.isEmpty()) {
-      started(mender).mend(key);
+      started(repairer).mend(key);
       return;
     }
     Map<String, @Nullable Object> answer = answer(type, key, content.get(), question);
@@ -185,7 +189,10 @@ abstract class RedundantDisks extends ServiceNode {
     storage().whenDurable(() -> send(src, PeerCalls.answerTo(question, told)));
   }
 
-  /** Asks all disks, with the patience of a client, until these answers are enough. */
+  /**
+   * Creates a call to the disks that ends when the predicate holds, or after half the request
+   * timeout.
+   */
   final DiskCall call(
       Predicate<Map<String, Map<String, @Nullable Object>>> enough,
       Consumer<Map<String, Map<String, @Nullable Object>>> done,
@@ -194,7 +201,7 @@ abstract class RedundantDisks extends ServiceNode {
     return new DiskCall(host(), peers(), label(), patience, enough, done, late);
   }
 
-  /** Asks all disks the same, until a quorum has answered. */
+  /** Sends the same request to all disks and waits for a quorum. */
   final void askQuorum(
       Map<String, @Nullable Object> question,
       Consumer<Map<String, Map<String, @Nullable Object>>> done,
@@ -202,13 +209,13 @@ abstract class RedundantDisks extends ServiceNode {
     call(answers -> answers.size() >= quorum(), done, late).ask(host().nodes(), question);
   }
 
-  /** This disk has lost something: that is durable before it asks for it. */
+  /** Counts a data loss on this disk, and runs the callback once the count is durable. */
   final void countLoss(Runnable counted) {
     label().lose();
     whenDurable(counted);
   }
 
-  /** Whether it can count one more: it knows how many there were. */
+  /** Returns whether this disk knows its loss count, which it needs in order to increment it. */
   final boolean knowsItsLosses() {
     return label().isMember();
   }
@@ -229,9 +236,9 @@ abstract class RedundantDisks extends ServiceNode {
     return started(blocks);
   }
 
-  /** Brings back this disk's share of blocks. */
-  final Mender mender() {
-    return started(mender);
+  /** Returns the component that restores this disk's share of blocks. */
+  final Repairer repairer() {
+    return started(repairer);
   }
 
   @Override

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Cuts data into parts, and adds others, so that any so many of them give back the data (Reed and
- * Solomon, Polynomial Codes over Certain Finite Fields, 1960).
+ * A systematic Reed-Solomon erasure code (Reed and Solomon, Polynomial Codes over Certain Finite
+ * Fields, 1960). It splits data into k parts and adds parity parts, so that any k parts reconstruct
+ * the data.
  *
- * <p>At each place the bytes of the parts 0, 1, 2 ... are the values of one polynomial at these
- * points. It is of so low a degree that as many values as there are parts of data say which one,
- * and so all its other values. It is over the field of 256 elements: to add is to xor, and to
- * multiply is to add logarithms.
+ * <p>At each offset, the bytes of parts 0, 1, 2, ... are the values at those points of one
+ * polynomial of degree less than k. Any k values determine the polynomial, and so all its other
+ * values. Arithmetic is in GF(256), where addition is XOR and multiplication adds logarithms.
  */
 final class ReedSolomon {
   /** The field's polynomial, x^8 + x^4 + x^3 + x^2 + 1, of which x is a generator. */
@@ -38,20 +38,27 @@ final class ReedSolomon {
   private final int all;
 
   /**
-   * A code.
+   * Creates a code.
    *
-   * @param needed how many parts give back the data
-   * @param all how many there are
+   * @param needed the number of parts that reconstruct the data
+   * @param all the total number of parts
    */
   ReedSolomon(int needed, int all) {
     if (needed < 1 || needed > all || all > ORDER + 1) {
-      throw new IllegalArgumentException(needed + " of " + all + " parts are no code");
+      throw new IllegalArgumentException(
+          "needed must be from 1 to all, and all at most 256, but they were "
+              + needed
+              + " and "
+              + all);
     }
     this.needed = needed;
     this.all = all;
   }
 
-  /** All parts of some data; the first of them are the data itself, with zeros at its end. */
+  /**
+   * Returns all parts of the data. The first {@code needed} parts are the data itself, padded with
+   * zeros.
+   */
   List<byte[]> encode(byte[] data) {
     int length = (data.length + needed - 1) / needed;
     var parts = new ArrayList<byte[]>();
@@ -71,10 +78,10 @@ final class ReedSolomon {
   }
 
   /**
-   * The data.
+   * Reconstructs the data.
    *
-   * @param parts by number, at least as many as are needed
-   * @param size of the data
+   * @param parts at least {@code needed} parts, by number
+   * @param size the size of the data, in bytes
    */
   byte[] decode(Map<Integer, byte[]> parts, int size) {
     byte[] data = new byte[size];
@@ -86,7 +93,7 @@ final class ReedSolomon {
     return data;
   }
 
-  /** One part, of as many others as are needed: Lagrange's interpolation. */
+  /** Computes one part from {@code needed} other parts by Lagrange interpolation. */
   byte[] part(int wanted, Map<Integer, byte[]> parts) {
     byte[] there = parts.get(wanted);
     if (there != null) {
@@ -94,7 +101,8 @@ final class ReedSolomon {
     }
     var known = parts.entrySet().stream().sorted(Map.Entry.comparingByKey()).limit(needed).toList();
     if (known.size() < needed) {
-      throw new IllegalArgumentException(needed + " parts are needed, not " + parts.keySet());
+      throw new IllegalArgumentException(
+          needed + " parts are needed, but the available parts are " + parts.keySet());
     }
     byte[] sum = new byte[known.get(0).getValue().length];
     for (var one : known) {
@@ -106,7 +114,7 @@ final class ReedSolomon {
     return sum;
   }
 
-  /** What the value at a point counts at the wanted one. */
+  /** Returns the Lagrange coefficient of a known point at the wanted point. */
   private static int weight(int wanted, int point, List<Map.Entry<Integer, byte[]>> known) {
     int weight = 1;
     for (var one : known) {

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Records on a disk with checksums: a damaged one is none, nor is one that lies elsewhere. */
+/**
+ * Checksummed records on a disk. A record that is corrupt or stored under the wrong name is treated
+ * as unreadable.
+ */
 record Sealed(WriteAhead storage) {
   private static final String CONTENT = "content";
   private static final String CHECKSUM = "checksum";
@@ -21,12 +24,12 @@ record Sealed(WriteAhead storage) {
     return Checksum.of(name, Map.of(CONTENT, content));
   }
 
-  /** Whether a record was written, whatever became of it. */
+  /** Returns whether a record exists, even if it is corrupt. */
   boolean has(String name) {
     return storage.read(name).isPresent();
   }
 
-  /** What was written; empty if nothing was, or if it is damaged. */
+  /** Returns a record's content, or empty if the record is missing or corrupt. */
   Optional<List<?>> read(String name) {
     var record = storage.read(name).orElse(Map.of());
     return record.get(CONTENT) instanceof List<?> content

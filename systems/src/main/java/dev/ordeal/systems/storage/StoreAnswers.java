@@ -6,16 +6,16 @@ import dev.ordeal.systems.service.Request;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What clients of disks are told. */
+/** Builds the responses that a disk array sends to its clients. */
 final class StoreAnswers {
-  static final String VOCABULARY = "disks know read, write, role and ping";
+  static final String VOCABULARY = "a disk array supports read, write, role and ping";
 
-  /** A block has its new content. */
+  /** The response to a successful write. */
   static final Map<String, @Nullable Object> WRITTEN = Bodies.of("type", "write_ok");
 
   private StoreAnswers() {}
 
-  /** Answers with one of these, or with an error. */
+  /** Sends a response, adding the request's key unless the response is an error. */
   static void tell(Request request, Map<String, @Nullable Object> answer) {
     request.answer(
         answer.containsKey("code")
@@ -23,13 +23,16 @@ final class StoreAnswers {
             : Bodies.with(answer, "key", request.body().get("key")));
   }
 
-  /** What is in a block, from its text; nothing if there is none. */
+  /**
+   * Returns the response to a read of a block with the given text, which is null if the block was
+   * never written.
+   */
   static Map<String, @Nullable Object> read(@Nullable String text) {
     return Bodies.of("type", "read_ok", "value", Content.value(text));
   }
 
-  /** Nothing was done and nothing will be. */
+  /** Returns a definite error: the request had no effect and will have none. */
   static Map<String, @Nullable Object> unavailable(String key) {
-    return ErrorCode.TEMPORARILY_UNAVAILABLE.body("too few disks answered for " + key);
+    return ErrorCode.TEMPORARILY_UNAVAILABLE.body("too few disks responded for " + key);
   }
 }

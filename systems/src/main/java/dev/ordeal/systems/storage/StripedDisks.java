@@ -14,12 +14,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Disks as articles stripe them, and call that redundant: each value is cut into as many parts as
- * there are disks, and each disk has one. The first node is the controller, which reads and writes
- * all disks at once.
+ * A naive striped array (RAID 0), which has no redundancy. Each value is split into one part per
+ * disk. The first node is the controller, and reads and writes all disks in parallel.
  *
- * <p><b>Its flaws</b>: every disk is needed, so that one that is lost takes a part of everything
- * with it. And nobody could tell a flipped bit from data.
+ * <p><b>Bugs:</b> every disk is required, so losing one loses a part of every value. There are no
+ * checksums either, so a flipped bit is returned as data.
  */
 final class StripedDisks extends ServiceNode {
   private static final Map<String, @Nullable Object> STORED = Bodies.of("stored", true);
@@ -98,7 +97,9 @@ final class StripedDisks extends ServiceNode {
     Gather stored =
         gather(
             parts -> answer.accept(StoreAnswers.WRITTEN),
-            () -> answer.accept(ErrorCode.TIMEOUT.body("not all disks took " + key)));
+            () ->
+                answer.accept(
+                    ErrorCode.TIMEOUT.body("not all disks acknowledged the write of " + key)));
     int disk = 0;
     int disks = host().nodes().size();
     for (String node : host().nodes()) {
@@ -113,7 +114,7 @@ final class StripedDisks extends ServiceNode {
     return new Gather(host(), started(disks), all, timings.timeout().dividedBy(2), answered, late);
   }
 
-  /** The parts in the order of the disks; nothing if one is missing. */
+  /** Joins the parts in disk order, or returns null if one is missing. */
   private @Nullable String join(Map<String, Map<String, @Nullable Object>> parts) {
     var text = new StringBuilder();
     for (String node : host().nodes()) {

@@ -3,10 +3,10 @@ package dev.ordeal.systems.storage;
 import java.time.Duration;
 
 /**
- * What disks are told of time.
+ * The timeouts of a disk array.
  *
- * @param timeout how long a node tries to serve a request
- * @param retry how long a disk may take to answer before it is asked again
- * @param scrub how long a disk takes to read all its blocks once, in search of damage
+ * @param timeout the request timeout
+ * @param retry how long to wait for a disk's response before the request is resent
+ * @param scrub the duration of one scrub, which checks all blocks of a disk for corruption
  */
 record Timings(Duration timeout, Duration retry, Duration scrub) {}

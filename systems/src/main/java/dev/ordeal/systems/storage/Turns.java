@@ -5,16 +5,16 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Work on blocks, one piece after the other on each of them. */
+/** Serialises the operations on each block, in order of arrival. */
 final class Turns {
   private final Map<String, Deque<Work>> waiting = new HashMap<>();
 
-  /** What is done with a block; it says when it is over. */
+  /** An operation on a block, which runs the given callback when it has finished. */
   interface Work {
     void begin(Runnable over);
   }
 
-  /** Does it when all that came before it on this block is over. */
+  /** Starts an operation once all earlier operations on the same block have finished. */
   void add(String key, Work work) {
     Deque<Work> queue = waiting.computeIfAbsent(key, first -> new ArrayDeque<>());
     queue.add(work);

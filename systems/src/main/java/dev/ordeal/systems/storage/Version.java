@@ -7,14 +7,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of several contents of a block is newer; no two writes have the same version.
+ * The version of a block's content. No two writes have the same version.
  *
- * @param number one more than that of the version before
- * @param by drawn by who wrote it. A counter would begin anew on a new disk, and give two writes
- *     one version
+ * @param number one more than the number of the previous version
+ * @param by a random tie-breaker chosen by the writer; a counter would restart on a replacement
+ *     disk and repeat versions
  */
 record Version(long number, long by) implements Comparable<Version> {
-  /** Of a block that was never written. */
+  /** The version of a block that was never written. */
   static final Version NONE = new Version(0, 0);
 
   private static final Comparator<Version> ORDER =
@@ -33,7 +33,7 @@ record Version(long number, long by) implements Comparable<Version> {
     return ORDER.compare(this, other);
   }
 
-  /** What a message says of a version, in its fields {@code number} and {@code by}. */
+  /** Reads a version from the {@code number} and {@code by} fields of a message. */
   static Version in(Map<String, @Nullable Object> body) {
     return new Version(Bodies.number(body, "number"), Bodies.number(body, "by"));
   }

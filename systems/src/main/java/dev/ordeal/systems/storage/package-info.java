@@ -1,8 +1,9 @@
 /**
- * Blocks of data on nodes that each are a disk: cut into parts, mirrored, and with parity.
+ * Block storage on a disk array in which each node is one disk: striped (buggy), mirrored and
+ * erasure-coded.
  *
- * <p>{@link dev.ordeal.systems.storage.RedundantDisks} has what the sound ones share, and why no
- * acknowledged write is lost with a disk.
+ * <p>{@link dev.ordeal.systems.storage.RedundantDisks} is the base class of the two correct
+ * variants, and explains why the loss of a disk loses no acknowledged write.
  */
 @NullMarked
 package dev.ordeal.systems.storage;

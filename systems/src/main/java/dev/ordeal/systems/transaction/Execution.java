@@ -8,28 +8,31 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What came of the operations of a transaction at one place. */
+/** The result of executing a transaction's operations on one node. */
 public sealed interface Execution {
 
   /**
-   * They can be done.
+   * The operations succeeded.
    *
-   * @param values what each of them read, null for a write
+   * @param values the value that each operation read, or null for a write
    * @param writes the new values by key
    */
   record Done(List<@Nullable Object> values, Map<Object, @Nullable Object> writes)
       implements Execution {}
 
-  /** What is there forbids them. */
+  /** The operations were rejected, for example because the current values do not allow them. */
   record Refused(ErrorCode code, String why) implements Execution {}
 
-  /** Where a transaction finds what it reads. */
+  /** The state from which a transaction reads. */
   interface View {
-    /** The value of a key, null if it has none. */
+    /** Returns the value of a key, or null if it has none. */
     @Nullable Object read(Object key);
   }
 
-  /** Does operations in order, each seeing what those before it did, and changes no page. */
+  /**
+   * Executes operations in order, each seeing the writes of the earlier ones. The writes are
+   * returned, not applied.
+   */
   static Execution of(List<TxnOp> ops, View view) {
     var values = new ArrayList<@Nullable Object>();
     var writes = new LinkedHashMap<Object, @Nullable Object>();
@@ -40,13 +43,14 @@ public sealed interface Execution {
         case "r" -> {}
         case "append" -> {
           if (old != null && !(old instanceof List)) {
-            return refused("append to " + op.key() + ": it holds " + old + ", which is no list");
+            return refused("append to " + op.key() + ": it holds " + old + ", which is not a list");
           }
           writes.put(op.key(), appended((List<?>) old, op.value()));
         }
         case "add" -> {
           if (old != null && !(old instanceof Long)) {
-            return refused("add to " + op.key() + ": it holds " + old + ", which is no integer");
+            return refused(
+                "add to " + op.key() + ": it holds " + old + ", which is not an integer");
           }
           long sum = (old == null ? 0 : (Long) old) + (op.value() instanceof Long more ? more : 0);
           if (sum < 0) {

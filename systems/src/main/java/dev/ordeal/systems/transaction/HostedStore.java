@@ -10,24 +10,29 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A store that the first node has: it does all transactions, and others hand them on to it. */
+/**
+ * The base class of stores that run on the first node only. That node executes all transactions,
+ * and the other nodes forward to it.
+ */
 public abstract class HostedStore extends ServiceNode {
   private final Duration timeout;
   private @Nullable FirstNode first;
 
   /**
-   * One node of such a store.
+   * Creates a node of the store.
    *
-   * @param timeout how long others wait for the first node
+   * @param timeout how long the other nodes wait for the first node
    */
   protected HostedStore(Duration timeout) {
     this.timeout = timeout;
   }
 
-  /** Called when the node starts that has the store; it sees to {@link #resumed}. */
+  /**
+   * Opens the store when the first node starts. It must arrange for {@link #resumed} to be called.
+   */
   protected abstract void open();
 
-  /** Does a transaction, and answers: at once or later. */
+  /** Executes a transaction and passes the response to {@code answer}, immediately or later. */
   protected abstract void execute(List<TxnOp> ops, Consumer<Map<String, @Nullable Object>> answer);
 
   @Override
@@ -55,7 +60,7 @@ public abstract class HostedStore extends ServiceNode {
     started(first).receive(src, body);
   }
 
-  /** The leader is the node that has the store. */
+  /** Returns whether this node hosts the store. */
   @Override
   protected final boolean isLeader() {
     return started(first).isHere();
@@ -63,6 +68,6 @@ public abstract class HostedStore extends ServiceNode {
 
   @Override
   protected final String vocabulary() {
-    return "a store that one node has knows txn, role and ping";
+    return "a single-node store supports txn, role and ping";
   }
 }

@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * One operation of a transaction.
  *
- * @param f {@code r} reads, {@code w} writes, {@code append} adds an element to a list, {@code add}
- *     adds to a number that must not go below zero
+ * @param f the function: {@code r} reads, {@code w} writes, {@code append} adds an element to a
+ *     list, and {@code add} adds to a number, which must not become negative
  * @param key a string or a long
- * @param value what to write, append or add; null for a read
+ * @param value the value to write, append or add, or null for a read
  */
 public record TxnOp(String f, Object key, @Nullable Object value) {
 
   /**
-   * The operations in a body's field {@code ops}: a list of {@code [f, key, value]}.
+   * Parses the {@code ops} field of a message body, which is a list of {@code [f, key, value]}.
    *
-   * @throws MalformedBodyException if it is anything else
+   * @throws MalformedBodyException if the field is missing or has another form
    */
   public static List<TxnOp> in(Map<String, @Nullable Object> body) {
     if (body.get("ops") instanceof List<?> items) {
@@ -59,21 +59,21 @@ public record TxnOp(String f, Object key, @Nullable Object value) {
     }
     throw new MalformedBodyException(
         item
-            + " is no operation: [f, key, value] with f one of r, w, append, add (of a long),"
-            + " and a key that is a string or a long");
+            + " is not a valid operation; expected [f, key, value], where f is r, w, append or add"
+            + " (with a long value), and key is a string or a long");
   }
 
-  /** Whether it changes nothing. */
+  /** Returns whether this operation is a read. */
   public boolean isRead() {
     return f.equals("r");
   }
 
-  /** As plain data, with this as its value. */
+  /** Returns this operation as the list {@code [f, key, shown]}. */
   public List<@Nullable Object> plain(@Nullable Object shown) {
     return Collections.unmodifiableList(Arrays.asList(f, key, shown));
   }
 
-  /** As plain data. */
+  /** Returns the operations as a list of {@code [f, key, value]} lists. */
   public static List<@Nullable Object> plain(List<TxnOp> ops) {
     var items = new ArrayList<@Nullable Object>(ops.size());
     for (TxnOp op : ops) {
@@ -83,9 +83,9 @@ public record TxnOp(String f, Object key, @Nullable Object value) {
   }
 
   /**
-   * The answer to whoever asked for these.
+   * Returns the {@code txn_ok} response for the given operations.
    *
-   * @param read what each of them read; of a write it does not matter
+   * @param read the value that each operation read; entries for writes are ignored
    */
   public static Map<String, @Nullable Object> answer(
       List<TxnOp> ops, List<? extends @Nullable Object> read) {

@@ -10,44 +10,44 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Keys and what they hold, in memory and as a record on disk. */
+/** A mutable map from keys to values that can be converted to and from a storage record. */
 public final class Values {
   private final Map<Object, @Nullable Object> values = new LinkedHashMap<>();
 
-  /** None. */
+  /** Creates an empty map. */
   public Values() {}
 
-  /** A copy of these. */
+  /** Creates a copy of the given map. */
   public Values(Map<Object, @Nullable Object> values) {
     this.values.putAll(values);
   }
 
-  /** What a key holds, null if nothing. */
+  /** Returns the value of a key, or null if it has none. */
   public @Nullable Object get(Object key) {
     return values.get(key);
   }
 
-  /** The keys that hold something, or held it. */
+  /** Returns an unmodifiable view of the keys, including those whose value is null. */
   public Set<Object> keys() {
     return Collections.unmodifiableSet(values.keySet());
   }
 
-  /** Whether there is none. */
+  /** Returns whether there are no keys. */
   public boolean isEmpty() {
     return values.isEmpty();
   }
 
-  /** Has a key hold this from now on. */
+  /** Sets the value of a key. */
   public void put(Object key, @Nullable Object value) {
     values.put(key, value);
   }
 
-  /** Takes over what others hold. */
+  /** Copies all entries from another instance into this one. */
   public void putAll(Values others) {
     values.putAll(others.values);
   }
 
-  /** Those with some keys, as a record. */
+  /** Returns the entries whose keys match the predicate, as a storage record. */
   public Map<String, @Nullable Object> record(Predicate<Object> chosen) {
     var pairs =
         values.entrySet().stream()
@@ -57,7 +57,7 @@ public final class Values {
     return Bodies.of("values", pairs);
   }
 
-  /** All, as a record. */
+  /** Returns all entries as a storage record. */
   public Map<String, @Nullable Object> record() {
     return record(any -> true);
   }
@@ -66,7 +66,7 @@ public final class Values {
     return Collections.unmodifiableList(Arrays.asList(key, value));
   }
 
-  /** Adds what a record has; an empty one has nothing. */
+  /** Adds the entries of a storage record, which may be empty. */
   public void load(Map<String, @Nullable Object> record) {
     if (record.get("values") instanceof List<?> pairs) {
       for (Object one : pairs) {

@@ -1,4 +1,4 @@
-/** Transactions of a few operations on keys: how they are asked for, and what they come to. */
+/** Multi-key transactions: their request format and their execution. */
 @NullMarked
 package dev.ordeal.systems.transaction;
 

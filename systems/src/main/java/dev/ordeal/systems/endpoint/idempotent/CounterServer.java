@@ -12,10 +12,9 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * POST /add adds one, once for each key; GET /count reads the count, GET /added the keys.
+ * POST /add adds one per idempotency key. GET /count returns the count, and GET /added the keys.
  *
- * <p>An HttpServer serves one request after the other, unless it is told otherwise: so two copies
- * at once are none.
+ * <p>By default an HttpServer handles one request at a time, so duplicates cannot race.
  */
 public final class CounterServer {
   private final Map<String, Long> answers = new LinkedHashMap<>();

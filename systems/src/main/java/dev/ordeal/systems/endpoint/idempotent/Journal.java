@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Lines that outlive a loss of power. One that it cut off is none: it lacks its length. */
+/**
+ * An append-only log that survives power loss. Each line has a length prefix, so a torn write is
+ * detected and skipped.
+ */
 final class Journal {
   private final Path file;
 
@@ -29,13 +32,13 @@ final class Journal {
         .toList();
   }
 
-  /** The line is on the disk when this returns. */
+  /** Appends a line, and returns when it is durable. */
   void append(String line) {
     try {
       String saved = "\n" + line.length() + " " + line;
       Files.writeString(file, saved, ISO_8859_1, CREATE, APPEND, DSYNC);
     } catch (IOException failure) {
-      System.err.println("This server ends, for nobody knows what is on its disk: " + failure);
+      System.err.println("Exiting because a write to the journal failed: " + failure);
       Runtime.getRuntime().halt(1);
     }
   }

@@ -1,4 +1,4 @@
-/** The same service, where a request that is made again is known by its key. */
+/** The correct counter service, which recognises a retried request by its idempotency key. */
 @NullMarked
 package dev.ordeal.systems.endpoint.idempotent;
 

@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** POST /add adds one, GET /count reads the count. */
+/** POST /add adds one, and GET /count returns the count. */
 public final class CounterServer {
   private long count;
 

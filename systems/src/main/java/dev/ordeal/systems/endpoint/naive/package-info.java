@@ -1,4 +1,4 @@
-/** The service as articles tell it: {@code POST /add} adds whenever it is called. */
+/** The naive counter service: {@code POST /add} adds one for every request, including retries. */
 @NullMarked
 package dev.ordeal.systems.endpoint.naive;
 

@@ -13,28 +13,29 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The detector of SWIM (Das, Gupta and Motivala, 2002): in each period a node pings one other. If
- * that does not answer soon, it asks some more to ping it too, and suspects it only if nobody gets
- * an answer until the period is over. So one bad link makes it suspect nobody.
+ * The SWIM failure detector (Das, Gupta and Motivala, 2002). In each period a node pings one other
+ * node. If there is no prompt response, it asks up to three helpers to ping that node too (indirect
+ * probing), and suspects the node only if no response arrives by the end of the period. A single
+ * failed link therefore causes no suspicion.
  *
- * <p>Unlike there, nodes do not tell each other whom they suspect: each pings all others in turn.
+ * <p>Unlike in SWIM, nodes do not disseminate their suspicions. Each node pings all others in turn.
  */
-final class AskOthers extends DetectorNode {
+final class SwimDetector extends DetectorNode {
   private static final int HELPERS = 3;
 
   private final Duration period;
   private final Deque<String> turn = new ArrayDeque<>();
   private final TreeSet<String> suspects = new TreeSet<>();
 
-  /** Since when each node is known to have lived. */
+  /** The last time at which each node was known to be alive. */
   private final Map<String, Long> heardAt = new HashMap<>();
 
   /**
-   * A node of it.
+   * Creates a node.
    *
-   * @param period how long an answer may take, on the way through others too
+   * @param period the protocol period, within which a direct or indirect response must arrive
    */
-  AskOthers(Duration period) {
+  SwimDetector(Duration period) {
     this.period = period;
   }
 

@@ -10,14 +10,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings back what a disk has lost, all of it or a block, from the other disks. Clients are served
- * meanwhile; it asks as they do.
+ * Restores a disk's lost data, either all of it or a single block, from the other disks. It uses
+ * ordinary reads, and clients are served in the meantime.
  *
- * <p>Before it asks, it counts the loss, and has that durable: whoever answers it will tell of it,
- * too, and what this disk said before counts no more.
+ * <p>Before it reads, it durably increments this node's loss count. Every disk that responds learns
+ * and spreads the new count, which invalidates this disk's earlier responses.
  */
-final class Mender {
-  /** So many regions are rebuilt at a time: their syncs are one. */
+final class Repairer {
+  /** The number of regions that are rebuilt concurrently, so that they share an fsync. */
   private static final int LANES = 16;
 
   private final RedundantDisks disks;
@@ -25,13 +25,13 @@ final class Mender {
   private final Blocks blocks;
   private final Map<String, Long> mending = new HashMap<>();
 
-  Mender(RedundantDisks disks, Host host, Blocks blocks) {
+  Repairer(RedundantDisks disks, Host host, Blocks blocks) {
     this.disks = disks;
     this.host = host;
     this.blocks = blocks;
   }
 
-  /** Rebuilds all regions that are not whole. */
+  /** Rebuilds all incomplete regions. */
   void rebuild(Runnable done) {
     if (blocks.isWhole()) {
       done.run();
@@ -53,7 +53,7 @@ final class Mender {
         });
   }
 
-  /** Rebuilds a region, and then the next one of its lane. */
+  /** Rebuilds a region, and then the next region in its lane. */
   private void rebuild(int region, Runnable rebuilt) {
     if (region >= Blocks.REGIONS) {
       return;
@@ -82,7 +82,10 @@ final class Mender {
     return keys;
   }
 
-  /** The list of the region is written last: it says that all of them are there. */
+  /**
+   * Copies a region's blocks. Its list is written last, because the list marks the region as
+   * complete.
+   */
   private void copy(int region, Set<String> keys, Runnable done) {
     Runnable copied =
         () ->
@@ -108,7 +111,7 @@ final class Mender {
     }
   }
 
-  /** Reads a block as a client would, until that succeeds, and keeps this disk's share of it. */
+  /** Reads a block like a client, retrying until it succeeds, and stores this disk's share. */
   private void restore(String key, Runnable done) {
     disks.read(
         key,
@@ -119,7 +122,7 @@ final class Mender {
         () -> restore(key, done));
   }
 
-  /** Brings back a block that is damaged: that is a loss like any other. */
+  /** Repairs a corrupt block, which counts as a data loss. */
   void mend(String key) {
     if (disks.knowsItsLosses() && mending.putIfAbsent(key, host.now()) == null) {
       disks.countLoss(() -> restore(key, () -> disks.whenDurable(() -> mended(key))));
@@ -133,14 +136,14 @@ final class Mender {
     }
   }
 
-  /** Brings back this disk's share of a block that it never got. */
+  /** Restores this disk's share of a block that it never received. */
   void complete(String key) {
     if (mending.putIfAbsent(key, host.now()) == null) {
       restore(key, () -> mending.remove(key));
     }
   }
 
-  /** Reads a region, in search of damage; how many blocks had some. */
+  /** Checks a region for corruption, starts repairs, and returns the number of corrupt blocks. */
   long scrub(int region) {
     blocks.scrub(region);
     long damaged = 0;
