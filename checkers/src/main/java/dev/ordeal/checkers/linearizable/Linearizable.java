@@ -36,29 +36,32 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether a history is linearizable with regard to a model (Herlihy and Wing, 1990).
+ * Checks whether a history is linearizable with respect to a model (Herlihy and Wing, 1990).
  *
- * <p>The algorithm is chosen by what the model declares and what the history holds; the verdict
- * names it. Independent keys are judged apart. A valid verdict rests on an order of the operations
- * that {@link LinearizationVerifier} has replayed; an invalid one on a minimal witness that has no
- * order by itself, and on the argument why; when the budget runs out the answer is unknown.
+ * <p>The checker chooses an algorithm based on the model's declared structure and the contents of
+ * the history, and names it in the verdict. Independent keys are checked separately.
  *
- * @param <S> the state of the model
+ * <p>A valid verdict is backed by an order of the operations that {@link LinearizationVerifier} has
+ * replayed. An invalid verdict contains a minimal witness, which is a set of operations that is not
+ * linearizable on its own, and an explanation. If the budget runs out, the verdict is unknown.
+ *
+ * @param <S> the type of the model's state
  */
 public final class Linearizable<S> implements Checker {
   /**
-   * Steps of a search after which the answer is unknown, unless there is a {@link Deadline}: then
-   * the time counts. It also gives up, however much is left, once its configurations take 160 MiB.
+   * The default number of search steps after which the verdict is unknown. If there is a {@link
+   * Deadline}, the deadline applies instead of this default. Regardless of the remaining budget,
+   * the search also gives up once its stored configurations occupy 160 MiB.
    */
   public static final long STANDARD_BUDGET_STEPS = 100_000_000;
 
-  /** A longer order is replayed, but not shown. */
+  /** Longer orders are verified, but not included in the statistics. */
   private static final int SHOWN_ORDER = 1_000;
 
-  /** What each key gets at first. */
+  /** The budget of each key in the first pass. */
   private static final long FIRST_BUDGET_STEPS = 50_000;
 
-  /** Of more refuted keys only so many are explained. */
+  /** The maximum number of non-linearizable keys that are explained. */
   private static final int SHOWN_KEYS = 3;
 
   private final Model<S> model;
@@ -76,29 +79,38 @@ public final class Linearizable<S> implements Checker {
     this.deadline = deadline;
   }
 
-  /** The checker of linearizability with regard to a model. */
+  /** Returns a checker of linearizability with respect to the given model. */
   public static <S> Linearizable<S> of(Model<S> model) {
     return new Linearizable<>(model, STANDARD_BUDGET_STEPS, false, true, Deadline.NONE);
   }
 
-  /** The same checker with another budget: steps, not seconds, so that answers never vary. */
+  /**
+   * Returns a copy of this checker with the given search budget. The budget counts steps rather
+   * than time, so that the verdict is deterministic. The default is {@link #STANDARD_BUDGET_STEPS}.
+   *
+   * @throws IllegalArgumentException if {@code steps} is not positive
+   */
   public Linearizable<S> budget(long steps) {
     if (steps <= 0) {
-      throw new IllegalArgumentException("a budget of " + steps + " steps cannot decide anything");
+      throw new IllegalArgumentException("steps must be positive, but was " + steps);
     }
     return new Linearizable<>(model, steps, isGeneral, isExplained, deadline);
   }
 
-  /** The same checker, but for the algorithms made for one type: only the search decides. */
+  /**
+   * Returns a copy of this checker that uses only the general search, and none of the algorithms
+   * that are specialised for one data type.
+   */
   public Linearizable<S> bySearchAlone() {
     return new Linearizable<>(model, budgetSteps, true, isExplained, deadline);
   }
 
   /**
-   * The same checker, but of an object without an order it only says so: the operations that were
-   * found to have none are shown as they are, not by a minimal witness and an argument. For who
-   * judges thousands of histories, and looks at few. As no witness is judged by the model's steps,
-   * what the model declares is believed.
+   * Returns a copy of this checker that reports a violation without explaining it. The verdict
+   * lists the offending operations as they were found, with no minimal witness and no argument.
+   * This saves time when you check thousands of histories and inspect only a few. Because no
+   * witness is replayed against the model, the structure that the model declares is trusted without
+   * verification.
    */
   public Linearizable<S> withoutExplanation() {
     return new Linearizable<>(model, budgetSteps, isGeneral, false, deadline);
@@ -129,7 +141,7 @@ public final class Linearizable<S> implements Checker {
         .judge(reading.plain());
   }
 
-  /** Several threads may search for one that has a deadline, so they are told. */
+  /** Captures the deadline, because the search may run on other threads. */
   private Linearizable<S> until(Deadline current) {
     boolean isTimed = current != Deadline.NONE && budgetSteps == STANDARD_BUDGET_STEPS;
     long steps = isTimed ? Long.MAX_VALUE : budgetSteps;
@@ -159,9 +171,9 @@ public final class Linearizable<S> implements Checker {
     }
     if (objection.isPresent()) {
       return Verdict.unknown(
-              "an order was found that does not replay: "
+              "the order that was found fails verification: "
                   + objection.get()
-                  + "; correct what the model declares, or report this")
+                  + "; correct the model's declarations, or report this as a bug")
           .withStats(stats);
     }
     return undecided.isEmpty()
@@ -181,7 +193,7 @@ public final class Linearizable<S> implements Checker {
         .orElseGet(() -> List.of(decide(null, () -> whole, budgetSteps)));
   }
 
-  /** What is wrong with the orders that were found. */
+  /** Returns why the orders that were found fail verification, if they do. */
   private Optional<String> objection(History history, List<ObjectDecision> parts) {
     if (!isOrdered(parts)) {
       return Optional.empty();
@@ -191,9 +203,11 @@ public final class Linearizable<S> implements Checker {
   }
 
   /**
-   * Locality needs precedence to be an interval order. Where processes touch themselves it is none,
-   * and the orders of two keys may contradict each other. Then either all keys have an order by the
-   * history's lines, too, or the history is searched as a whole.
+   * Checks all keys together. Linearizability is local (can be checked per key) only if precedence
+   * is an interval order. It is not when a process invokes an operation at the instant at which its
+   * previous one completes, and then the orders of two keys may contradict each other. In that
+   * case, either every key is also linearizable under the line order of the history, or the history
+   * is searched as a whole.
    */
   private List<ObjectDecision> together(Problem whole) {
     List<ObjectDecision> byLines = apart(whole.byLines());
@@ -212,8 +226,8 @@ public final class Linearizable<S> implements Checker {
   }
 
   /**
-   * Judges the objects apart, within a small budget first: once one of them is refuted, nobody
-   * waits for those that take long.
+   * Checks each key separately, first with a small budget. If that finds a violation, the expensive
+   * keys are not searched further.
    */
   private List<ObjectDecision> decide(Keys keys) {
     long first = Math.min(budgetSteps, FIRST_BUDGET_STEPS);
@@ -261,12 +275,10 @@ public final class Linearizable<S> implements Checker {
     }
     if (linearized == 0) {
       return Verdict.unknown(
-              "there is no operation that the model "
-                  + model.name()
-                  + " knows and somebody saw succeed")
+              "no operation that the model " + model.name() + " supports completed successfully")
           .withStats(stats);
     }
-    String reason = "an order of " + linearized + " operations was found, and replayed";
+    String reason = "a legal order of " + linearized + " operations was found and verified";
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
   }
 
@@ -280,7 +292,7 @@ public final class Linearizable<S> implements Checker {
     String where =
         first.key() == null
             ? ""
-            : "of %d keys %d are undecided, the first is %s: "
+            : "of %d keys, %d are undecided; the first is %s: "
                 .formatted(parts, undecided.size(), first.key());
     String why = ((Undecided) first.decision()).reason();
     String cure = deadline.isOver() ? "allow more time" : "raise the budget";
@@ -303,7 +315,8 @@ public final class Linearizable<S> implements Checker {
         refuted.stream().limit(SHOWN_KEYS).parallel().map(this::explained).toList();
     for (Explained one : shown) {
       if (!(one.small() instanceof Refuted)) {
-        // What the model declares and what its steps say differ, so nothing here can be believed.
+        // The model's declared structure contradicts its step function, so the result cannot be
+        // trusted.
         ObjectDecision part = one.part();
         var contradicted =
             new ObjectDecision(part.key(), part.problem(), part.algorithm(), one.small());
@@ -328,7 +341,7 @@ public final class Linearizable<S> implements Checker {
     return new Verdict(Validity.INVALID, anomalies, "", Evidence.none(), stats, Map.of());
   }
 
-  /** An object without an order, and the few operations of it that have none. */
+  /** A non-linearizable object with its minimal witness. */
   private record Explained(ObjectDecision part, Problem problem, Decision small) {}
 
   private Explained explained(ObjectDecision part) {
@@ -336,7 +349,10 @@ public final class Linearizable<S> implements Checker {
     return new Explained(part, problem, witness(part, problem));
   }
 
-  /** What was refuted by few operations; if these prove nothing, the search has the last word. */
+  /**
+   * Minimises the witness. If a specialised algorithm's witness does not hold up, the general
+   * search decides.
+   */
   private Decision witness(ObjectDecision part, Problem problem) {
     var found = (Refuted) part.decision();
     boolean isSpecial = !part.algorithm().equals(GeneralSearch.NAME);

@@ -15,11 +15,12 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
 
 /**
- * Replays a linearization in linear time and says what is wrong with it. It shares nothing with the
- * algorithms that find one, so that a fault there cannot acquit anything.
+ * Verifies a linearization by replaying it in linear time. The verifier shares no code with the
+ * algorithms that find linearizations, so a bug in one of them cannot produce a false valid
+ * verdict.
  */
 public final class LinearizationVerifier<S> {
-  /** From so many ops on, several threads work. */
+  /** Histories with more ops than this are verified in parallel. */
   private static final int LARGE = 50_000;
 
   private final History history;
@@ -31,9 +32,10 @@ public final class LinearizationVerifier<S> {
   }
 
   /**
-   * What is wrong with an order of operations, given by the index of their invocations; empty if it
-   * is a linearization: each ok operation that the model knows is in it once, no failed one is, no
-   * operation comes after one that it precedes, and the model allows every step.
+   * Returns why the given order is not a linearization, or an empty optional if it is one. The
+   * order lists operations by the history index of their invocations. It is a linearization if it
+   * contains each {@code ok} operation that the model supports exactly once, contains no failed
+   * operation, places no operation after one that it precedes, and the model allows every step.
    */
   public static <S> Optional<String> verify(History history, Model<S> model, List<Integer> order) {
     int[] indices = order.stream().mapToInt(Integer::intValue).toArray();
@@ -41,8 +43,10 @@ public final class LinearizationVerifier<S> {
   }
 
   /**
-   * The same of several orders, one for each independent object that the operations go to ({@link
-   * Model#key}); of one order, keys are not asked for.
+   * Returns why the given orders do not form a linearization, or an empty optional if they do.
+   * There is one order for each independent object (see {@link Model#key}), and each lists
+   * operations by the history index of their invocations. If there is only one order, keys are
+   * ignored.
    */
   public static <S> Optional<String> verify(History history, Model<S> model, int[][] orders) {
     return new LinearizationVerifier<>(history, model).verify(orders);
@@ -55,7 +59,10 @@ public final class LinearizationVerifier<S> {
     return wrong.isPresent() ? wrong : amiss(replays, orders);
   }
 
-  /** Orders are shared among the threads; of a single one, one thread looks at its times alone. */
+  /**
+   * Distributes the orders among threads. For a single order, one thread checks the timing and
+   * another replays the model.
+   */
   private List<Replay<S>> replays(int[][] orders) {
     Set<Object> keys = ConcurrentHashMap.newKeySet();
     int threads = history.size() > LARGE ? ForkJoinPool.getCommonPoolParallelism() + 1 : 1;
@@ -69,7 +76,7 @@ public final class LinearizationVerifier<S> {
         .toList();
   }
 
-  /** What only all of them together show. */
+  /** Finds the errors that are visible only across all orders. */
   private Optional<String> amiss(List<Replay<S>> replays, int[][] orders) {
     var placed = new BitSet();
     for (Replay<S> replay : replays) {
@@ -84,8 +91,9 @@ public final class LinearizationVerifier<S> {
   }
 
   /**
-   * Times allow the orders to be merged into one, but for what a process does at one instant: looks
-   * for a cycle of that and of the orders, by taking away what nothing comes before.
+   * Checks that the per-key orders can be merged into one. Timestamps allow that, except where a
+   * process completes one operation and invokes the next at the same instant. This method searches
+   * for a cycle among those edges and the orders by topological sorting.
    */
   private Optional<String> contradiction(int[][] orders, BitSet placed) {
     int[] next = new int[history.size()];
@@ -113,7 +121,10 @@ public final class LinearizationVerifier<S> {
     return placed.stream().mapToObj(index -> history.get(index) + Replay.PRECEDES).findFirst();
   }
 
-  /** What of that which is placed the process of an operation begins when that ends, or -1. */
+  /**
+   * Returns the placed operation that the same process invokes at the instant at which the given
+   * one completes, or -1.
+   */
   private int touching(int index, BitSet placed) {
     int end = history.partner(index);
     if (end < 0 || history.type(end) != Type.OK) {
@@ -130,7 +141,10 @@ public final class LinearizationVerifier<S> {
     var all = IntStream.range(0, history.size());
     return (history.size() > LARGE ? all.parallel() : all)
         .filter(at -> isMissing(at, placed))
-        .mapToObj(at -> history.get(history.partner(at)) + " is ok, but not placed")
+        .mapToObj(
+            at ->
+                history.get(history.partner(at))
+                    + " completed with ok, but is missing from the order")
         .findFirst();
   }
 

@@ -8,10 +8,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was decided of one object, and by which algorithm.
+ * The decision for one object, and the algorithm that made it.
  *
- * @param problem makes the problem anew: of many keys, none is kept
- * @param decision if it is an order, one of positions in the history
+ * @param problem rebuilds the problem on demand, so that the problems of many keys need not stay in
+ *     memory
+ * @param decision the decision; an order consists of history positions
  */
 record ObjectDecision(
     @Nullable Object key, Supplier<Problem> problem, String algorithm, Decision decision) {

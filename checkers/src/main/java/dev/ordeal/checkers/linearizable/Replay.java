@@ -17,13 +17,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes through some of the orders, each from its start to its end, but all of them window by window
- * of the history: what lies together in memory is then read together. Used by one thread, once.
+ * Verifies a share of the per-key orders. Each order is replayed from start to end, but all of them
+ * advance together through one window of the history at a time, for memory locality. An instance is
+ * used once, by one thread.
  */
 final class Replay<S> {
   static final String PRECEDES = " is placed after an operation that it precedes";
 
-  /** So many ops fit into a cache. */
+  /** The number of ops that fit into a CPU cache. */
   private static final int WINDOW = 1 << 15;
 
   private final History history;
@@ -42,21 +43,24 @@ final class Replay<S> {
   private final @Nullable Object[] own;
   private final long[] pair = new long[2];
 
-  /** How far each order was looked at. */
+  /** For each order, how many of its operations have been checked. */
   private final int[] seen;
 
-  /** How many ops are looked at in a row, and one more than the order of each of them, or 0. */
+  /**
+   * The window size in ops. For each op in the window, {@code claimant} holds the index of its
+   * order plus one, or 0.
+   */
   private final int window;
 
   private final int[] claimant;
   private boolean isTouched;
 
   /**
-   * Takes of all orders the first, and from there on one of so many.
+   * Creates a replay of the orders at {@code first}, {@code first + every}, and so on.
    *
-   * @param keys those that have an order, of all threads
-   * @param isTimed whether to look at when operations happened
-   * @param isReplayed whether to take the steps of the model
+   * @param keys the keys that have an order, shared among all threads
+   * @param isTimed whether to check real-time precedence
+   * @param isReplayed whether to execute the model's steps
    */
   Replay(
       History history,
@@ -80,12 +84,12 @@ final class Replay<S> {
     states = new ArrayList<>(Collections.nCopies(orders.length, model.initial()));
     own = new @Nullable Object[orders.length];
     seen = new int[orders.length];
-    // Orders of few operations each are worth no more visits than they have operations.
+    // With many short orders, widen the window so that visits do not outnumber operations.
     window = (int) Math.min(history.size(), Math.max(WINDOW, 16L * orders.length));
     claimant = new int[orders.length > 1 ? window : 0];
   }
 
-  /** What is wrong with these orders, each by itself. */
+  /** Checks each order on its own and returns the first error. */
   Optional<String> sweep() {
     for (long base = 0; base < history.size(); base += window) {
       var wrong = isReplayed && orders.length > 1 ? strange((int) base) : Optional.<String>empty();
@@ -100,11 +104,11 @@ final class Replay<S> {
     }
     return IntStream.range(0, orders.length)
         .filter(o -> o % every == first && seen[o] < orders[o].length)
-        .mapToObj(o -> "the history has no op " + orders[o][seen[o]])
+        .mapToObj(o -> "the history has no op at index " + orders[o][seen[o]])
         .findFirst();
   }
 
-  /** Where an order leaves a window for the first time. */
+  /** Returns the position at which an order first leaves the window. */
   private int until(int order, int base) {
     int[] row = orders[order];
     long bound = Math.min((long) base + window, history.size());
@@ -116,8 +120,8 @@ final class Replay<S> {
   }
 
   /**
-   * What stands in the order of another key. A window is read from its start to its end here, so
-   * that it comes from memory as a stream, and is there when the orders leap about in it.
+   * Finds an operation that is in the order of another key. The window is read sequentially here,
+   * which also loads it into the cache for the random accesses that follow.
    */
   private Optional<String> strange(int base) {
     for (int o = first; o < orders.length; o += every) {
@@ -140,7 +144,7 @@ final class Replay<S> {
   }
 
   private Optional<String> strangerAt(int index) {
-    return Optional.of(history.get(index) + " stands in the order of another key");
+    return Optional.of(history.get(index) + " is in the order of another key");
   }
 
   private Optional<String> look(int order, int to) {
@@ -166,7 +170,7 @@ final class Replay<S> {
     if (history.type(index) != Type.INVOKE
         || placed.get(index)
         || end >= 0 && history.type(end) == Type.FAIL) {
-      return " is placed twice, or failed";
+      return " is placed twice, or is placed although it failed";
     }
     placed.set(index);
     if (end >= 0 && history.type(end) == Type.OK) {
@@ -179,7 +183,10 @@ final class Replay<S> {
     return null;
   }
 
-  /** Whether a call goes to the key of its order; the first call of an order says which. */
+  /**
+   * Returns whether a call belongs to the key of its order. The first call of an order defines that
+   * key.
+   */
   private boolean isOfKey(int index, int order) {
     if (isKeyed && own[order] instanceof Long key && history.pair(index, pair) != Pair.NONE) {
       return key == pair[0];
@@ -196,14 +203,16 @@ final class Replay<S> {
     return placed;
   }
 
-  /** Whether some process goes on at the very instant at which it ended something. */
+  /**
+   * Returns whether any process continues at the instant at which its previous operation completed.
+   */
   boolean isTouched() {
     return isTouched;
   }
 
   /**
-   * Where, behind a position, the process that ends something here does something at the same
-   * instant; or -1.
+   * Returns the next position after {@code behind} with the same process and timestamp as {@code
+   * end}, or -1.
    */
   static int nextAtOnce(History history, int behind, int end) {
     for (int at = behind + 1; at < history.size() && history.time(at) == history.time(end); at++) {

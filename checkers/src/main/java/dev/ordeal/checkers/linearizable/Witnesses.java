@@ -13,14 +13,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Makes what is shown of an object without an order. */
+/** Builds the anomaly that is reported for a non-linearizable object. */
 final class Witnesses {
-  /** More operations than anybody would look at as a graph. */
+  /** The maximum number of operations for which a precedence graph is useful. */
   private static final int LARGEST_GRAPH = 256;
 
   private Witnesses() {}
 
-  /** What a few operations of an object show that have no order, and why they have none. */
+  /** Returns the anomaly for a minimal witness, with an argument why it is not linearizable. */
   static Anomaly explained(
       History history, Model<?> model, ObjectDecision part, Problem problem, Refuted found) {
     var ops = ops(history, problem, found);
@@ -34,7 +34,7 @@ final class Witnesses {
         breaks.findFirst().orElse(ops.get(ops.size() - 1)));
   }
 
-  /** The operations that were found to have no order, as they are. */
+  /** Returns the anomaly for the operations as they were found, without an argument. */
   static Anomaly unexplained(History history, ObjectDecision part) {
     var found = (Refuted) part.decision();
     var ops = ops(history, part.problem().get(), found);

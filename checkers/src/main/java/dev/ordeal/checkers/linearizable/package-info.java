@@ -1,6 +1,6 @@
 /**
- * Linearizability: whether operations seem to take effect at one instant each, between their
- * invocation and their completion.
+ * The linearizability checker. A history is linearizable if each operation appears to take effect
+ * atomically at some instant between its invocation and its completion.
  */
 @NullMarked
 package dev.ordeal.checkers.linearizable;

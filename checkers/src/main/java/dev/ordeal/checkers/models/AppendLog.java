@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A log that only grows: {@code append v} adds an entry at the end, {@code read} answers all
- * entries in order. The state holds the entries, the last at its head.
+ * A model of an append-only log. {@code append v} adds an entry at the end, and {@code read}
+ * returns all entries in order. The state is a {@link Chain} of the entries, with the newest at its
+ * head.
  */
 public final class AppendLog extends GrowingModel<Chain> {
   private static final Vocabulary WORDS =
@@ -19,7 +20,7 @@ public final class AppendLog extends GrowingModel<Chain> {
               new Word("read", Shapes.NAME, Shapes.ENTRIES))
           .orKeyed();
 
-  /** An empty one to begin with. */
+  /** Creates a model of a log that is initially empty. */
   public AppendLog() {
     super(WORDS, new Structure.Log(), "append");
   }
@@ -34,14 +35,17 @@ public final class AppendLog extends GrowingModel<Chain> {
     return call.f().equals("append");
   }
 
-  /** A log never shrinks, and its entries keep their places. */
+  /**
+   * Returns whether the call is a read that can never become legal, given that the log never
+   * shrinks and its entries never move.
+   */
   @Override
   public boolean isHopeless(Chain entries, Call call) {
     return call.f().equals("read")
         && !(call.output() instanceof List<?> all && mayBecome(entries, all));
   }
 
-  /** Whether the last of the entries stands at its place in a list. */
+  /** Returns whether the newest entry has the same position in {@code all}. */
   private static boolean mayBecome(Chain entries, List<?> all) {
     return entries.isEmpty()
         || entries.size() <= all.size()
@@ -53,7 +57,7 @@ public final class AppendLog extends GrowingModel<Chain> {
     return switch (call.f()) {
       case "append" -> Step.to(entries.with(call.input()));
       case "read" -> read(entries, call);
-      default -> Step.illegal("a log has no " + call.f());
+      default -> Step.illegal("a log does not support " + call.f());
     };
   }
 
@@ -63,12 +67,12 @@ public final class AppendLog extends GrowingModel<Chain> {
     }
     String read =
         call.output() instanceof List<?> all ? all.size() + " entries are read" : "no list is read";
-    return Step.illegal("stale-read", read + " where the log holds " + words(entries));
+    return Step.illegal("stale-read", read + " while the log holds " + words(entries));
   }
 
   private static String words(Chain entries) {
     return entries.isEmpty()
         ? "no entries"
-        : entries.size() + " entries, the last " + entries.head();
+        : entries.size() + " entries, ending with " + entries.head();
   }
 }

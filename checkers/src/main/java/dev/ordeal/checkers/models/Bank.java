@@ -15,9 +15,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accounts at a bank: {@code open {account balance ...}} sets balances, {@code transfer {from, to,
- * amount}} moves money unless that would take an account below zero, {@code read [account ...]}
- * answers the balances of these as a map. What was never opened has 0.
+ * A model of bank accounts. {@code open {account balance ...}} sets balances. {@code transfer
+ * {from, to, amount}} moves money and must not make a balance negative. {@code read [account ...]}
+ * returns the balances of the listed accounts as a map. An account that was never opened has a
+ * balance of 0.
  */
 public final class Bank extends StandardModel<Map<String, Long>> {
   private static final Vocabulary WORDS =
@@ -27,7 +28,7 @@ public final class Bank extends StandardModel<Map<String, Long>> {
           new Word("transfer", BankShapes.TRANSFER, Shapes.DONE),
           new Word("read", BankShapes.ACCOUNTS, BankShapes.BALANCES));
 
-  /** One without accounts to begin with. */
+  /** Creates a model of a bank that initially has no accounts. */
   public Bank() {
     super(WORDS, new Structure.Accounts());
   }
@@ -67,8 +68,8 @@ public final class Bank extends StandardModel<Map<String, Long>> {
     return isOpened
         ? Optional.empty()
         : Optional.of(
-            "no account was ever opened, so nobody knows what they held. Cure: let a client open"
-                + " them, or judge the totals alone, by --checker bank or"
+            "no account was ever opened, so the initial balances are unknown. Hint: have a client"
+                + " open the accounts, or check only the totals with --checker bank or"
                 + " TransactionCheckers.bank()");
   }
 
@@ -78,13 +79,14 @@ public final class Bank extends StandardModel<Map<String, Long>> {
       case "open" -> open(balances, call);
       case "transfer" -> transfer(balances, call);
       case "read" -> call.seen() ? read(balances, call) : Step.to(balances);
-      default -> Step.illegal("a bank has no " + call.f());
+      default -> Step.illegal("a bank does not support " + call.f());
     };
   }
 
   private static Step<Map<String, Long>> open(Map<String, Long> balances, Call call) {
     if (!(call.input() instanceof Map<?, ?> opened)) {
-      return Step.illegal("an open names no balances: " + call.input());
+      return Step.illegal(
+          "the input of an open must be a map of balances, but was " + call.input());
     }
     var after = new HashMap<>(balances);
     opened.forEach((account, balance) -> after.put((String) account, number(balance)));
@@ -96,7 +98,8 @@ public final class Bank extends StandardModel<Map<String, Long>> {
         && input.get("from") instanceof String from
         && input.get("to") instanceof String to
         && input.get("amount") instanceof Long amount)) {
-      return Step.illegal("a transfer is not {from, to, amount}: " + call.input());
+      return Step.illegal(
+          "the input of a transfer must be {from, to, amount}, but was " + call.input());
     }
     long left = balances.getOrDefault(from, 0L) - amount;
     if (left < 0) {
@@ -112,7 +115,7 @@ public final class Bank extends StandardModel<Map<String, Long>> {
   private static Step<Map<String, Long>> read(Map<String, Long> balances, Call call) {
     if (!(call.output() instanceof Map<?, ?> answer)
         || !(call.input() instanceof List<?> accounts && answer.keySet().containsAll(accounts))) {
-      return Step.illegal("a read of " + call.input() + " answers " + call.output());
+      return Step.illegal("a read of " + call.input() + " returns " + call.output());
     }
     for (var held : balances.entrySet()) {
       if (accounts.isEmpty() && held.getValue() != 0 && !answer.containsKey(held.getKey())) {
@@ -125,14 +128,14 @@ public final class Bank extends StandardModel<Map<String, Long>> {
       long held = balances.getOrDefault(String.valueOf(entry.getKey()), 0L);
       if (number(entry.getValue()) != held) {
         return Step.illegal(
-            "%s is read of account %s while it has %d"
+            "%s is read from account %s while its balance is %d"
                 .formatted(entry.getValue(), entry.getKey(), held));
       }
     }
     return Step.to(balances);
   }
 
-  /** A balance; one that was never set is nil, and 0. */
+  /** Returns the balance as a number; nil, which means never set, counts as 0. */
   private static long number(@Nullable Object balance) {
     return balance instanceof Long number ? number : 0L;
   }

@@ -10,19 +10,23 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What banks are told, and answer. Accounts have names; a number is one as well. */
+/**
+ * The accepted input and output formats of bank operations. Accounts are identified by name; a
+ * number is converted to a name.
+ */
 final class BankShapes {
-  /** {@code {a 10 b 20}}. */
+  /** Balances by account, such as {@code {a 10 b 20}}. */
   static final Shape BALANCES =
       new Shape("{account balance ...}", (value, said) -> balances(value));
 
-  /** {@code {from a to b amount 5}}. */
+  /** A transfer, such as {@code {from a to b amount 5}}. */
   static final Shape TRANSFER =
       new Shape("{from account, to account, amount number}", (value, said) -> transfer(value));
 
-  /** {@code [a b]}; nothing means all. */
+  /** A list of accounts, such as {@code [a b]}; nil means all accounts. */
   static final Shape ACCOUNTS =
-      new Shape("a list of accounts, or nothing for all", (value, said) -> accounts(value));
+      new Shape(
+          "a list of accounts, or nothing for all accounts", (value, said) -> accounts(value));
 
   private BankShapes() {}
 

@@ -12,16 +12,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register with compare-and-set: as {@link Register}, and {@code cas [from to]} sets it to {@code
- * to} if it holds {@code from}.
+ * A model of a compare-and-set register. It supports the operations of {@link Register}, and {@code
+ * cas [from to]}, which sets the register to {@code to} if it holds {@code from}.
  *
- * <p>A cas that is ok succeeded, unless its answer is {@code false}: that says that the register
- * did not hold {@code from}, and is checked like a read. A cas that found another value may as well
- * be recorded as a fail, which claims nothing. One that is ok though the register holds something
- * else is a {@code lost-update}: it overwrites what it did not compare with.
+ * <p>A cas that completes with {@code ok} succeeded, unless its result is {@code false}. That
+ * result means that the register did not hold {@code from}, and is checked like a read. A cas that
+ * found another value may instead be recorded as {@code fail}, which implies nothing about the
+ * value. A cas that succeeds while the register holds another value is a {@code lost-update}: it
+ * overwrites a value that it did not compare against.
  *
- * <p>Knossos takes a read of null for one whose answer nobody kept, so it is legal at any time; its
- * recorded histories rest on that. {@link #ofKnossos} does the same, under a name of its own.
+ * <p>Knossos treats a read of null as a read with an unknown result, which is always legal, and its
+ * recorded histories rely on that. {@link #ofKnossos} returns a model with the same behaviour,
+ * named {@code knossos-cas-register}.
  */
 public final class CasRegister extends StandardModel<Optional<Object>> {
   private static final Vocabulary WORDS =
@@ -35,7 +37,7 @@ public final class CasRegister extends StandardModel<Optional<Object>> {
   private final Optional<Object> initial;
   private final boolean ofKnossos;
 
-  /** A register that holds null at first. */
+  /** Creates a model of a register whose initial value is null. */
   public CasRegister() {
     this(Optional.empty(), false);
   }
@@ -48,12 +50,18 @@ public final class CasRegister extends StandardModel<Optional<Object>> {
     this.ofKnossos = ofKnossos;
   }
 
-  /** A register that holds this plain value at first. */
+  /**
+   * Returns a model of a register with the given initial value, which must be plain data (see
+   * {@link PlainData}).
+   */
   public static CasRegister holding(@Nullable Object value) {
     return new CasRegister(Optional.ofNullable(PlainData.of(value)), false);
   }
 
-  /** A register that holds this plain value at first, and where a read of null says nothing. */
+  /**
+   * Returns a model of a register in which a read of null is always legal, as in Knossos. The given
+   * initial value must be plain data (see {@link PlainData}).
+   */
   public static CasRegister ofKnossos(@Nullable Object value) {
     return new CasRegister(Optional.ofNullable(PlainData.of(value)), true);
   }
@@ -93,18 +101,18 @@ public final class CasRegister extends StandardModel<Optional<Object>> {
       case "read" -> saysNothing(call) ? Step.to(value) : Register.read(value, call);
       case "write" -> Step.to(Optional.ofNullable(call.input()));
       case "cas" -> cas(value, call);
-      default -> Step.illegal("a register has no " + call.f());
+      default -> Step.illegal("a register does not support " + call.f());
     };
   }
 
   private static Step<Optional<Object>> cas(Optional<Object> value, Call call) {
     if (!(call.input() instanceof List<?> pair) || pair.size() != 2) {
-      return Step.illegal("the input of a cas is not [from to]: " + call.input());
+      return Step.illegal("the input of a cas must be [from to], but was " + call.input());
     }
     boolean holds = Objects.equals(pair.get(0), value.orElse(null));
     if (answeredNo(call)) {
       return holds
-          ? Step.illegal("a cas from " + pair.get(0) + " fails while the register holds it")
+          ? Step.illegal("a cas from " + pair.get(0) + " fails while the register holds that value")
           : Step.to(value);
     }
     if (holds) {
@@ -112,7 +120,7 @@ public final class CasRegister extends StandardModel<Optional<Object>> {
     }
     String because =
         "a cas from " + pair.get(0) + " succeeds while the register holds " + value.orElse(null);
-    // What it holds was put there by somebody, and is overwritten by one who never saw it.
+    // Another operation wrote the current value, and this cas overwrites it without having seen it.
     return value.isPresent() ? Step.illegal("lost-update", because) : Step.illegal(because);
   }
 

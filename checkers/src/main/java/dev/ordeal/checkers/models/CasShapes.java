@@ -9,15 +9,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a compare-and-set looks like. */
+/** The accepted input and output formats of a compare-and-set operation. */
 final class CasShapes {
-  /** {@code [from to]}. */
+  /** The input: {@code [from to]}. */
   static final Shape CHANGE = new Shape("[from to]", Holds.ITEMS, (value, said) -> change(value));
 
-  /** Nothing, or what was asked for, if it succeeded; else whether it did. */
+  /**
+   * The result: a boolean that indicates success. Nil or an echo of the input also means success.
+   */
   static final Shape ANSWER =
       new Shape(
-          "nothing or true if it succeeded, false if the register held something else",
+          "nothing or true if it succeeded, false if the register held another value",
           CasShapes::answer);
 
   private static final List<String> FROM = List.of("from", "old", "expected", "expect", "compare");
@@ -27,7 +29,7 @@ final class CasShapes {
 
   private static Form change(@Nullable Object value) {
     if (value instanceof List<?> pair && pair.size() == 2) {
-      // [key [from to]] is said to one of many registers.
+      // [key [from to]] addresses one of several registers.
       boolean isKeyed = pair.get(1) instanceof List && !(pair.get(0) instanceof List);
       return isKeyed ? Form.UNREADABLE : Form.PLAIN;
     }
@@ -47,6 +49,6 @@ final class CasShapes {
     }
     return value.equals(said.input())
         ? Form.THIS
-        : Form.unreadable("answer that, or record a fail if it did not happen");
+        : Form.unreadable("return one of these, or record a fail if the cas did not take effect");
   }
 }

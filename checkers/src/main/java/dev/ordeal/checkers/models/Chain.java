@@ -8,11 +8,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable list that grows and shrinks at its head, each step in constant time. Its hash is
- * kept, and two lists that share a tail are not compared beyond where it begins.
+ * An immutable singly linked list that adds and removes values at its head in constant time. The
+ * hash code is cached, and {@code equals} stops comparing where two lists share a tail.
  */
 public final class Chain {
-  /** The list that holds nothing. */
+  /** The empty list. */
   public static final Chain EMPTY = new Chain(null, null, 0, 1);
 
   private final @Nullable Object head;
@@ -27,46 +27,46 @@ public final class Chain {
     this.hash = hash;
   }
 
-  /** This list with one value more, at its head. */
+  /** Returns a list with the given value as its head and this list as its tail. */
   public Chain with(@Nullable Object value) {
     return new Chain(value, this, size + 1, 31 * hash + Objects.hashCode(value));
   }
 
-  /** The number of values. */
+  /** Returns the number of values in this list. */
   public int size() {
     return size;
   }
 
-  /** Whether it holds nothing. */
+  /** Returns whether this list is empty. */
   public boolean isEmpty() {
     return size == 0;
   }
 
   /**
-   * The value added last.
+   * Returns the most recently added value.
    *
    * @throws IllegalStateException if the list is empty
    */
   public @Nullable Object head() {
     if (tail == null) {
-      throw new IllegalStateException("an empty list has no head: ask isEmpty first");
+      throw new IllegalStateException("an empty list has no head; check isEmpty() first");
     }
     return head;
   }
 
   /**
-   * The list without its head.
+   * Returns this list without its head.
    *
    * @throws IllegalStateException if the list is empty
    */
   public Chain tail() {
     if (tail == null) {
-      throw new IllegalStateException("an empty list has no tail: ask isEmpty first");
+      throw new IllegalStateException("an empty list has no tail; check isEmpty() first");
     }
     return tail;
   }
 
-  /** The same values, the last first. */
+  /** Returns the values in reverse order. */
   Chain reversed() {
     Chain reversed = EMPTY;
     for (Chain rest = this; !rest.isEmpty(); rest = rest.tail()) {
@@ -75,7 +75,7 @@ public final class Chain {
     return reversed;
   }
 
-  /** Whether these are its values, the last first in the list. */
+  /** Returns whether {@code list} contains exactly these values, in insertion order. */
   boolean isBackwards(List<?> list) {
     if (list.size() != size) {
       return false;
@@ -89,14 +89,14 @@ public final class Chain {
     return true;
   }
 
-  /** The values in the order in which they were added. */
+  /** Returns the values in the order in which they were added. */
   public List<@Nullable Object> inOrder() {
     var values = values();
     Collections.reverse(values);
     return values;
   }
 
-  /** The values from the head on. */
+  /** Returns the values, starting with the head. */
   List<@Nullable Object> values() {
     var values = new ArrayList<@Nullable Object>(size);
     for (Chain rest = this; !rest.isEmpty(); rest = rest.tail()) {

@@ -8,8 +8,8 @@ import dev.ordeal.checkers.vocabulary.Word;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A counter: {@code increment} adds 1, or the amount it names; {@code add v} is the same, and
- * {@code decrement} takes as much away; {@code read} answers the sum, 0 at first. The state is the
+ * A model of a counter that starts at 0. {@code increment} and {@code add} add the given amount (1
+ * by default), {@code decrement} subtracts it, and {@code read} returns the sum. The state is the
  * sum.
  */
 public final class Counter extends StandardModel<Long> {
@@ -22,7 +22,7 @@ public final class Counter extends StandardModel<Long> {
               new Word("read", Shapes.NAME, Shapes.numberOr(0L)))
           .orKeyed();
 
-  /** One that stands at 0. */
+  /** Creates a model of a counter whose initial value is 0. */
   public Counter() {
     super(WORDS, new Structure.Counter(0));
   }
@@ -57,9 +57,10 @@ public final class Counter extends StandardModel<Long> {
       case "increment", "decrement", "add" ->
           isAmount(call.input())
               ? Step.to(sum + amount(call))
-              : Step.illegal("the amount of an increment is no whole number: " + call.input());
+              : Step.illegal(
+                  "the amount of an increment must be an integer, but was " + call.input());
       case "read" -> read(sum, call);
-      default -> Step.illegal("a counter has no " + call.f());
+      default -> Step.illegal("a counter does not support " + call.f());
     };
   }
 
@@ -69,6 +70,6 @@ public final class Counter extends StandardModel<Long> {
     }
     String name =
         call.output() instanceof Long read && read > sum ? "unexpected-read" : "stale-read";
-    return Step.illegal(name, call.output() + " is read while the counter stands at " + sum);
+    return Step.illegal(name, call.output() + " is read while the counter is " + sum);
   }
 }

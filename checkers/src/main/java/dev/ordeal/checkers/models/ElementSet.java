@@ -12,10 +12,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set: {@code add v} and {@code remove v} answer whether they changed it, or null if the system
- * does not tell; {@code contains v} answers whether the value is in it.
+ * A model of a set. {@code add v} and {@code remove v} return whether they changed the set, or null
+ * if the system does not report that. {@code contains v} returns whether the value is in the set.
  *
- * <p>Each element is judged by itself, so the state, which is the values, then holds one at most.
+ * <p>Each element is checked independently, so the state (the set of values) holds at most one
+ * element during a check.
  */
 public final class ElementSet extends StandardModel<Set<Object>> {
   private static final Vocabulary WORDS =
@@ -26,10 +27,10 @@ public final class ElementSet extends StandardModel<Set<Object>> {
               new Word("contains", Shapes.VALUE, Shapes.YES_OR_NO))
           .orKeyed();
 
-  /** What stands for null in messages and states, for a key cannot be null. */
+  /** The key that represents a null element, because a key cannot be null. */
   private static final String NULL = "null";
 
-  /** An empty one to begin with. */
+  /** Creates a model of a set that is initially empty. */
   public ElementSet() {
     super(WORDS, new Structure.None());
   }
@@ -39,7 +40,10 @@ public final class ElementSet extends StandardModel<Set<Object>> {
     return Collections.emptySet();
   }
 
-  /** The element; null and the string of that name share one, which is a set like any other. */
+  /**
+   * Returns the call's element as its key. Null and the string {@code "null"} share a key, but
+   * remain distinct elements.
+   */
   @Override
   public Optional<Object> key(Call call) {
     return Optional.of(Objects.requireNonNullElse(call.input(), NULL));
@@ -60,7 +64,7 @@ public final class ElementSet extends StandardModel<Set<Object>> {
           !call.seen() || Objects.equals(call.output(), held)
               ? Step.to(values)
               : Step.illegal("stale-read", told(call) + ": " + state(held));
-      default -> Step.illegal("a set has no " + call.f());
+      default -> Step.illegal("a set does not support " + call.f());
     };
   }
 
@@ -83,7 +87,7 @@ public final class ElementSet extends StandardModel<Set<Object>> {
   }
 
   private static String told(Call call) {
-    return "a " + call.f() + " of " + call.input() + " answers " + call.output();
+    return "a " + call.f() + " of " + call.input() + " returns " + call.output();
   }
 
   private static String state(boolean held) {

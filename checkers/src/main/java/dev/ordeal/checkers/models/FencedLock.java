@@ -10,24 +10,27 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock with leases and fencing tokens, and the resource it protects.
+ * A model of a lock with leases and fencing tokens, together with the resource that it protects.
  *
- * <p>Where a lease can run out, two clients may both believe that they hold, and no lock can
- * prevent it. What a sound one promises, and what this model says, is exactly: tokens are granted
- * in strictly growing order; the resource takes no write with an older token after one with a newer
- * token; a read sees the last write that was taken. (Kleppmann, "How to do distributed locking",
- * 2016.)
+ * <p>If a lease can expire, two clients may both believe that they hold the lock, and no lock can
+ * prevent that. A correct lock gives exactly three guarantees, which this model checks: tokens are
+ * granted in strictly increasing order; the resource rejects a write with an older token once it
+ * has accepted one with a newer token; and a read returns the last accepted write (Kleppmann, "How
+ * to do distributed locking", 2016).
  *
- * <p>So an acquire needs no free lock: it grants a token greater than all before. An acquire that
- * nobody saw changes nothing here: nobody knows its token, so nobody can write or release with it,
- * and a gap in the tokens is no anomaly. A write needs a token that was granted, by its owner if it
- * is the newest, and none newer than it written. A write with a token that was released and is
- * still the newest is taken: fencing compares tokens, no newer client is harmed, and to write after
- * a release is the client's breach, not the lock's. A release of an older token than the newest may
- * have happened, but none that was answered ok.
+ * <p>An acquire therefore does not need a free lock: it grants a token greater than all earlier
+ * ones. An indeterminate acquire does not change the state, because no client knows its token and
+ * so none can write or release with it. A gap in the tokens is not an anomaly.
  *
- * <p>Functions: {@code acquire} answers {@code {token}}; {@code release {token}}; {@code write
- * {token value}}; {@code read} answers {@code {token value}}, at first 0 and null.
+ * <p>A write requires that its token has been granted and that no newer token has been written.
+ * Only its owner may write with the newest token while the lock is held. A write with a released
+ * token is accepted if that token is still the newest: fencing compares only tokens, no newer
+ * client is harmed, and writing after a release is the client's error, not the lock's. A release
+ * with a token other than the newest may be indeterminate, but must not complete with {@code ok}.
+ *
+ * <p>The operations are {@code acquire}, which returns {@code {token}}; {@code release {token}};
+ * {@code write {token value}}; and {@code read}, which returns {@code {token value}}, initially 0
+ * and null.
  */
 public final class FencedLock extends StandardModel<State> {
   private static final Vocabulary WORDS =
@@ -41,16 +44,16 @@ public final class FencedLock extends StandardModel<State> {
   private static final int NOBODY = -1;
 
   /**
-   * What was granted and written last.
+   * The state of a fenced lock: the latest grant and the latest write.
    *
-   * @param granted the newest token granted, 0 at first
-   * @param owner who was granted it, -1 once it is released
-   * @param written the token of the last write, 0 at first
-   * @param value what was written last, null at first
+   * @param granted the newest token granted, initially 0
+   * @param owner the process that holds that token, or -1 once it is released
+   * @param written the token of the last write, initially 0
+   * @param value the value of the last write, initially null
    */
   public record State(long granted, int owner, long written, @Nullable Object value) {}
 
-  /** One that was never granted to begin with. */
+  /** Creates a model of a lock that has not yet granted a token. */
   public FencedLock() {
     super(WORDS, new Structure.FencedRegister());
   }
@@ -81,7 +84,10 @@ public final class FencedLock extends StandardModel<State> {
     return call.f().equals("read") || call.f().equals("acquire") && !call.seen();
   }
 
-  /** Tokens only grow, so a write or release whose token is too old now is too old for ever. */
+  /**
+   * Returns whether an indeterminate call can be omitted. Tokens only increase, so a write or
+   * release whose token is stale now can never take effect.
+   */
   @Override
   public boolean isNeedless(State state, Call call) {
     long token = token(call.input());
@@ -112,14 +118,14 @@ public final class FencedLock extends StandardModel<State> {
       case "release" -> release(state, call);
       case "write" -> write(state, call);
       case "read" -> read(state, call);
-      default -> Step.illegal("a fenced lock has no " + call.f());
+      default -> Step.illegal("a fenced lock does not support " + call.f());
     };
   }
 
   private static Step<State> acquire(State state, Call call) {
     long token = token(call.output());
     if (token <= 0) {
-      return Step.illegal("an acquire answers no positive token: " + call.output());
+      return Step.illegal("an acquire must return a positive token, but returned " + call.output());
     }
     if (token == state.granted) {
       return Step.illegal("token-not-growing", "token " + token + " is granted twice");
@@ -134,7 +140,7 @@ public final class FencedLock extends StandardModel<State> {
   private static Step<State> release(State state, Call call) {
     long token = token(call.input());
     if (token <= 0 || token > state.granted) {
-      return Step.illegal("token " + token + " is released, but was not granted yet");
+      return Step.illegal("token " + token + " is released before it is granted");
     }
     boolean holds = token == state.granted && owns(state, call);
     if (call.seen() && !holds) {
@@ -150,7 +156,7 @@ public final class FencedLock extends StandardModel<State> {
   private static Step<State> write(State state, Call call) {
     long token = token(call.input());
     if (token <= 0 || token > state.granted) {
-      return Step.illegal("token " + token + " is written, but was not granted yet");
+      return Step.illegal("token " + token + " is written before it is granted");
     }
     if (token < state.written) {
       return Step.illegal(
@@ -159,7 +165,12 @@ public final class FencedLock extends StandardModel<State> {
     if (token == state.granted && state.owner != NOBODY && !owns(state, call)) {
       return Step.illegal(
           "mutual-exclusion",
-          "p" + call.process() + " writes with token " + token + " of p" + state.owner);
+          "p"
+              + call.process()
+              + " writes with token "
+              + token
+              + ", which belongs to p"
+              + state.owner);
     }
     return Step.to(new State(state.granted, state.owner, token, member(call.input(), "value")));
   }
@@ -170,12 +181,12 @@ public final class FencedLock extends StandardModel<State> {
             && Objects.equals(member(call.output(), "value"), state.value)) {
       return Step.to(state);
     }
-    String read = member(call.output(), "value") + " of token " + member(call.output(), "token");
+    String read = member(call.output(), "value") + " with token " + member(call.output(), "token");
     String held =
         state.written == 0
             ? "nothing was written"
             : "token " + state.written + " had written " + state.value;
-    return Step.illegal("stale-read", "value " + read + " is read where " + held);
+    return Step.illegal("stale-read", "value " + read + " is read although " + held);
   }
 
   private static long token(@Nullable Object value) {

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue: {@code enqueue v} adds a value at its end, {@code dequeue} takes the one at its head and
- * answers it, or null if there is none.
+ * A model of a FIFO queue. {@code enqueue v} adds a value at the tail. {@code dequeue} removes and
+ * returns the value at the head, or returns null if the queue is empty.
  */
 public final class FifoQueue extends TakingModel<FifoQueue.State> {
   private static final Vocabulary WORDS =
@@ -22,23 +22,27 @@ public final class FifoQueue extends TakingModel<FifoQueue.State> {
           .orKeyed();
 
   /**
-   * The values in the queue. Taking and adding cost amortized constant time: what was added waits
-   * in reverse until all before it is gone (Okasaki, "Purely functional data structures", 1998).
+   * The values in a FIFO queue, as an immutable two-list queue. Enqueue and dequeue take amortised
+   * constant time: new values are kept in reverse order until all earlier ones have been removed
+   * (Okasaki, "Purely functional data structures", 1998).
    */
   public static final class State {
     private static final State EMPTY =
         new State(Chain.EMPTY, Chain.EMPTY, RollingHash.EMPTY, RollingHash.FIRST_WEIGHT);
 
-    /** The values from the head on; empty only if the queue is. */
+    /** The first values, starting with the head; empty only if the queue is empty. */
     private final Chain front;
 
-    /** The values after those, the last first. */
+    /** The remaining values, in reverse order. */
     private final Chain back;
 
-    /** The {@link RollingHash} of all values, whichever of the two lists they are in. */
+    /**
+     * The {@link RollingHash} of all values, independent of how they are split between the two
+     * lists.
+     */
     private final int hash;
 
-    /** The weight that a value before the head would have in it. */
+    /** The hash weight that a value in front of the head would have. */
     private final int weight;
 
     private State(Chain front, Chain back, int hash, int weight) {
@@ -102,7 +106,7 @@ public final class FifoQueue extends TakingModel<FifoQueue.State> {
     }
   }
 
-  /** An empty one to begin with. */
+  /** Creates a model of a queue that is initially empty. */
   public FifoQueue() {
     super(WORDS, new Structure.Queue(), "enqueue", "dequeue");
   }
@@ -117,10 +121,10 @@ public final class FifoQueue extends TakingModel<FifoQueue.State> {
     return switch (call.f()) {
       case "enqueue" ->
           call.input() == null
-              ? Step.illegal("null is enqueued, which stands for an empty queue")
+              ? Step.illegal("null is enqueued, but null is reserved to mean an empty queue")
               : Step.to(state.enqueue(call.input()));
       case "dequeue" -> dequeue(state, call);
-      default -> Step.illegal("a queue has no " + call.f());
+      default -> Step.illegal("a queue does not support " + call.f());
     };
   }
 

@@ -8,8 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * A set that only grows: {@code add v} adds an element, which may be there already; {@code read}
- * answers a list of all elements, each once, in any order. The state is the set.
+ * A model of a grow-only set. {@code add v} adds an element, which may already be present. {@code
+ * read} returns a list of all elements, without duplicates and in any order. The state is the set.
  */
 public final class GrowOnlySet extends GrowingModel<HashTrieSet> {
   private static final Vocabulary WORDS =
@@ -19,7 +19,7 @@ public final class GrowOnlySet extends GrowingModel<HashTrieSet> {
               new Word("read", Shapes.NAME, Shapes.ENTRIES))
           .orKeyed();
 
-  /** An empty one to begin with. */
+  /** Creates a model of a set that is initially empty. */
   public GrowOnlySet() {
     super(WORDS, new Structure.GrowOnlySet(), "add");
   }
@@ -34,7 +34,10 @@ public final class GrowOnlySet extends GrowingModel<HashTrieSet> {
     return call.f().equals("add") && set.contains(call.input());
   }
 
-  /** A set never shrinks. */
+  /**
+   * Returns whether the call is a read that can never become legal, given that the set never
+   * shrinks.
+   */
   @Override
   public boolean isHopeless(HashTrieSet set, Call call) {
     return call.f().equals("read")
@@ -46,7 +49,7 @@ public final class GrowOnlySet extends GrowingModel<HashTrieSet> {
     return switch (call.f()) {
       case "add" -> Step.to(set.with(call.input()));
       case "read" -> read(set, call);
-      default -> Step.illegal("a grow-only set has no " + call.f());
+      default -> Step.illegal("a grow-only set does not support " + call.f());
     };
   }
 
@@ -55,19 +58,19 @@ public final class GrowOnlySet extends GrowingModel<HashTrieSet> {
       return Step.to(set);
     }
     if (!(call.output() instanceof List<?> all)) {
-      return Step.illegal("a read of a set answers no list: " + call.output());
+      return Step.illegal("a read of a set must return a list, but returned " + call.output());
     }
     if (new HashSet<>(all).size() < all.size()) {
-      return Step.illegal("duplicate-element", "a read answers an element twice: " + all);
+      return Step.illegal("duplicate-element", "a read returns an element twice: " + all);
     }
     for (Object element : all) {
       if (!set.contains(element)) {
-        return Step.illegal("unexpected-element", element + " is read, which was not added before");
+        return Step.illegal("unexpected-element", element + " is read before it is added");
       }
     }
     return all.size() == set.size()
         ? Step.to(set)
         : Step.illegal(
-            "stale-read", all.size() + " elements are read where " + set.size() + " were added");
+            "stale-read", all.size() + " elements are read although " + set.size() + " were added");
   }
 }

@@ -5,8 +5,8 @@ import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 
 /**
- * What the models of logs and sets that only grow share: one function brings a value, {@code read}
- * answers all.
+ * Base class for the models of append-only logs and grow-only sets: one operation adds a value, and
+ * {@code read} returns all values.
  */
 abstract class GrowingModel<S> extends StandardModel<S> {
   private final String put;

@@ -9,17 +9,18 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list to which somebody appended. It is compared with what was read of it again and again, so it
- * remembers the last one that was equal, and looks only at what came after that.
+ * An immutable list that results from appending to another list. It is compared repeatedly with the
+ * results of reads, so it remembers the last list that was equal and compares only the items
+ * appended since.
  */
 final class GrownList extends AbstractList<@Nullable Object> implements RandomAccess {
 
-  /** The same items whichever way they are parted. */
+  /** The items, split into a prefix and a suffix. The split point does not affect the contents. */
   private record Parts(List<?> beginning, List<@Nullable Object> rest) {}
 
   private volatile Parts parts;
 
-  /** That of any list with these items, told from the one before it. */
+  /** The standard list hash code, computed incrementally from that of the previous list. */
   private final int hash;
 
   private GrownList(Parts parts, int hash) {
@@ -27,7 +28,7 @@ final class GrownList extends AbstractList<@Nullable Object> implements RandomAc
     this.hash = hash;
   }
 
-  /** A list with one more item; the list itself stays as it is. */
+  /** Returns {@code list} with one more item, without modifying {@code list}. */
   static GrownList of(List<?> list, @Nullable Object more) {
     Parts before = list instanceof GrownList grown ? grown.parts : new Parts(list, List.of());
     var rest = new ArrayList<@Nullable Object>(before.rest.size() + 1);

@@ -10,23 +10,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map without nulls that shares most of itself with the map it was made from, so that
- * a state of a hundred thousand keys leads to the next in a few steps: a hash trie (Bagwell, "Ideal
- * hash trees", 2001) whose leaves are small maps.
+ * A persistent map without null keys or values, implemented as a hash trie (Bagwell, "Ideal hash
+ * trees", 2001) whose leaves are small maps. An update shares most of its structure with the
+ * original, so it takes only a few steps even for a state with 100,000 keys.
  *
- * @param <V> what it holds
+ * @param <V> the type of the values
  */
 final class HashTrieMap<V> extends AbstractMap<Object, V> {
   private static final int BITS = 5;
   private static final int WIDTH = 1 << BITS;
 
-  /** A leaf with more entries becomes a node, as long as the hashes have bits left. */
+  /** A leaf with more entries than this is split into a node, unless all hash bits are used up. */
   private static final int LARGEST_LEAF = 8;
 
   private final Part<V> root;
   private final int size;
 
-  /** As every map has it: the sum of the hashes of the entries. */
+  /** The standard map hash code: the sum of the entries' hash codes. */
   private final int hash;
 
   private sealed interface Part<V> {}
@@ -41,7 +41,7 @@ final class HashTrieMap<V> extends AbstractMap<Object, V> {
     this.hash = hash;
   }
 
-  /** A map with these entries; one of this kind is taken as it is. */
+  /** Returns a map with the given entries, or {@code map} itself if it is a {@code HashTrieMap}. */
   static <V> HashTrieMap<V> of(Map<Object, V> map) {
     if (map instanceof HashTrieMap<V> same) {
       return same;
@@ -53,7 +53,7 @@ final class HashTrieMap<V> extends AbstractMap<Object, V> {
     return made;
   }
 
-  /** The same map, but that a key holds this now; null: nothing. */
+  /** Returns a copy of this map in which the key has the given value; null removes the key. */
   HashTrieMap<V> with(Object key, @Nullable V value) {
     V before = get(key);
     if (Objects.equals(before, value)) {
@@ -124,7 +124,7 @@ final class HashTrieMap<V> extends AbstractMap<Object, V> {
     return size;
   }
 
-  /** All entries, in a set of their own. */
+  /** Returns a new set of all entries. */
   @Override
   public Set<Entry<Object, V>> entrySet() {
     var all = new HashSet<Entry<Object, V>>();

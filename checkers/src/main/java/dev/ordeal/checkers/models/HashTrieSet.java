@@ -7,19 +7,19 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable set of values with value equality that shares most of itself with the set it was
- * made from, so that a state of a million elements leads to the next in a few steps: a hash trie
- * (Bagwell, "Ideal hash trees", 2001).
+ * A persistent set of values that are compared with {@code equals}, implemented as a hash trie
+ * (Bagwell, "Ideal hash trees", 2001). An update shares most of its structure with the original, so
+ * it takes only a few steps even for a state with a million elements.
  *
- * <p>A node has a place for each of 32 parts of the hashes below it and keeps those that are taken:
- * an element, a deeper node, or, where all bits of the hash are used up, the elements that share
- * it. The shape depends on the elements alone, up to the order of those that share a hash.
+ * <p>A node has 32 slots, selected by five bits of the hash, and stores only the occupied ones. A
+ * slot holds an element, a child node or, once all hash bits are used up, the colliding elements.
+ * The shape of the trie depends only on the elements, apart from the order of colliding ones.
  */
 public final class HashTrieSet {
   private static final int BITS = 5;
   private static final HashTrieSet EMPTY = new HashTrieSet(new Node(0, new Object[0]), 0, 0);
 
-  /** What is taken of 32 places; the places in their order. */
+  /** A bitmap of the occupied slots, and their contents in slot order. */
   private record Node(int taken, @Nullable Object[] places) {}
 
   /** Elements whose hashes are equal in all bits. */
@@ -35,17 +35,17 @@ public final class HashTrieSet {
     this.hash = hash;
   }
 
-  /** The set without elements. */
+  /** Returns the empty set. */
   public static HashTrieSet empty() {
     return EMPTY;
   }
 
-  /** How many elements there are. */
+  /** Returns the number of elements in this set. */
   public int size() {
     return size;
   }
 
-  /** Whether something is an element. */
+  /** Returns whether this set contains the given element. */
   public boolean contains(@Nullable Object element) {
     int rest = spread(element);
     Node node = root;
@@ -66,7 +66,10 @@ public final class HashTrieSet {
     }
   }
 
-  /** The set with one more element, or this very set if it is there already. */
+  /**
+   * Returns a copy of this set with the element added, or this set if it already contains the
+   * element.
+   */
   public HashTrieSet with(@Nullable Object element) {
     Node more = with(root, element, spread(element), 0);
     return more == root ? this : new HashTrieSet(more, size + 1, hash + Objects.hashCode(element));
@@ -125,7 +128,7 @@ public final class HashTrieSet {
     return mixed ^ mixed >>> 16;
   }
 
-  /** All elements, in no order that means anything. */
+  /** Returns all elements in an unspecified order. */
   public List<@Nullable Object> toList() {
     var all = new ArrayList<@Nullable Object>(size);
     collect(root, all);

@@ -11,16 +11,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another model once for each key: a call's input is {@code [key input]}, and so is its answer. A
- * key is anything but nil. The state is that of every key that is not as at first.
+ * A model that applies another model independently to each key. A call's input is {@code [key
+ * input]} and its result is {@code [key result]}. A key may be any value except nil. The state maps
+ * each key to its state, omitting keys that are in the initial state.
  *
  * @param name the name of this model, in kebab case
  * @param model the model of one key
- * @param <S> the state of one key
+ * @param <S> the type of one key's state
  */
 public record Independent<S>(String name, Model<S> model) implements Model<Map<Object, S>> {
 
-  /** A register with compare-and-set for each key: {@code cas [key [from to]]}. */
+  /**
+   * Returns a model with one compare-and-set register per key, as in {@code cas [key [from to]]}.
+   */
   public static Independent<Optional<Object>> casRegisters() {
     return new Independent<>("cas-register-store", new CasRegister());
   }
@@ -94,10 +97,11 @@ public record Independent<S>(String name, Model<S> model) implements Model<Map<O
   public Step<Map<Object, S>> step(Map<Object, S> state, Call call) {
     Object key = item(call.input(), 0);
     if (key == null) {
-      return Step.illegal("the input of a " + call.f() + " is not [key input]: " + call.input());
+      return Step.illegal(
+          "the input of a " + call.f() + " must be [key input], but was " + call.input());
     }
     if (!isOfOneKey(call)) {
-      return Step.illegal("a " + call.f() + " of key " + key + " answers " + call.output());
+      return Step.illegal("a " + call.f() + " of key " + key + " returns " + call.output());
     }
     Step<S> step = model.step(held(state, call), inner(call));
     return step instanceof To<S> to

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A store of strings by key: {@code put} sets, {@code append} adds at the end, {@code get} answers;
- * a key that nobody wrote holds the empty string.
+ * A model of a key-value store of strings. {@code put} sets a key's value, {@code append} appends
+ * to it, and {@code get} returns it. A key that was never written holds the empty string.
  *
- * <p>The input of all three is {@code {key value}}, and so is the answer of a get; the value of a
- * get's input means nothing. The state is what each key holds that is not empty.
+ * <p>The input of all three operations and the result of a get have the form {@code {key value}}.
+ * The value in a get's input is ignored. The state maps each key to its value, omitting empty ones.
  */
 public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
   private static final Vocabulary WORDS =
@@ -22,7 +22,7 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
           new Word("put", StringShapes.ENTRY, Shapes.DONE),
           new Word("append", StringShapes.ENTRY, Shapes.DONE));
 
-  /** An empty one to begin with. */
+  /** Creates a model of a store that is initially empty. */
   public KeyValueStore() {
     super(WORDS, new Structure.None());
   }
@@ -54,7 +54,10 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
     return call.f().equals("get");
   }
 
-  /** What was appended stays in front until somebody puts. */
+  /**
+   * Returns whether the call is a get that can become legal only after a put. Without a put, the
+   * current value remains a prefix of all later values.
+   */
   @Override
   public boolean isHopelessWithoutOverwrite(Map<Object, Text> state, Call call) {
     Object key = member(call.input(), "key");
@@ -75,7 +78,7 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
       case "get" -> get(state, key, held, call);
       case "put" -> set(state, key, Text.EMPTY, call);
       case "append" -> set(state, key, held, call);
-      default -> Step.illegal("a key-value store has no " + call.f());
+      default -> Step.illegal("a key-value store does not support " + call.f());
     };
   }
 
@@ -89,13 +92,15 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
       return Step.to(state);
     }
     return Step.illegal(
-        "stale-read", "\"" + answer + "\" is read of " + key + " while it holds \"" + held + "\"");
+        "stale-read",
+        "\"" + answer + "\" is read from " + key + " while it holds \"" + held + "\"");
   }
 
   private static Step<Map<Object, Text>> set(
       Map<Object, Text> state, Object key, Text before, Call call) {
     if (!(member(call.input(), "value") instanceof String value)) {
-      return Step.illegal("the value of a " + call.f() + " is not a string: " + call.input());
+      return Step.illegal(
+          "the value of a " + call.f() + " must be a string, but the input was " + call.input());
     }
     Text after = before.with(value);
     return Step.to(Keyed.with(state, key, after.isEmpty() ? null : after));

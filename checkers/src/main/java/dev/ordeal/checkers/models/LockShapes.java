@@ -10,26 +10,29 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What locks with fencing tokens are told, and answer. */
+/** The accepted input and output formats of operations on a lock with fencing tokens. */
 final class LockShapes {
   private static final String FIELD = "token";
   private static final List<String> OTHER_NAMES =
       List.of("fence", "fencing-token", "fencing_token", "fencingToken", "epoch", "revision");
 
-  /** {@code {token 17}}; the token may go by another usual name, or stand alone. */
+  /**
+   * A token, such as {@code {token 17}}. Common synonyms of the field name and a bare number are
+   * accepted too.
+   */
   static final Shape TOKEN =
       new Shape("{token number}", (value, said) -> value == null ? Form.UNREADABLE : token(value));
 
-  /** {@code {token 17 value 5}}. */
+  /** A write with its token, such as {@code {token 17 value 5}}. */
   static final Shape GUARDED =
       new Shape(
-          "{token number, value what is written}",
+          "{token number, value the value to write}",
           (value, said) -> value instanceof Map ? token(value) : Form.UNREADABLE);
 
-  /** The same of what was written last; nothing if nothing was. */
+  /** The token and value of the last write, or nil if nothing was written. */
   static final Shape LAST =
       new Shape(
-          "{token number, value what was written last}",
+          "{token number, value the last value written}",
           (value, said) ->
               value == null
                   ? Form.meaning(Map.of(FIELD, 0L))
@@ -68,7 +71,7 @@ final class LockShapes {
     return Form.meaning(meant);
   }
 
-  /** The token where it should stand. */
+  /** Returns the token stored under the standard field name, or null. */
   private static @Nullable Object held(Object value) {
     return value instanceof Map<?, ?> map ? map.get(FIELD) : null;
   }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The models of this library by name, as {@link Model#name} says it. */
+/** Looks up the built-in models by their {@link Model#name}. */
 public final class Models {
   private static final Map<String, Model<?>> ALL =
       List.of(
@@ -38,14 +38,16 @@ public final class Models {
 
   private Models() {}
 
-  /** The model of this name, if there is one. */
+  /** Returns the built-in model with the given name, or an empty optional if there is none. */
   public static Optional<Model<?>> named(String name) {
     return Optional.ofNullable(ALL.get(name));
   }
 
   /**
-   * The model of this name that holds a plain value at first, each key of it if there are keys; if
-   * there is such a model. A register that nobody compares is a cas register without a cas.
+   * Returns a register model with the given initial value, which applies to each key if the history
+   * has keys. The result is empty unless {@code name} denotes a register or a register store. A
+   * plain register is modelled as a {@link CasRegister}, which behaves identically in the absence
+   * of cas operations.
    */
   public static Optional<Model<?>> holding(String name, @Nullable Object initial) {
     return switch (name) {
@@ -56,7 +58,7 @@ public final class Models {
     };
   }
 
-  /** The names of all models, in order. */
+  /** Returns the names of all built-in models in alphabetical order. */
   public static Set<String> names() {
     return Collections.unmodifiableSet(ALL.keySet());
   }

@@ -7,8 +7,8 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.checkers.vocabulary.Word;
 
 /**
- * A lock that does not know its owner: {@code acquire} and {@code release} take turns, whoever
- * calls them. The state is whether it is held.
+ * A model of a lock that does not track its owner: {@code acquire} and {@code release} must
+ * alternate, regardless of which process calls them. The state is whether the lock is held.
  */
 public final class Mutex extends StandardModel<Boolean> {
   private static final Vocabulary WORDS =
@@ -18,7 +18,7 @@ public final class Mutex extends StandardModel<Boolean> {
               new Word("release", Shapes.ANYTHING, Shapes.DONE))
           .orKeyed();
 
-  /** A free one to begin with. */
+  /** Creates a model of a lock that is initially free. */
   public Mutex() {
     super(WORDS, new Structure.Permits(1, true));
   }
@@ -43,8 +43,8 @@ public final class Mutex extends StandardModel<Boolean> {
       case "release" ->
           held
               ? Step.to(false)
-              : Step.illegal("release-of-free-lock", "the lock is released while nobody holds it");
-      default -> Step.illegal("a mutex has no " + call.f());
+              : Step.illegal("release-of-free-lock", "the lock is released while it is free");
+      default -> Step.illegal("a mutex does not support " + call.f());
     };
   }
 }

@@ -5,19 +5,20 @@ import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 
 /**
- * A lock that knows its owner: {@code acquire} by a process needs a free lock, {@code release} one
- * that this very process holds. The state is the owner, or {@link #FREE}.
+ * A model of a lock that tracks its owner: {@code acquire} requires a free lock, and {@code
+ * release} requires that the calling process holds it. The state is the owning process, or {@link
+ * #FREE}.
  *
- * <p>This is what an article means by "a mutex", and more than a lock with leases can promise: see
- * {@link FencedLock}.
+ * <p>This is the usual meaning of "mutex". It is stronger than what a lock with leases can
+ * guarantee; see {@link FencedLock} for that.
  */
 public final class OwnerAwareMutex extends StandardModel<Integer> {
   private static final Vocabulary WORDS = new Mutex().vocabulary().spokenBy("owner-aware-mutex");
 
-  /** The owner of a free lock. */
+  /** The state of a lock that no process holds. */
   public static final int FREE = -1;
 
-  /** A free one to begin with. */
+  /** Creates a model of a lock that is initially free. */
   public OwnerAwareMutex() {
     super(WORDS, new Structure.OwnedLock());
   }
@@ -38,8 +39,10 @@ public final class OwnerAwareMutex extends StandardModel<Integer> {
   }
 
   /**
-   * An acquire that nobody saw helps nobody: only its process could release again, and that is
-   * gone. So is a process whose release nobody saw: unless it holds the lock now, it never will.
+   * Returns whether an indeterminate call can be omitted. A process makes no further calls after an
+   * indeterminate one. An indeterminate acquire therefore never helps, because only its process
+   * could release the lock again. An indeterminate release matters only if its process holds the
+   * lock now.
    */
   @Override
   public boolean isNeedless(Integer owner, Call call) {
@@ -54,9 +57,10 @@ public final class OwnerAwareMutex extends StandardModel<Integer> {
           owner == FREE
               ? Step.to(process)
               : Step.illegal(
-                  "mutual-exclusion", "p" + process + " acquires while p" + owner + " holds");
+                  "mutual-exclusion",
+                  "p" + process + " acquires the lock while p" + owner + " holds it");
       case "release" -> release(owner, process);
-      default -> Step.illegal("a mutex has no " + call.f());
+      default -> Step.illegal("a mutex does not support " + call.f());
     };
   }
 
@@ -66,6 +70,10 @@ public final class OwnerAwareMutex extends StandardModel<Integer> {
     }
     return Step.illegal(
         "release-by-non-owner",
-        "p" + process + " releases while " + (owner == FREE ? "nobody" : "p" + owner) + " holds");
+        "p"
+            + process
+            + " releases the lock while "
+            + (owner == FREE ? "no process" : "p" + owner)
+            + " holds it");
   }
 }

@@ -9,8 +9,9 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A priority queue: {@code insert v} adds an integer or a string, {@code poll} takes the smallest
- * and answers it, or null if there is none. Integers come before strings.
+ * A model of a priority queue. {@code insert v} adds an integer or a string. {@code poll} removes
+ * and returns the smallest value, or returns null if the queue is empty. Integers sort before
+ * strings.
  */
 public final class PriorityQueue extends TakingModel<SortedBag> {
   private static final Vocabulary WORDS =
@@ -18,13 +19,13 @@ public final class PriorityQueue extends TakingModel<SortedBag> {
               "priority-queue",
               new Word(
                   "insert",
-                  Shapes.of("a whole number or a string", Holds.VALUE, PriorityQueue::isOrdered),
+                  Shapes.of("an integer or a string", Holds.VALUE, PriorityQueue::isOrdered),
                   Shapes.DONE),
               new Word(
                   "poll",
                   Shapes.NAME,
                   Shapes.of(
-                      "a whole number, a string, or nil if there is none",
+                      "an integer, a string, or nil if the queue is empty",
                       Holds.VALUE,
                       value -> value == null || isOrdered(value))))
           .orKeyed();
@@ -42,7 +43,7 @@ public final class PriorityQueue extends TakingModel<SortedBag> {
     return value instanceof Long || value instanceof String;
   }
 
-  /** An empty one to begin with. */
+  /** Creates a model of a priority queue that is initially empty. */
   public PriorityQueue() {
     super(WORDS, new Structure.PriorityQueue(SMALLEST_FIRST), "insert", "poll");
   }
@@ -63,9 +64,10 @@ public final class PriorityQueue extends TakingModel<SortedBag> {
       case "insert" ->
           call.input() != null && isOrdered(call.input())
               ? Step.to(values.with(call.input()))
-              : Step.illegal("what is inserted is no integer and no string: " + call.input());
+              : Step.illegal(
+                  "an inserted value must be an integer or a string, but was " + call.input());
       case "poll" -> poll(values, call);
-      default -> Step.illegal("a priority queue has no " + call.f());
+      default -> Step.illegal("a priority queue does not support " + call.f());
     };
   }
 

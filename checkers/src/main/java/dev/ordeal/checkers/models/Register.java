@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A register: {@code write v} sets it, {@code read} answers what was written last, null at first.
- * The state is the value.
+ * A model of a read/write register. {@code write v} sets the value, and {@code read} returns the
+ * last value written, initially null. The state is the value.
  */
 public final class Register extends StandardModel<Optional<Object>> {
   private static final Vocabulary WORDS =
@@ -20,7 +20,7 @@ public final class Register extends StandardModel<Optional<Object>> {
               new Word("write", Shapes.VALUE, Shapes.DONE))
           .orKeyed();
 
-  /** A register that holds null at first. */
+  /** Creates a model of a register whose initial value is null. */
   public Register() {
     super(WORDS, new Structure.Register(null));
   }
@@ -35,7 +35,7 @@ public final class Register extends StandardModel<Optional<Object>> {
     return roleOf(call);
   }
 
-  /** What a call does to any register that is read and written. */
+  /** Returns the role of a call on a read/write register. */
   static Role roleOf(Call call) {
     return switch (call.f()) {
       case "read" -> new Role.Read(call.output());
@@ -49,7 +49,9 @@ public final class Register extends StandardModel<Optional<Object>> {
     return call.f().equals("write");
   }
 
-  /** Only a write can bring another value. */
+  /**
+   * Returns whether the call is a read of another value, which can become legal only after a write.
+   */
   @Override
   public boolean isHopelessWithoutOverwrite(Optional<Object> value, Call call) {
     return call.f().equals("read") && !Objects.equals(call.output(), value.orElse(null));
@@ -60,7 +62,7 @@ public final class Register extends StandardModel<Optional<Object>> {
     return switch (call.f()) {
       case "read" -> read(value, call);
       case "write" -> Step.to(Optional.ofNullable(call.input()));
-      default -> Step.illegal("a register has no " + call.f());
+      default -> Step.illegal("a register does not support " + call.f());
     };
   }
 

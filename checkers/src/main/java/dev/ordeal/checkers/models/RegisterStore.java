@@ -10,15 +10,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register for each key: {@code write [key value]} sets one, {@code read [key nil]} answers
- * {@code [key value]} with what was written there last, nil at first. A key is anything but nil.
- * The state is what every key holds, but for nil.
+ * A model with one read/write register per key. {@code write [key value]} sets a register, and
+ * {@code read [key nil]} returns {@code [key value]} with the last value written, initially nil. A
+ * key may be any value except nil. The state maps each key to its value, omitting nil values.
  */
 public final class RegisterStore extends StandardModel<Map<Object, Object>> {
   private static final Vocabulary WORDS =
       new Register().vocabulary().keyed().spokenBy("register-store");
 
-  /** All registers hold null at first. */
+  /** Creates a model in which every register initially holds null. */
   public RegisterStore() {
     super(WORDS, new Structure.Register(null, Structure.Register.Words.KEYED));
   }
@@ -62,18 +62,19 @@ public final class RegisterStore extends StandardModel<Map<Object, Object>> {
   public Step<Map<Object, Object>> step(Map<Object, Object> values, Call call) {
     Object key = key(call.input());
     if (key == null) {
-      return Step.illegal("the input of a " + call.f() + " is not [key value]: " + call.input());
+      return Step.illegal(
+          "the input of a " + call.f() + " must be [key value], but was " + call.input());
     }
     return switch (call.f()) {
       case "read" -> read(values, key, call);
       case "write" -> Step.to(Keyed.with(values, key, value(call.input())));
-      default -> Step.illegal("a register store has no " + call.f());
+      default -> Step.illegal("a register store does not support " + call.f());
     };
   }
 
   private static Step<Map<Object, Object>> read(Map<Object, Object> values, Object key, Call call) {
     if (!isOfKey(key, call)) {
-      return Step.illegal("a read of key " + key + " answers " + call.output());
+      return Step.illegal("a read of key " + key + " returns " + call.output());
     }
     Object held = values.get(key);
     if (!call.seen() || Objects.equals(value(call.output()), held)) {

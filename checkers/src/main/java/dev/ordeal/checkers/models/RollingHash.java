@@ -1,29 +1,29 @@
 package dev.ordeal.checkers.models;
 
 /**
- * The hash of a sequence that grows at its end and shrinks at its head, each in constant time, as
- * Karp and Rabin roll theirs ("Efficient randomized pattern-matching algorithms", 1987): the sum of
- * each value's hash times a <em>weight</em>, which is {@link #BASE} to the number of values behind
- * it.
+ * A rolling hash (Karp and Rabin, "Efficient randomized pattern-matching algorithms", 1987) of a
+ * sequence that grows at its tail and shrinks at its head, each in constant time. The hash is the
+ * sum of each value's hash times its <em>weight</em>, which is {@link #BASE} raised to the number
+ * of values after it.
  *
- * <p>Whoever keeps such a hash also keeps the weight of a value before all others. Both are ints
- * and no object, which every step of a model would have to make.
+ * <p>The caller stores the hash together with the weight that a value in front of the head would
+ * have. Both are plain ints, so that a model step does not have to allocate an object for them.
  */
 final class RollingHash {
-  /** The hash of no values. */
+  /** The hash of the empty sequence. */
   static final int EMPTY = 0;
 
-  /** The weight of a value before no others. */
+  /** The weight of a value with no values after it. */
   static final int FIRST_WEIGHT = 1;
 
   private static final int BASE = 31;
 
-  /** To divide by {@link #BASE} is to multiply by this, as ints wrap around. */
+  /** The multiplicative inverse of {@link #BASE} in int arithmetic. */
   private static final int ONE_BY_BASE = inverse(BASE);
 
   private RollingHash() {}
 
-  /** By Newton's iteration: each turn doubles the bits that are right. */
+  /** Computes the inverse by Newton's method; each iteration doubles the number of correct bits. */
   private static int inverse(int odd) {
     int inverse = odd;
     for (int bits = 3; bits < Integer.SIZE; bits *= 2) {
@@ -36,12 +36,12 @@ final class RollingHash {
     return BASE * hash + value;
   }
 
-  /** The weight of a value with one more behind it. */
+  /** Returns the weight of a value once one more value follows it. */
   static int heavier(int weight) {
     return BASE * weight;
   }
 
-  /** The weight of a value with one less behind it. */
+  /** Returns the weight of a value once one fewer value follows it. */
   static int lighter(int weight) {
     return weight * ONE_BY_BASE;
   }

@@ -10,16 +10,17 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.checkers.vocabulary.Word;
 
 /**
- * A semaphore: {@code acquire} takes a permit, {@code release} gives one back, whoever calls; none
- * is given back that was not taken. The state is how many are taken.
+ * A model of a counting semaphore. {@code acquire} takes a permit and {@code release} returns one,
+ * regardless of which process calls them. A release is illegal if no permit is taken. The state is
+ * the number of permits taken.
  *
- * @param permits how many there are
+ * @param permits the total number of permits
  */
 public record Semaphore(int permits) implements Model<Integer> {
-  /** More permits at once would be another model. */
+  /** This model supports only one permit per call. */
   private static final Shape ONE =
       new Shape(
-          "nothing, or 1: a permit at a time",
+          "nothing or 1 (one permit per call)",
           (value, call) -> value == null || value.equals(1L) ? Form.THIS : Form.UNREADABLE);
 
   private static final Vocabulary WORDS =
@@ -28,11 +29,14 @@ public record Semaphore(int permits) implements Model<Integer> {
           new Word("acquire", ONE, Shapes.DONE),
           new Word("release", ONE, Shapes.DONE));
 
-  /** Refuses a semaphore that nobody could acquire. */
+  /**
+   * Creates a model of a semaphore with the given number of permits.
+   *
+   * @throws IllegalArgumentException if {@code permits} is less than 1
+   */
   public Semaphore {
     if (permits < 1) {
-      throw new IllegalArgumentException(
-          "a semaphore of " + permits + " permits is never acquired: give it at least 1");
+      throw new IllegalArgumentException("permits must be at least 1, but was " + permits);
     }
   }
 
@@ -91,7 +95,7 @@ public record Semaphore(int permits) implements Model<Integer> {
           taken > 0
               ? Step.to(taken - 1)
               : Step.illegal("release-of-free-lock", "a permit is released while none is taken");
-      default -> Step.illegal("a semaphore has no " + call.f());
+      default -> Step.illegal("a semaphore does not support " + call.f());
     };
   }
 }

@@ -6,11 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable bag of values in their order; a value may be in it several times.
+ * An immutable sorted multiset.
  *
- * <p>A treap (Seidel and Aragon, 1996) whose heap order is by the mixed hash of the values: equal
- * bags then have the same shape, so they are compared part by part, and parts that they share not
- * at all. Steps cost logarithmic time in the mean.
+ * <p>It is implemented as a treap (Seidel and Aragon, 1996) whose heap priority is a mixed hash of
+ * the value. Equal multisets therefore have the same shape, so {@code equals} compares them node by
+ * node and skips shared subtrees. Operations take logarithmic time on average.
  */
 public final class SortedBag {
   private final Comparator<Object> order;
@@ -32,7 +32,10 @@ public final class SortedBag {
       return hash ^ hash >>> 13;
     }
 
-    /** Whether it stands above a value: by the mixed hash, and where that is equal by order. */
+    /**
+     * Returns whether this node has a higher heap priority than a value: by mixed hash, then by
+     * order.
+     */
     boolean isAbove(Object other, Comparator<Object> order) {
       int byHash = Integer.compare(mixed(value), mixed(other));
       return byHash > 0 || byHash == 0 && order.compare(value, other) < 0;
@@ -44,24 +47,24 @@ public final class SortedBag {
     this.root = root;
   }
 
-  /** The bag that holds nothing; the order must be consistent with equals. */
+  /** Returns an empty bag. The order must be consistent with equals. */
   static SortedBag empty(Comparator<Object> order) {
     return new SortedBag(order, null);
   }
 
-  /** Whether it holds nothing. */
+  /** Returns whether this bag is empty. */
   public boolean isEmpty() {
     return root == null;
   }
 
   /**
-   * The first value in order.
+   * Returns the smallest value.
    *
    * @throws IllegalStateException if the bag is empty
    */
   public Object first() {
     if (root == null) {
-      throw new IllegalStateException("an empty bag has no first value: ask isEmpty first");
+      throw new IllegalStateException("an empty bag has no first value; check isEmpty() first");
     }
     Node node = root;
     while (node.left != null) {
@@ -70,7 +73,7 @@ public final class SortedBag {
     return node.value;
   }
 
-  /** This bag with a value once more. */
+  /** Returns a copy of this bag with one more occurrence of the value. */
   SortedBag with(Object value) {
     return new SortedBag(order, with(root, value));
   }
@@ -103,7 +106,10 @@ public final class SortedBag {
         : Node.of(node.value, node.count, node.left, right);
   }
 
-  /** This bag with its first value once less; an empty one stays empty. */
+  /**
+   * Returns a copy of this bag without one occurrence of its smallest value, or this bag if it is
+   * empty.
+   */
   SortedBag withoutFirst() {
     return root == null ? this : new SortedBag(order, withoutFirst(root));
   }

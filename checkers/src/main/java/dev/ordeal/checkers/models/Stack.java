@@ -7,8 +7,9 @@ import dev.ordeal.checkers.vocabulary.Word;
 import java.util.Objects;
 
 /**
- * A stack: {@code push v} adds a value on top, {@code pop} takes the one on top and answers it, or
- * null if there is none. The state is the values, the top first.
+ * A model of a stack. {@code push v} adds a value on top. {@code pop} removes and returns the top
+ * value, or returns null if the stack is empty. The state is a {@link Chain} of the values, with
+ * the top at its head.
  */
 public final class Stack extends TakingModel<Chain> {
   private static final Vocabulary WORDS =
@@ -18,7 +19,7 @@ public final class Stack extends TakingModel<Chain> {
               new Word("pop", Shapes.NAME, Shapes.VALUE))
           .orKeyed();
 
-  /** An empty one to begin with. */
+  /** Creates a model of a stack that is initially empty. */
   public Stack() {
     super(WORDS, new Structure.Stack(), "push", "pop");
   }
@@ -33,10 +34,10 @@ public final class Stack extends TakingModel<Chain> {
     return switch (call.f()) {
       case "push" ->
           call.input() == null
-              ? Step.illegal("null is pushed, which stands for an empty stack")
+              ? Step.illegal("null is pushed, but null is reserved to mean an empty stack")
               : Step.to(values.with(call.input()));
       case "pop" -> pop(values, call);
-      default -> Step.illegal("a stack has no " + call.f());
+      default -> Step.illegal("a stack does not support " + call.f());
     };
   }
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the models of this library share: their words say what they are called, and which functions
- * they know.
+ * Base class for the built-in models. It derives a model's name and its supported operations from a
+ * {@link Vocabulary}.
  */
 abstract class StandardModel<S> implements Model<S> {
   private final Vocabulary words;
@@ -42,19 +42,25 @@ abstract class StandardModel<S> implements Model<S> {
     return structure;
   }
 
-  /** Only locks that know their owner ask who calls. */
+  /**
+   * Returns true: by default, the calling process does not matter. Locks that track their owner
+   * override this method.
+   */
   @Override
   public boolean isAnonymous() {
     return true;
   }
 
-  /** What is called a read is one. */
+  /**
+   * Returns whether the call leaves the state unchanged, which by default is true only of {@code
+   * read}.
+   */
   @Override
   public boolean isPure(Call call) {
     return call.f().equals("read");
   }
 
-  /** What a value holds under a name, if it is a map. */
+  /** Returns the named field of a value, or null if the value is not a map. */
   static @Nullable Object member(@Nullable Object value, String name) {
     return value instanceof Map<?, ?> map ? map.get(name) : null;
   }

@@ -8,19 +8,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What stores of strings are told, and answer: {@code {key value}}. */
+/**
+ * The accepted input and output formats of operations on a key-value store of strings: {@code {key
+ * value}}.
+ */
 final class StringShapes {
   private static final String KEY_FIELD = "key";
   private static final String VALUE_FIELD = "value";
 
-  /** Which key is asked for. */
+  /** The key to read. */
   static final Shape KEY = new Shape("{key name}", (value, said) -> key(value));
 
-  /** A key and the string to put there. */
+  /** A key and the string to write to it. */
   static final Shape ENTRY =
       new Shape("{key name, value string}", (value, said) -> entry(value, false));
 
-  /** A key and the string that is there, or nil. */
+  /** A key and its current string, or nil. */
   static final Shape FOUND = new Shape("{key name, value string or nil}", StringShapes::found);
 
   private StringShapes() {}
@@ -46,10 +49,10 @@ final class StringShapes {
     if (string instanceof String || string == null && mayBeNil) {
       return isPair ? Form.meaning(entry) : Form.PLAIN;
     }
-    return Form.unreadable("for other values there is the model register-store");
+    return Form.unreadable("use the model register-store for values that are not strings");
   }
 
-  /** Who was asked for a key may leave it out of the answer. */
+  /** Reads the result of a get, which may omit the key because the input already has it. */
   private static Form found(@Nullable Object value, Utterance said) {
     if (value == null || value instanceof String) {
       Object key = said.input() instanceof Map<?, ?> map ? map.get(KEY_FIELD) : null;

@@ -6,8 +6,8 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the models of queues and stacks share: one function puts a value in, another takes one out
- * and answers it, or null if there is none.
+ * Base class for the models of queues and stacks: one operation inserts a value, and another
+ * removes and returns one, or returns null if the container is empty.
  */
 abstract class TakingModel<S> extends StandardModel<S> {
   private final String put;
@@ -19,7 +19,7 @@ abstract class TakingModel<S> extends StandardModel<S> {
     this.take = take;
   }
 
-  /** Whether a value can be in there. */
+  /** Returns whether the container can store the value. */
   boolean holds(@Nullable Object value) {
     return value != null;
   }

@@ -3,12 +3,12 @@ package dev.ordeal.checkers.models;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable text that grows at its end: it shares all but its last piece with the text that it
- * grew from, and knows its length and hash. Two texts are equal if they read the same, whatever
- * their pieces.
+ * An immutable string that supports cheap appends. It shares all but its last piece with the text
+ * that it was built from, and caches its length and hash code. Two texts are equal if they have the
+ * same characters, regardless of how they are divided into pieces.
  */
 public final class Text {
-  /** The text that says nothing. */
+  /** The empty text. */
   public static final Text EMPTY = new Text(null, "", 0, 0);
 
   private final @Nullable Text before;
@@ -23,9 +23,9 @@ public final class Text {
     this.hash = hash;
   }
 
-  /** This text with a piece more at its end. */
+  /** Returns this text with the given string appended. */
   public Text with(String more) {
-    // The hash is that of the string, so that pieces do not matter.
+    // The hash equals String.hashCode(), so it does not depend on the pieces.
     return more.isEmpty()
         ? this
         : new Text(
@@ -43,22 +43,22 @@ public final class Text {
     return power;
   }
 
-  /** Whether it says nothing. */
+  /** Returns whether this text is empty. */
   public boolean isEmpty() {
     return length == 0;
   }
 
-  /** Whether it reads like a string. */
+  /** Returns whether this text has the same characters as the given string. */
   public boolean is(String string) {
     return length == string.length() && hash == string.hashCode() && begins(string);
   }
 
-  /** Whether a string begins with it. */
+  /** Returns whether this text is a prefix of the given string. */
   public boolean begins(String string) {
     if (length > string.length()) {
       return false;
     }
-    // The pieces added last are what tells the texts of one history apart.
+    // Compare from the end: the texts of one history usually differ in their last pieces.
     for (Text rest = this; rest.before != null; rest = rest.before) {
       if (!string.startsWith(rest.piece, rest.before.length)) {
         return false;

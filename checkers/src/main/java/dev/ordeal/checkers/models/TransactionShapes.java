@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What transactions look like: a list of steps {@code [f key value]}, answered by the same. */
+/**
+ * The accepted formats of transactions. The input is a list of steps {@code [f key value]}, and the
+ * result is the same list with the values that were read.
+ */
 public final class TransactionShapes {
   private static final int STEP_LENGTH = 3;
   private static final Map<String, String> LONG_NAMES =
@@ -22,7 +25,10 @@ public final class TransactionShapes {
     this.kinds = kinds;
   }
 
-  /** The word {@code txn}, whose steps are of these kinds; {@code r} reads. */
+  /**
+   * Returns the definition of a {@code txn} operation whose steps are of the given kinds. The kind
+   * {@code r} denotes a read.
+   */
   public static Word word(String... kinds) {
     var shapes = new TransactionShapes(List.of(kinds));
     return new Word(
@@ -31,7 +37,7 @@ public final class TransactionShapes {
             "a list of steps [f key value], where f is one of " + String.join(", ", kinds),
             Holds.STEPS,
             (value, said) -> shapes.steps(value)),
-        new Shape("the same steps, with what was read", Holds.STEPS, shapes::answer));
+        new Shape("the same steps, with the values read", Holds.STEPS, shapes::answer));
   }
 
   private Form steps(@Nullable Object value) {
@@ -49,7 +55,10 @@ public final class TransactionShapes {
     return isPlain ? Form.PLAIN : Form.meaning(list.stream().map(this::step).toList());
   }
 
-  /** The step that a value says, itself if it is one; of a read the value may be missing. */
+  /**
+   * Returns the value as a normalised step (the same object if it already is one), or null if it is
+   * not a step. A read may omit its value.
+   */
   private @Nullable List<?> step(@Nullable Object value) {
     if (!(value instanceof List<?> parts)
         || parts.size() < 2

@@ -8,13 +8,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store whose transactions happen all at once: {@code txn [[f k v] ...]}, one step after the
- * other. A step is {@code [r k nil]}, answered with what key k holds, {@code [w k v]}, {@code
- * [append k v]} to a list, or {@code [add k n]} to a number that never goes below 0. What was never
- * written is nil, which counts as 0, and is read as nil or as an empty list.
+ * A model of a store with atomic transactions. {@code txn [[f k v] ...]} executes its steps in
+ * order. The step {@code [r k nil]} returns the value of key k, {@code [w k v]} writes it, {@code
+ * [append k v]} appends to a list, and {@code [add k n]} adds to a number that must not become
+ * negative. A key that was never written holds nil, which counts as 0 and may be read as nil or as
+ * an empty list.
  *
- * <p>Linearizability with regard to it is strict serializability. The state is what every key
- * holds, but for nil.
+ * <p>Linearizability with respect to this model is strict serializability. The state maps each key
+ * to its value, omitting nil values.
  */
 public final class TransactionStore extends StandardModel<Map<Object, Object>> {
   private static final Vocabulary WORDS =
@@ -22,7 +23,7 @@ public final class TransactionStore extends StandardModel<Map<Object, Object>> {
 
   private static final int STEP_LENGTH = 3;
 
-  /** An empty one to begin with. */
+  /** Creates a model of a store that is initially empty. */
   public TransactionStore() {
     super(WORDS, new Structure.None());
   }
@@ -41,10 +42,11 @@ public final class TransactionStore extends StandardModel<Map<Object, Object>> {
   @Override
   public Step<Map<Object, Object>> step(Map<Object, Object> held, Call call) {
     if (!(call.input() instanceof List<?> asked)) {
-      return Step.illegal("a transaction is no list of [f key value]: " + call.input());
+      return Step.illegal("a transaction must be a list of [f key value], but was " + call.input());
     }
     if (call.seen() && !(call.output() instanceof List<?> all && all.size() == asked.size())) {
-      return Step.illegal("the answer has not the steps of the transaction: " + call.output());
+      return Step.illegal(
+          "the result does not match the steps of the transaction: " + call.output());
     }
     HashTrieMap<Object> before = HashTrieMap.of(held);
     var next = new Draft(before);
@@ -58,7 +60,7 @@ public final class TransactionStore extends StandardModel<Map<Object, Object>> {
     return Step.to(next.store.equals(before) ? held : next.store);
   }
 
-  /** What a transaction has made of the store so far. */
+  /** The store as modified by the steps of a transaction so far. */
   private static final class Draft {
     HashTrieMap<Object> store;
 
@@ -75,11 +77,11 @@ public final class TransactionStore extends StandardModel<Map<Object, Object>> {
     }
   }
 
-  /** Does one step; what is wrong with it, if anything is. */
+  /** Executes one step. Returns why it is illegal, or null if it is legal. */
   private static @Nullable String wrong(
       Draft store, @Nullable Object step, boolean seen, @Nullable Object answer) {
     if (!(step instanceof List<?> parts) || parts.size() != STEP_LENGTH || parts.get(1) == null) {
-      return "a step is not [f key value]: " + step;
+      return "a step must be [f key value], but was " + step;
     }
     Object key = Objects.requireNonNull(parts.get(1));
     Object value = parts.get(2);
@@ -89,7 +91,7 @@ public final class TransactionStore extends StandardModel<Map<Object, Object>> {
       case "w" -> put(store, key, value);
       case "append" -> append(store, key, held, value);
       case "add" -> add(store, key, held, value);
-      default -> "a transaction has no step " + parts.get(0);
+      default -> "a transaction does not support the step " + parts.get(0);
     };
   }
 
@@ -98,12 +100,12 @@ public final class TransactionStore extends StandardModel<Map<Object, Object>> {
     if (!(answer instanceof List<?> parts)
         || parts.size() != STEP_LENGTH
         || !key.equals(parts.get(1))) {
-      return "a read of key " + key + " answers " + answer;
+      return "a read of key " + key + " returns " + answer;
     }
     boolean isEmptyList = held == null && List.of().equals(parts.get(2));
     return isEmptyList || Objects.equals(held, parts.get(2))
         ? null
-        : "%s is read of key %s while it holds %s".formatted(parts.get(2), key, held);
+        : "%s is read from key %s while it holds %s".formatted(parts.get(2), key, held);
   }
 
   private static @Nullable String put(Draft store, Object key, @Nullable Object value) {
@@ -114,7 +116,7 @@ public final class TransactionStore extends StandardModel<Map<Object, Object>> {
   private static @Nullable String append(
       Draft store, Object key, @Nullable Object held, @Nullable Object value) {
     if (held != null && !(held instanceof List<?>)) {
-      return "key " + key + " holds no list to append to: " + held;
+      return "cannot append to key " + key + ", which does not hold a list: " + held;
     }
     store.put(key, GrownList.of(held instanceof List<?> list ? list : List.of(), value));
     return null;
@@ -123,7 +125,7 @@ public final class TransactionStore extends StandardModel<Map<Object, Object>> {
   private static @Nullable String add(
       Draft store, Object key, @Nullable Object held, @Nullable Object value) {
     if (!(value instanceof Long more) || held != null && !(held instanceof Long)) {
-      return value + " cannot be added to what key " + key + " holds: " + held;
+      return value + " cannot be added to key " + key + ", which holds " + held;
     }
     long sum = more + (held instanceof Long number ? number : 0L);
     if (sum < 0) {

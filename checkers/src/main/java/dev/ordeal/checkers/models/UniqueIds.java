@@ -7,14 +7,15 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.checkers.vocabulary.Word;
 
 /**
- * A source of ids: {@code generate} answers an id that it never answered before. The state is the
- * set of ids that somebody saw; an id that nobody saw changes nothing.
+ * A model of a unique ID generator: {@code generate} returns an ID that it has never returned
+ * before. The state is the set of IDs that clients have received; an indeterminate call does not
+ * change it.
  */
 public final class UniqueIds extends StandardModel<HashTrieSet> {
   private static final Vocabulary WORDS =
       Vocabulary.of("unique-ids", new Word("generate", Shapes.ANYTHING, Shapes.ELEMENT));
 
-  /** One that has given no id yet. */
+  /** Creates a model of a generator that has not yet issued an ID. */
   public UniqueIds() {
     super(WORDS, new Structure.UniqueIds());
   }
@@ -37,7 +38,7 @@ public final class UniqueIds extends StandardModel<HashTrieSet> {
   @Override
   public Step<HashTrieSet> step(HashTrieSet given, Call call) {
     if (!call.f().equals("generate")) {
-      return Step.illegal("a source of ids has no " + call.f());
+      return Step.illegal("an id generator does not support " + call.f());
     }
     if (!call.seen()) {
       return Step.to(given);
@@ -45,6 +46,6 @@ public final class UniqueIds extends StandardModel<HashTrieSet> {
     var more = given.with(call.output());
     return more.size() > given.size()
         ? Step.to(more)
-        : Step.illegal("duplicate-id", "id " + call.output() + " is given a second time");
+        : Step.illegal("duplicate-id", "id " + call.output() + " is issued a second time");
   }
 }

@@ -1,4 +1,7 @@
-/** Models: what systems promise, as if one client used them at a time. */
+/**
+ * Models for the linearizability checker. A model is a sequential specification: it defines how a
+ * system must behave when one client uses it at a time.
+ */
 @NullMarked
 package dev.ordeal.checkers.models;
 

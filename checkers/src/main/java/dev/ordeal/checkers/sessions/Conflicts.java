@@ -7,9 +7,10 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The smallest subsets, of a set given as bits, that cannot hold together. What contains a subset
- * that cannot hold cannot either; so the fewest questions are asked where one member alone is to
- * blame: each member, and then all others at once.
+ * Finds the minimal subsets of a bit set of guarantees that cannot hold together. Every superset of
+ * a violated subset is violated too. The search tests each member alone and then all remaining
+ * members together, which needs the fewest tests in the common case that a single member is
+ * violated.
  */
 final class Conflicts {
   private final int all;
@@ -21,7 +22,7 @@ final class Conflicts {
     this.isBroken = isBroken;
   }
 
-  /** Each broken subset of which every smaller part holds, the small ones first. */
+  /** Returns each violated subset whose proper subsets all hold, smallest first. */
   List<Integer> smallest() {
     int rest = all;
     for (int bit = 1; bit <= all; bit <<= 1) {

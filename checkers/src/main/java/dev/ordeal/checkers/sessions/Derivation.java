@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The operations that a cycle of a {@link Saturation} rests on: those of a short cycle, and those
- * by which its derived edges were derived.
+ * Collects the operations that a cycle in a {@link Saturation} depends on: those on a short cycle,
+ * and those from which its derived edges were derived.
  *
- * <p>An edge was derived from a path of edges that were there before, so a path of smaller numbers
- * is sought for each; the numbers only fall, so this ends.
+ * <p>Each derived edge follows from a path of earlier edges, so a path of lower-numbered edges is
+ * searched for each. The numbers strictly decrease, which guarantees termination.
  */
 final class Derivation {
   private static final int STARTS = 8;
@@ -39,7 +39,7 @@ final class Derivation {
     }
   }
 
-  /** The operations that refute sequential consistency by themselves. */
+  /** Returns operations that violate sequential consistency on their own. */
   Set<Integer> operations() {
     var operations = new LinkedHashSet<Integer>();
     var told = new HashSet<Integer>();
@@ -90,7 +90,7 @@ final class Derivation {
     return best;
   }
 
-  /** A shortest path by edges below a number; those along one session count as one. */
+  /** Returns a shortest path that uses only edges numbered less than {@code below}. */
   private List<Integer> path(int start, int goal, int below) {
     Arrays.fill(arrival, Digraph.NONE);
     var queue = new ArrayDeque<Integer>(List.of(start));

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The writes that certainly did not happen, looked up only once somebody reads of them. */
+/**
+ * An index of the failed writes, built lazily when a read returns a value that no other write
+ * explains.
+ */
 final class FailedWrites {
   private final History history;
   private @Nullable Map<Object, Op> failures;
@@ -20,7 +23,10 @@ final class FailedWrites {
     this.history = history;
   }
 
-  /** Why the read that was invoked here cannot be: nobody who succeeded wrote what it saw. */
+  /**
+   * Returns the anomaly for the read invoked at the given position, whose value no successful write
+   * produced.
+   */
   Anomaly explain(int invocation) {
     Op invoke = history.get(invocation);
     Op read = history.completion(invoke).orElseThrow();
@@ -29,7 +35,7 @@ final class FailedWrites {
     if (failed == null) {
       return Anomaly.of(
           "thin-air-read",
-          "p%d read %s, which nobody wrote".formatted(read.process(), value),
+          "p%d read %s, which was never written".formatted(read.process(), value),
           invoke,
           read);
     }
@@ -38,7 +44,7 @@ final class FailedWrites {
     witness.sort(Comparator.comparing(Op::index));
     return new Anomaly(
         "aborted-read",
-        "p%d read %s, but its only write, by p%d, failed: it did not happen (G1a)"
+        "p%d read %s, but the only write of that value, by p%d, failed (G1a)"
             .formatted(read.process(), value, failed.process()),
         witness);
   }

@@ -3,21 +3,21 @@ package dev.ordeal.checkers.sessions;
 import java.util.Locale;
 
 /**
- * The four session guarantees of Terry et al., each as what it asks of the order of a key's
- * versions. What a session wrote or read so far must not be newer than what it reads next, and must
- * be older than what it writes next.
+ * The four session guarantees of Terry et al., each expressed as a constraint on the order of a
+ * key's versions. The versions that a session has written or read must not be newer than the
+ * version that it reads next, and must be older than the version that it writes next.
  *
  * @see <a href="https://doi.org/10.1109/PDIS.1994.331722">Session guarantees for weakly consistent
  *     replicated data, 1994</a>
  */
 public enum Guarantee {
-  /** What a session reads is not older than what it wrote before. */
+  /** A session never reads a version older than one that it wrote earlier. */
   READ_YOUR_WRITES("wrote", "read"),
-  /** What a session reads is not older than what it read before. */
+  /** A session never reads a version older than one that it read earlier. */
   MONOTONIC_READS("read", "read"),
-  /** What a session writes is newer than what it wrote before. */
+  /** A session's write is newer than every version that the session wrote earlier. */
   MONOTONIC_WRITES("wrote", "wrote"),
-  /** What a session writes is newer than what it read before. */
+  /** A session's write is newer than every version that the session read earlier. */
   WRITES_FOLLOW_READS("read", "wrote");
 
   private final String first;
@@ -28,27 +28,27 @@ public enum Guarantee {
     this.second = second;
   }
 
-  /** Its name in kebab case: {@code read-your-writes}. */
+  /** Returns the name of this guarantee in kebab case, such as {@code read-your-writes}. */
   public String kebab() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** What the session did first, of the two things that this guarantee binds. */
+  /** Returns the verb for the first of the two operations that this guarantee relates. */
   String first() {
     return first;
   }
 
-  /** What the session did second, of the two things that this guarantee binds. */
+  /** Returns the verb for the second of the two operations that this guarantee relates. */
   String second() {
     return second;
   }
 
-  /** Whether a version may not even equal the one before it. */
+  /** Returns whether the second version must be strictly newer than the first. */
   boolean isStrict() {
     return second.equals("wrote");
   }
 
-  /** The set of this guarantee alone, as bits. */
+  /** Returns the bit mask that contains only this guarantee. */
   int bit() {
     return 1 << ordinal();
   }

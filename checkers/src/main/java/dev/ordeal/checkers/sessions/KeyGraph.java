@@ -6,29 +6,30 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What the session guarantees ask of the versions of one key, as a graph of "not newer than".
+ * The constraints that the session guarantees impose on the versions of one key, as a graph of "not
+ * newer than" edges.
  *
- * <p>Its vertices are the versions of the key and, per operation, the newest version that its
- * session has written so far (if the operation writes) or read so far (if it reads). Whatever the
- * order of versions is, the newest of some versions is one of them, so these vertices too have a
- * place in that order, and a few edges per operation say everything:
+ * <p>The vertices are the key's versions and, for each operation, the newest version that its
+ * session has written so far (for a write) or read so far (for a read). Under any version order,
+ * the newest of a set of versions is one of them, so these extra vertices also have a place in that
+ * order. A few edges per operation then express all constraints:
  *
  * <ul>
- *   <li>what an operation wrote or read, and what was the newest before, is not newer than the
- *       newest so far;
- *   <li>a guarantee: the newest that the session wrote, or read, before is not newer than what it
- *       now reads, or is older than what it now writes;
+ *   <li>neither the version that an operation wrote or read nor the previous newest version is
+ *       newer than the newest so far;
+ *   <li>each guarantee: the newest version that the session wrote or read earlier is not newer than
+ *       the one that it now reads, or is older than the one that it now writes;
  *   <li>the initial version is older than every other.
  * </ul>
  *
- * <p>An order of versions that keeps the guarantees exists if and only if no strongly connected
- * component holds two versions, or an "older than" edge. If one does, two different versions would
- * each be not newer than the other, or a version older than itself. If none does, the components in
- * topological order are such an order: every path leads to a version that is the same or comes
- * later, and later if an edge on it says "older than".
+ * <p>A version order that satisfies the guarantees exists if and only if no strongly connected
+ * component contains two versions or an "older than" edge. If one does, two distinct versions would
+ * each be not newer than the other, or a version would be older than itself. If none does, a
+ * topological order of the components is such an order: every path leads to the same version or a
+ * later one, and to a later one if it includes an "older than" edge.
  */
 final class KeyGraph {
-  /** Edges that hold whatever is guaranteed. */
+  /** Kinds of edges that apply regardless of the guarantees being checked. */
   private static final int STRUCTURE = Guarantee.values().length;
 
   private static final int INITIAL_FIRST = STRUCTURE + 1;
@@ -50,7 +51,9 @@ final class KeyGraph {
     this.graph = new Digraph(versions + operations, versions + 4 * operations);
   }
 
-  /** The last vertices of each session, of the key that a stamp names. */
+  /**
+   * Each session's latest write and read vertices. An entry is valid only for the key in its stamp.
+   */
   static final class Sessions {
     private final int[] stamp;
     private final int[] written;
@@ -72,7 +75,7 @@ final class KeyGraph {
     }
   }
 
-  /** The graph of a key; the sessions are scratch space that keys share. */
+  /** Builds the graph of a key. {@code sessions} is scratch space that all keys share. */
   static KeyGraph of(RegisterObservations observed, int key, Sessions sessions) {
     var graph = new KeyGraph(observed, key);
     for (int version = 1; version < graph.versions; version++) {
@@ -110,7 +113,8 @@ final class KeyGraph {
   }
 
   /**
-   * The order of versions, if one keeps the guarantees: a place per version.
+   * Returns the position of each version in an order that satisfies the guarantees, if there is
+   * one.
    *
    * @param guarantees a set of {@link Guarantee#bit}s
    */
@@ -129,7 +133,8 @@ final class KeyGraph {
   }
 
   /**
-   * The versions of a strongly connected component that no order can hold; empty if there is none.
+   * Returns the versions of a strongly connected component that cannot be ordered, or an empty
+   * array if there is none.
    */
   int[] contradiction(int guarantees) {
     int[] component = StrongComponents.of(graph, guarantees | ALWAYS);

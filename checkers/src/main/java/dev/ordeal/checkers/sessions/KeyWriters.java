@@ -2,14 +2,16 @@ package dev.ordeal.checkers.sessions;
 
 import java.util.Arrays;
 
-/** Per key the sessions that write it, and the writes of each, in order. */
+/** An index of the writes to each key, grouped by session and in session order. */
 final class KeyWriters {
   private final Program program;
 
-  /** Per key where its groups begin; one more than keys. */
+  /** For each key, the index of its first group, followed by an end sentinel. */
   private final int[] groupBase;
 
-  /** Per group where its writes begin in {@link #writes}; one more than groups. */
+  /**
+   * For each group, the index of its first write in {@link #writes}, followed by an end sentinel.
+   */
   private final int[] writeBase;
 
   private final int[] writes;
@@ -37,7 +39,7 @@ final class KeyWriters {
     writeBase = Arrays.copyOf(bases, groups + 1);
   }
 
-  /** The writes of a key, each below its session, in order. */
+  /** Returns the sorted writes of a key, each packed with its session in the upper 32 bits. */
   private long[] writesOf(int key) {
     var observed = program.observed;
     int from = observed.keyBase()[key];

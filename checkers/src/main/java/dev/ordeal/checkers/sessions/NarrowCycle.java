@@ -6,12 +6,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Narrows a large strongly connected component to the versions of one short cycle, so that the
- * graph that is explained holds some dozens at most.
+ * Reduces a large strongly connected component to the versions on one short cycle, so that the
+ * graph to be explained has at most a few dozen vertices.
  *
- * <p>Breadth first from a version back to itself by way of another, where edges to versions count
- * and those among the vertices of a session do not. A component of few versions is left as it is;
- * of a large one a few versions are tried as the start, and the shortest of their cycles is taken.
+ * <p>A breadth-first search runs from a version back to itself through another version. Edges to
+ * versions count towards the length, and edges among a session's vertices do not. A component with
+ * few versions is left unchanged. For a large one, several start versions are tried and the
+ * shortest cycle is kept.
  */
 final class NarrowCycle {
   private static final int FEW = 64;
@@ -22,7 +23,10 @@ final class NarrowCycle {
   private final int[] component;
   private final int versions;
 
-  /** Per vertex, and again per vertex once another version was passed: where it was come from. */
+  /**
+   * The search predecessor of each vertex. The second half applies once the path has passed another
+   * version.
+   */
   private final int[] parent;
 
   private int[] level;
@@ -41,9 +45,9 @@ final class NarrowCycle {
   }
 
   /**
-   * The versions of a short cycle, or all members if they are few.
+   * Returns the versions on a short cycle, or all members if there are few.
    *
-   * @param versions how many versions there are; they are the first vertices
+   * @param versions the number of versions, which are the first vertices
    * @param members the versions of one component
    */
   static int[] of(Digraph graph, int kinds, int[] component, int versions, int[] members) {

@@ -15,11 +15,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a history of registers into arrays, and says what of it cannot be judged or cannot be.
+ * Reads a register history into arrays, and reports impossible reads and the parts that cannot be
+ * checked.
  *
- * <p>A failed write did not happen, so a read of what only such writes wrote is an aborted read
- * (Adya's G1a), and a read of what nobody wrote is a garbage read. Both stand whatever else is
- * promised, and the reads then tell nothing about the order of versions.
+ * <p>A failed write did not take effect, so a read of a value that only failed writes wrote is an
+ * aborted read (Adya's G1a). A read of a value that was never written is a thin-air read. Both are
+ * anomalies under any guarantee, and such reads are ignored when versions are ordered.
  */
 final class ObservationReader {
   private static final int NOBODY = -1;
@@ -51,7 +52,7 @@ final class ObservationReader {
     this.isKeyed = isKeyed;
   }
 
-  /** What a history shows, if its values are written as they should be. */
+  /** Returns the observations in a history, or none if its values are malformed. */
   static RegisterObservations of(History history, boolean isKeyed) {
     var observer = new ObservationReader(history, isKeyed);
     for (int at = 0; at < history.size() && observer.malformed == null; at++) {
@@ -62,7 +63,7 @@ final class ObservationReader {
     return observer.malformed == null ? observer.observed() : observer.nothing();
   }
 
-  /** The same of some operations only, given by their invocations in order. */
+  /** Returns the observations of the operations with the given ascending invocation indices. */
   static RegisterObservations of(History history, boolean isKeyed, int[] invocations) {
     var observer = new ObservationReader(history, isKeyed);
     for (int at : invocations) {
@@ -105,11 +106,11 @@ final class ObservationReader {
   private String twice(int at, int written) {
     String who =
         writer[written] == NOBODY
-            ? "every register begins with it"
+            ? "it is the initial value"
             : "also by " + history.get(invocation[writer[written]]);
-    return "%s writes a value that is written twice (%s), so a read of it tells nothing: write"
+    return ("%s writes a value that is written twice (%s), so reads of it are ambiguous: write")
             .formatted(history.get(at), who)
-        + " each value once per key";
+        + " each value only once per key";
   }
 
   private boolean isWellFormed(@Nullable Object value, int at) {
@@ -118,7 +119,7 @@ final class ObservationReader {
     }
     malformed =
         history.get(at)
-            + " does not say [key value]: name the key, or use the checker of one"
+            + " does not have the form [key value]: add the key, or use the checker for a single"
             + " register";
     return false;
   }
@@ -129,7 +130,8 @@ final class ObservationReader {
     if (inner == null) {
       return initials.get(ofKey);
     }
-    // A pair names its key and so serves as it is; in one register the bare value does.
+    // A pair includes its key, so it identifies the version; for a single register the value alone
+    // does.
     Integer known = versions.get(Objects.requireNonNull(value));
     return known == null ? newVersion(value, ofKey) : known;
   }
@@ -222,7 +224,10 @@ final class ObservationReader {
     }
   }
 
-  /** Numbers the versions of a key in a row, and lays its operations side by side. */
+  /**
+   * Renumbers the versions so that those of each key are consecutive, and groups the operations by
+   * key.
+   */
   private final class Layout {
     private final int kept;
     private final int keys;
@@ -256,7 +261,7 @@ final class ObservationReader {
           Optional.ofNullable(doubt));
     }
 
-    /** The writer of each version under its new number. */
+    /** Renumbers the versions, and returns the writer of each by its new number. */
     private int[] renumber() {
       boolean[] isKept = new boolean[versionCount];
       for (int ofKey = 0; ofKey < keys; ofKey++) {
@@ -285,7 +290,7 @@ final class ObservationReader {
       }
       int[] next = Program.startsFrom(versionBase);
       int[] numbers = new int[versionCount];
-      // A key's initial version is its oldest number, so it stays the first.
+      // A key's initial version has its lowest number, so it stays first.
       for (int old = 0; old < versionCount; old++) {
         if (isKept[old]) {
           numbers[old] = next[keyOfVersion[old]]++;

@@ -7,14 +7,18 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Searches for a sequential order, depth first, within what a {@link Saturation} has derived.
+ * Searches depth first for a sequentially consistent order, within the constraints that a {@link
+ * Saturation} has derived.
  *
- * <p>As values are unique, a write must wait until all reads of what it overwrites are done; so
- * where the search stands is told by how far each session is, and a place that led nowhere is
- * remembered as that. Two steps are taken without a choice: a read whose turn it is, as it changes
- * nothing and must come before the next write of its key anyway; and a write that nobody read,
- * where nobody waits to read what it overwrites: moved to the front of any order that goes on from
- * here it spoils no read, since each later read of its key has its own write before it.
+ * <p>Values are unique, so a write must wait until all reads of the value that it overwrites are
+ * placed. The search state is therefore determined by each session's progress, and dead ends are
+ * memoised in that form.
+ *
+ * <p>Two kinds of steps need no branching. A read that is ready is placed at once, because it
+ * changes nothing and must precede the next write of its key anyway. A write that is never read is
+ * placed at once if no read is waiting for the value that it overwrites. Moving it to the front of
+ * any continuation invalidates no read, because each later read of its key is preceded by the write
+ * that it observed.
  */
 final class OrderSearch {
   enum Outcome {
@@ -25,7 +29,7 @@ final class OrderSearch {
 
   private static final int REMEMBERED_CELLS = 1 << 24;
 
-  /** After so many steps the deadline is looked at. */
+  /** The number of steps between checks of the deadline. */
   private static final int STEPS_A_LOOK = 1 << 12;
 
   private record Position(int[] places) {
@@ -56,7 +60,7 @@ final class OrderSearch {
   private final Deadline deadline = Deadline.current();
   private final Set<Position> hopeless = new HashSet<>();
 
-  /** Per choice made: how much was done before it. */
+  /** For each branching choice, the number of operations placed before it. */
   private final int[] choiceAt;
 
   private int choices;
@@ -126,7 +130,7 @@ final class OrderSearch {
     }
   }
 
-  /** Takes what needs no choice, until nothing is left of it. */
+  /** Places operations that need no branching until none is left. */
   private void takeTheNeedless() {
     boolean goesOn = true;
     while (goesOn) {
@@ -157,7 +161,7 @@ final class OrderSearch {
         && (!observed.isWrite()[operation] || unread[current[observed.key()[operation]]] == 0);
   }
 
-  /** The ready write that comes after this one in the order in which they are tried. */
+  /** Returns the next ready write to try after {@code last}. */
   private int next(int last) {
     int best = Digraph.NONE;
     for (int session = 0; session < places.length; session++) {

@@ -4,10 +4,12 @@ import dev.ordeal.checkers.internal.Digraph;
 import java.util.Arrays;
 
 /**
- * The operations that a sequential order must hold, by session and by version.
+ * The operations that a sequentially consistent order must contain, indexed by session and by
+ * version.
  *
- * <p>These are all observed ones but the writes that nobody saw end and nobody read: leaving such a
- * write out of an order spoils no read, so an order with it exists only if one without it does.
+ * <p>These are all observed operations except the indeterminate writes that were never read.
+ * Omitting such a write from an order invalidates no read, so an order with it exists only if an
+ * order without it does.
  */
 final class Program {
   static final int SESSION = 0;
@@ -18,23 +20,28 @@ final class Program {
 
   final RegisterObservations observed;
 
-  /** Whether an order must hold an operation. */
+  /** For each operation, whether an order must contain it. */
   final boolean[] isPlaced;
 
   /** Per operation its place in its session, from 1. */
   final int[] place;
 
-  /** Per session where its operations begin in {@link #bySession}; one more than sessions. */
+  /**
+   * For each session, the index of its first operation in {@link #bySession}, followed by an end
+   * sentinel.
+   */
   final int[] sessionBase;
 
   final int[] bySession;
 
-  /** Per version where its reads begin in {@link #reads}; one more than versions. */
+  /**
+   * For each version, the index of its first read in {@link #reads}, followed by an end sentinel.
+   */
   final int[] readBase;
 
   final int[] reads;
 
-  /** How many operations an order must hold. */
+  /** The number of operations that an order must contain. */
   final int size;
 
   Program(RegisterObservations observed) {
@@ -73,7 +80,10 @@ final class Program {
     }
   }
 
-  /** Sums up how many each has, in place, to where its own begin; answers a copy to move on. */
+  /**
+   * Converts counts to start offsets by an in-place prefix sum, and returns a copy to use as
+   * cursors.
+   */
   static int[] startsFrom(int[] counts) {
     for (int i = 1; i < counts.length; i++) {
       counts[i] += counts[i - 1];
@@ -90,7 +100,7 @@ final class Program {
     return bySession[sessionBase[session] + ofPlace - 1];
   }
 
-  /** The order of each session, and every read after the write that it saw. */
+  /** Returns the graph of session order and reads-from edges. */
   Digraph graph() {
     var graph = new Digraph(isPlaced.length, 3 * size);
     for (int session = 0; session < observed.sessions(); session++) {
@@ -108,7 +118,8 @@ final class Program {
   }
 
   /**
-   * The operations in an order that a graph allows; shorter than {@link #size} if it has cycles.
+   * Returns the operations in topological order. The result is shorter than {@link #size} if the
+   * graph has cycles.
    */
   int[] sorted(Digraph graph) {
     int[] incoming = new int[isPlaced.length];

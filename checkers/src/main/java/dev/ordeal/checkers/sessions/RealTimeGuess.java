@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Guesses the order of each key's versions from when things were seen, and looks whether it works
- * out: near-linear, and right for whatever is linearizable.
+ * Guesses each key's version order from real time, and tests whether it yields a sequentially
+ * consistent order. This takes near-linear time and succeeds for every linearizable history.
  *
- * <p>Gibbons and Korach put a write and the reads of it into a zone, from the first end of one of
- * them to the last beginning. Zones that run forward must not overlap and are in order of time; one
- * that runs backward can be placed at any moment of it outside those. With the order of versions
- * fixed, an order of all operations exists if and only if the order of sessions, reads after their
- * writes, versions in their order, and reads before the next version make no cycle.
+ * <p>Gibbons and Korach assign a write and its reads a <i>zone</i>, from the first completion among
+ * them to the last invocation. Forward zones must not overlap and are ordered by time. A backward
+ * zone can be placed at any of its points outside the forward zones. Once the version order is
+ * fixed, an order of all operations exists if and only if these constraints are acyclic: session
+ * order, reads after their writes, version order, and reads before the next version.
  *
  * @see <a href="https://doi.org/10.1137/S0097539794279614">Gibbons and Korach, Testing shared
  *     memories, 1997</a>
@@ -21,10 +21,13 @@ final class RealTimeGuess {
   private final Program program;
   private final RegisterObservations observed;
 
-  /** Per version the moment it is sorted by, in places of the history. */
+  /** For each version, the history position by which it is sorted. */
   private final int[] moment;
 
-  /** Per key and rank the version; the versions of a key begin at its initial one's number. */
+  /**
+   * The versions of each key in the guessed order, starting at the index of the key's initial
+   * version.
+   */
   private final int[] byRank;
 
   RealTimeGuess(Program program) {
@@ -42,12 +45,17 @@ final class RealTimeGuess {
     }
   }
 
-  /** Per version a moment of the history at which it may have been written; only a hint. */
+  /**
+   * Returns, for each version, a history position at which it may have been written. This is only a
+   * heuristic.
+   */
   int[] moments() {
     return moment;
   }
 
-  /** An order of all operations under the order of versions that was guessed, if there is one. */
+  /**
+   * Returns an order of all operations that agrees with the guessed version order, if there is one.
+   */
   Optional<int[]> order() {
     var graph = program.graph();
     for (int key = 0; key < observed.keys(); key++) {
@@ -74,7 +82,10 @@ final class RealTimeGuess {
     }
   }
 
-  /** The versions of a key, each below a moment that they are sorted by; the initial one first. */
+  /**
+   * Returns the sorted versions of a key, each packed with its sort position in the upper 32 bits.
+   * The initial version is first.
+   */
   private long[] sorted(int key) {
     int base = observed.versionBase()[key];
     int count = observed.versionBase()[key + 1] - base;
@@ -104,7 +115,10 @@ final class RealTimeGuess {
     return sorted;
   }
 
-  /** From the first end to the last beginning of a version's write and reads. */
+  /**
+   * Computes a version's zone: from the first completion to the last invocation among its write and
+   * reads.
+   */
   private void zone(int version, int i, int[] from, int[] to) {
     int first = end(observed.writer()[version]);
     int last = observed.invocation()[observed.writer()[version]];

@@ -8,7 +8,10 @@ import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 
-/** What the checkers of this package share: they read histories of one register, or of many. */
+/**
+ * Base class for the checkers in this package, which read histories of a single register or of one
+ * register per key.
+ */
 abstract class RegisterChecker implements Checker {
   final boolean isKeyed;
 
@@ -16,7 +19,10 @@ abstract class RegisterChecker implements Checker {
     this.isKeyed = isKeyed;
   }
 
-  /** The verdict on a history that says what it should; with keys if values are [key value]. */
+  /**
+   * Checks a normalised history. {@code hasKeys} specifies whether its values are [key value]
+   * pairs.
+   */
   abstract Verdict judge(History history, boolean hasKeys);
 
   @Override

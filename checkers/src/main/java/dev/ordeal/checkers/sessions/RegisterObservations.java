@@ -12,26 +12,30 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the clients of registers did and saw, in arrays: the reads that are ok, and the writes that
- * are not failed, in the order of their invocations.
+ * The successful reads and the non-failed writes of a register history, stored in arrays in
+ * invocation order.
  *
- * <p>Values are unique, so a value says which write a read saw: a version is a value of a key. The
- * versions of a key are numbered in a row; the first is the initial one, null, that nobody wrote.
- * Keys of which this is not true are left out, and {@link #doubt} names them.
+ * <p>Values are unique, so a read's value identifies the write that it observed. A <i>version</i>
+ * is one value of one key. The versions of a key are numbered consecutively, starting with the
+ * initial version, null, which has no writer. Keys whose values are not unique are omitted, and
+ * {@link #doubt} reports that.
  *
- * @param invocation per operation: its invocation in the history
- * @param session per operation: its session, from 0
- * @param key per operation: its key, from 0
- * @param version per operation: what it wrote, or read
- * @param isWrite per operation: whether it writes
- * @param isSeen per operation: whether it is ok; of writes, others may not have happened
- * @param versionBase per key the number of its initial version; one more entry than keys
- * @param writer per version the operation that wrote it, or -1 if it is an initial one
- * @param byKey the operations, those of a key in a row and in their order
- * @param keyBase per key where its operations begin in {@code byKey}; one more entry than keys
- * @param sessions how many sessions there are
- * @param impossible reads of what nobody wrote; their reads are left out
- * @param doubt why not all of the history can be judged, if so
+ * @param invocation for each operation, the index of its invocation in the history
+ * @param session for each operation, its session, from 0
+ * @param key for each operation, its key, from 0
+ * @param version for each operation, the version that it wrote or read
+ * @param isWrite for each operation, whether it is a write
+ * @param isSeen for each operation, whether it completed with ok; other writes may not have taken
+ *     effect
+ * @param versionBase for each key, the number of its initial version, followed by an end sentinel
+ * @param writer for each version, the operation that wrote it, or -1 for an initial version
+ * @param byKey the operations grouped by key, in invocation order
+ * @param keyBase for each key, the index of its first operation in {@code byKey}, followed by an
+ *     end sentinel
+ * @param sessions the number of sessions
+ * @param impossible the anomalies for reads of values that were never written; these reads are
+ *     omitted
+ * @param doubt why part of the history cannot be checked, if that is the case
  */
 record RegisterObservations(
     History history,
@@ -50,7 +54,7 @@ record RegisterObservations(
     List<Anomaly> impossible,
     Optional<String> doubt) {
 
-  /** Stands for the one key of a history of one register. */
+  /** The placeholder key of a single-register history. */
   static final Object ONE_REGISTER = new Object();
 
   int operations() {
@@ -69,18 +73,18 @@ record RegisterObservations(
     return writer[version] < 0;
   }
 
-  /** How many reads there are; without any, nothing shows what became of the writes. */
+  /** Returns the number of reads. Without reads, the history shows nothing about the writes. */
   int reads() {
     return (int) IntStream.range(0, operations()).filter(at -> !isWrite[at]).count();
   }
 
-  /** The register, as a sentence names it. */
+  /** Returns the name of a register for messages. */
   String register(int ofKey) {
     Object name = keyNames.get(ofKey);
     return name == ONE_REGISTER ? "the register" : "register " + text(name);
   }
 
-  /** A version, as a sentence names it. */
+  /** Returns the value of a version for messages. */
   String value(int ofVersion) {
     if (isInitial(ofVersion)) {
       return text(null);
@@ -95,7 +99,7 @@ record RegisterObservations(
     return value == null ? "nil" : String.valueOf(value);
   }
 
-  /** Both halves of these operations, in the order of the history. */
+  /** Returns the invocations and completions of the given operations, in history order. */
   List<Op> ops(Set<Integer> operations) {
     var ops = new ArrayList<Op>();
     for (int operation : operations) {
@@ -107,17 +111,20 @@ record RegisterObservations(
     return List.copyOf(ops);
   }
 
-  /** As if only these operations had been; they should include the writes of what is read. */
+  /**
+   * Returns the observations of the given operations alone, which should include the writes that
+   * their reads observed.
+   */
   RegisterObservations only(Set<Integer> operations) {
     boolean isKeyed = keyNames.get(0) != ONE_REGISTER;
     int[] invocations = operations.stream().mapToInt(at -> invocation[at]).sorted().toArray();
     return ObservationReader.of(history, isKeyed, invocations);
   }
 
-  /** An operation as a sentence tells it: {@code p1 read 3}. */
+  /** Describes an operation for messages, as in {@code p1 read 3}. */
   String told(int operation, boolean isKeyed) {
     var process = "p" + history.process(invocation[operation]);
-    var of = isKeyed ? " of " + text(keyNames.get(key[operation])) : "";
+    var of = isKeyed ? " on key " + text(keyNames.get(key[operation])) : "";
     return process + (isWrite[operation] ? " wrote " : " read ") + value(version[operation]) + of;
   }
 }

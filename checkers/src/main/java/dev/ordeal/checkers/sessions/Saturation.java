@@ -5,27 +5,28 @@ import dev.ordeal.checkers.internal.Digraph;
 import java.util.Arrays;
 
 /**
- * What every sequential order of a program must agree with, derived until nothing new follows.
+ * Derives, up to a fixpoint, the ordering constraints that every sequentially consistent order must
+ * satisfy.
  *
- * <p>At first: each session keeps its order, a read comes after the write that it saw, a read of
- * the initial value before every write of its key. Then, for a read r of what w wrote and another
- * write w' of the same key:
+ * <p>The initial constraints are session order, each read after the write that it observed, and
+ * each read of an initial value before every write of its key. Then, for a read r of a write w and
+ * another write w' of the same key:
  *
  * <ul>
- *   <li>if w' is before r, it is before w: were it between, r would have seen it;
- *   <li>if w is before w', r is before w', for the same reason.
+ *   <li>if w' is before r, then w' is before w, because otherwise r would have observed w';
+ *   <li>if w is before w', then r is before w', for the same reason.
  * </ul>
  *
- * <p>A cycle refutes sequential consistency. Without one nothing is proved, as two writes may still
- * be unordered, and to choose is NP-hard (Gibbons and Korach).
+ * <p>A cycle refutes sequential consistency. The absence of a cycle proves nothing, because two
+ * writes may still be unordered, and choosing their order is NP-hard (Gibbons and Korach).
  *
- * <p>What is before an operation is kept as a vector clock: how many operations of each session. So
- * a round asks, per operation and session that writes its key, only for the last write before it:
- * those before that one follow by the order of their session. Likewise only a session's last read
- * of a version is put before what overwrites it.
+ * <p>Each operation's predecessors are stored as a vector clock, which counts operations per
+ * session. For each operation and each session that writes its key, a round therefore considers
+ * only the last preceding write; earlier ones follow from session order. Likewise, only a session's
+ * last read of a version is ordered before the write that overwrites it.
  */
 final class Saturation {
-  /** How it ended; what was derived is true in each case. */
+  /** How the derivation ended. The derived constraints are valid in every case. */
   enum Outcome {
     CYCLE,
     SATURATED,
@@ -83,7 +84,7 @@ final class Saturation {
     return Arrays.copyOf(found, end);
   }
 
-  /** Derives what follows, within a budget of steps. */
+  /** Derives constraints until it reaches a fixpoint, a cycle or the step budget. */
   Outcome run(long budgetSteps) {
     long cells = (long) observed.operations() * sessions;
     clock = new int[cells > CLOCKS_MAX ? 0 : (int) cells];
@@ -109,7 +110,7 @@ final class Saturation {
     return Outcome.SATURATED;
   }
 
-  /** Tells every operation what is before it. */
+  /** Propagates the vector clocks along all edges. */
   private void tell() {
     steps += (long) graph.edges() * sessions;
     for (int from : order) {
@@ -138,7 +139,7 @@ final class Saturation {
     clock[cell] = Math.max(clock[cell], program.place[from]);
   }
 
-  /** Every other write that is before this read is before the write that it saw. */
+  /** Orders every other write that precedes a read before the write that the read observed. */
   private void putWritesBefore(int read) {
     int version = observed.version()[read];
     if (observed.isInitial(version)) {
@@ -155,7 +156,7 @@ final class Saturation {
     }
   }
 
-  /** The reads of every write that is before this write are before it, too. */
+  /** Orders the reads of every preceding write of the key before the given write. */
   private void putReadsBefore(int write) {
     int key = observed.key()[write];
     for (int group = writers.firstGroup(key); group < writers.endGroup(key); group++) {
@@ -184,7 +185,10 @@ final class Saturation {
     return steps;
   }
 
-  /** Of an edge that puts a write before another: the read that saw the other one. */
+  /**
+   * Returns the read from which a write-order edge was derived. That read observed the edge's
+   * target.
+   */
   int reason(int edge) {
     return reason[edge];
   }

@@ -12,15 +12,19 @@ import org.jgrapht.graph.DirectedPseudograph;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells why some dozens of operations have no sequential order: the shortest cycle of what must
- * come before what, each step with its reason, and the reasons of reasons below it.
+ * Explains why a few dozen operations are not sequentially consistent. It prints the shortest cycle
+ * of ordering constraints, each with its reason, and indents the premises of derived constraints
+ * below them.
  */
 final class SequentialArgument {
 
-  /** One operation must come before another one; steps are numbered as they were derived. */
+  /**
+   * A constraint that one operation comes before another. Steps are numbered in order of
+   * derivation.
+   */
   record Step(int number, int from, int to, int kind) {}
 
-  /** Of more operations not every step is told. */
+  /** With more operations than this, the individual steps are not printed. */
   private static final int MOST_TOLD = 200;
 
   private final RegisterObservations observed;
@@ -35,22 +39,22 @@ final class SequentialArgument {
     this.isKeyed = observed.keyNames().get(0) != RegisterObservations.ONE_REGISTER;
   }
 
-  /** The argument, a line per step; the operations must be refuted by saturation. */
+  /** Returns the argument, one line per step. Saturation must find a cycle in the operations. */
   static String of(RegisterObservations observed) {
     if (observed.operations() > MOST_TOLD) {
-      return "what the sessions saw would put an operation before itself, by way of %d others"
+      return ("the sessions' reads imply that an operation comes before itself, through %d others")
           .formatted(observed.operations() - 1);
     }
     var program = new Program(observed);
     var saturation = new Saturation(program);
     if (saturation.run(Long.MAX_VALUE) != Saturation.Outcome.CYCLE) {
-      throw new IllegalStateException("what is told as a cycle has none: " + observed);
+      throw new IllegalStateException("expected a cycle, but saturation found none in " + observed);
     }
     var argument = new SequentialArgument(observed, saturation);
     for (Step step : argument.shortestCycle()) {
       argument.tell(step, "  ");
     }
-    return "what the sessions saw would put an operation before itself:\n"
+    return "the sessions' reads imply that an operation comes before itself:\n"
         + String.join("\n", argument.lines)
         + ": a contradiction";
   }
@@ -71,7 +75,10 @@ final class SequentialArgument {
     return best;
   }
 
-  /** What was derived below a number; the order of a session also between its distant parts. */
+  /**
+   * Returns the graph of the constraints numbered less than {@code below}, plus the transitive
+   * session order.
+   */
   private Graph<Integer, Step> graph(int below) {
     Graph<Integer, Step> graph = new DirectedPseudograph<>(Step.class);
     for (int operation = 0; operation < observed.operations(); operation++) {
@@ -96,18 +103,18 @@ final class SequentialArgument {
   private void tell(Step step, String indent) {
     String before = told(step.from()) + " before " + told(step.to());
     if (!told.add(step)) {
-      lines.add(indent + before + ", as said");
+      lines.add(indent + before + ", as above");
       return;
     }
     int version = observed.version()[step.from()];
     switch (step.kind()) {
-      case Program.SESSION -> lines.add(indent + before + ", in its own order");
-      case Program.READS_FROM -> lines.add(indent + before + ", which saw it");
+      case Program.SESSION -> lines.add(indent + before + ", by session order");
+      case Program.READS_FROM -> lines.add(indent + before + ", which observed that write");
       case Program.BEFORE_OVERWRITE -> {
         if (observed.isInitial(version)) {
-          lines.add(indent + before + ", which ends the initial value");
+          lines.add(indent + before + ", which overwrites the initial value");
         } else {
-          lines.add(indent + before + ", which overwrites what it read:");
+          lines.add(indent + before + ", which overwrites the value read:");
           tellPath(observed.writer()[version], step.to(), step, indent);
         }
       }

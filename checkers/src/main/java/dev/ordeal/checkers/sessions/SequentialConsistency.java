@@ -16,24 +16,27 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether all operations of all registers together have one order that keeps the order of each
- * session and in which every read answers what was written last to its key (Lamport). Clocks do not
- * matter, and keys cannot be judged apart: each may be right by itself and all together wrong.
+ * Checks whether a register history is sequentially consistent (Lamport). That requires a single
+ * order of all operations on all registers that respects each session's order, and in which every
+ * read returns the last value written to its key. Timestamps do not affect the result. Keys cannot
+ * be checked separately, because each may be consistent on its own while their combination is not.
  *
- * <p>To decide that is NP-complete even where every value is unique (Gibbons and Korach), so it is
- * tried by what is cheap first, and each step is right whatever the next one would say:
+ * <p>The problem is NP-complete even if all values are unique (Gibbons and Korach). The checker
+ * therefore tries the cheapest methods first, and stops at the first that decides:
  *
  * <ol>
- *   <li>the session guarantees of each key, which are necessary: linear time;
- *   <li>the order of versions that real time suggests: if it works out, the order is there;
- *   <li>saturation: what every order must agree with, to a fixpoint; a cycle refutes;
- *   <li>a search within what was derived, by a budget of steps.
+ *   <li>the session guarantees of each key, which are necessary and take linear time;
+ *   <li>the version order that real time suggests, which proves consistency if it works;
+ *   <li>saturation, which derives necessary constraints up to a fixpoint, where a cycle is a
+ *       violation;
+ *   <li>a search within the derived constraints, limited by a step budget.
  * </ol>
  *
- * <p>A valid verdict rests on an order that was replayed. An invalid one shows operations that have
- * no order by themselves, few because what could be spared was left out, and tells the cycle; or
- * says that no order is left, where only the search could tell. Reads of what nobody wrote ({@code
- * garbage-read}) or only a failed write ({@code aborted-read}) are anomalies by themselves.
+ * <p>A valid verdict is backed by an order that has been replayed. An invalid verdict contains a
+ * minimised set of operations that is inconsistent on its own. It explains the cycle or, if only
+ * the search could decide, states that no order exists. A read of a value that was never written
+ * ({@code thin-air-read}) or that only a failed write wrote ({@code aborted-read}) is an anomaly in
+ * itself.
  *
  * @see <a href="https://doi.org/10.1109/TC.1979.1675439">Lamport, How to make a multiprocessor
  *     computer that correctly executes multiprocess programs, 1979</a>
@@ -45,7 +48,7 @@ public final class SequentialConsistency extends RegisterChecker {
   private static final long BUDGET_STEPS = 200_000_000;
   private static final long WITNESS_STEPS = 200_000;
 
-  /** Cheaper steps, as they only compare clocks. */
+  /** Larger than {@code WITNESS_STEPS}, because these steps only compare vector clocks. */
   private static final long WITNESS_CYCLE_STEPS = 20_000_000;
 
   private static final int SHOWN_ORDER = 1_000;
@@ -58,20 +61,32 @@ public final class SequentialConsistency extends RegisterChecker {
     this.budgetSteps = budgetSteps;
   }
 
-  /** Of one register: {@code read} answers a value, {@code write} takes one. */
+  /**
+   * Returns a checker for a single register, where {@code write} takes a value and {@code read}
+   * returns one.
+   */
   public static SequentialConsistency ofRegister() {
     return new SequentialConsistency(false, BUDGET_STEPS);
   }
 
-  /** Of many registers: values of {@code read} and {@code write} are [key value]. */
+  /**
+   * Returns a checker for one register per key, where the values of {@code read} and {@code write}
+   * are {@code [key value]}.
+   */
   public static SequentialConsistency ofKeys() {
     return new SequentialConsistency(true, BUDGET_STEPS);
   }
 
-  /** The same checker with another budget: steps, not seconds, so that answers never vary. */
+  /**
+   * Returns a copy of this checker with the given search budget. The budget counts steps rather
+   * than time, so that the verdict is deterministic. The default is 200 million steps, or no step
+   * limit if there is a {@link Deadline}.
+   *
+   * @throws IllegalArgumentException if {@code steps} is not positive
+   */
   public SequentialConsistency budget(long steps) {
     if (steps <= 0) {
-      throw new IllegalArgumentException("a budget of " + steps + " steps cannot decide anything");
+      throw new IllegalArgumentException("steps must be positive, but was " + steps);
     }
     return new SequentialConsistency(isKeyed, steps);
   }
@@ -100,8 +115,8 @@ public final class SequentialConsistency extends RegisterChecker {
     if (decision.order().isEmpty()) {
       boolean isLate = deadline.isOver();
       return Verdict.unknown(
-              ("no order of the %d operations was found or excluded in %s:"
-                      + " check a shorter history, or %s")
+              ("the search for an order of the %d operations gave up after %s: check a shorter"
+                      + " history, or %s")
                   .formatted(
                       observed.operations(),
                       isLate ? deadline : decision.steps() + " steps",
@@ -117,19 +132,21 @@ public final class SequentialConsistency extends RegisterChecker {
       return Verdict.unknown(observed.doubt().get()).withStats(stats);
     }
     if (observed.reads() == 0) {
-      return Verdict.unknown("nobody saw a read succeed, so nothing was seen of the writes")
+      return Verdict.unknown("no read succeeded, so the writes were never observed")
           .withStats(stats);
     }
     int[] invocations = IntStream.of(order).map(at -> observed.invocation()[at]).toArray();
     var objection = SequentialReplay.objection(observed.history(), isKeyed, invocations);
     if (objection.isPresent()) {
-      return Verdict.unknown("an order does not replay, please report this: " + objection.get())
+      return Verdict.unknown(
+              "the order that was found fails verification; please report this as a bug: "
+                  + objection.get())
           .withStats(stats);
     }
     if (order.length <= SHOWN_ORDER) {
       stats.put("order", Arrays.stream(invocations).boxed().toList());
     }
-    String reason = "an order of " + order.length + " operations was found, and replayed";
+    String reason = "a legal order of " + order.length + " operations was found and verified";
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
   }
 
@@ -146,7 +163,7 @@ public final class SequentialConsistency extends RegisterChecker {
     String because =
         hasCycle(witness)
             ? SequentialArgument.of(witness)
-            : "none of the orders of these %d operations explains what the sessions saw"
+            : ("no order of these %d operations explains the values that the sessions read")
                 .formatted(operations.size());
     return new Anomaly(ANOMALY, because, witness.ops(operations));
   }

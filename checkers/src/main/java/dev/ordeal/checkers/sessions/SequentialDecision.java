@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whether some operations have a sequential order, and how that was found out.
+ * The result of deciding whether a set of operations is sequentially consistent.
  *
- * @param algorithm what decided, or what gave up last
- * @param order the operations in order, if there is one
- * @param culprits operations that have no order by themselves, if there is none
- * @param steps how much was tried
+ * @param algorithm the method that decided, or the last one that gave up
+ * @param order a sequentially consistent order, if one was found
+ * @param culprits operations that are inconsistent on their own, if a violation was found
+ * @param steps the number of steps spent
  */
 record SequentialDecision(
     String algorithm, Optional<int[]> order, Optional<Set<Integer>> culprits, long steps) {
@@ -25,12 +25,12 @@ record SequentialDecision(
     return order.isPresent() || culprits.isPresent();
   }
 
-  /** Whether a cycle, and not the failure of a search, excludes every order. */
+  /** Returns whether the violation was proved by a cycle rather than by an exhaustive search. */
   boolean isCycle() {
     return culprits.isPresent() && !algorithm.equals(SEARCH);
   }
 
-  /** Decides within a budget of steps, by what is cheap first. */
+  /** Decides within a step budget, trying the cheapest methods first. */
   static SequentialDecision of(RegisterObservations observed, long budgetSteps) {
     var conflict = incoherent(observed);
     if (conflict.isPresent()) {
@@ -59,8 +59,9 @@ record SequentialDecision(
   }
 
   /**
-   * The session guarantees of one key, all four, are necessary: in a sequential order the writes of
-   * a key are an order of its versions, and what a session reads is the newest so far.
+   * Finds a key that violates the four session guarantees. They are necessary for sequential
+   * consistency, because a sequential order defines a version order for each key in which every
+   * read returns the newest version so far.
    */
   private static Optional<Set<Integer>> incoherent(RegisterObservations observed) {
     var sessions = new KeyGraph.Sessions(observed.sessions());

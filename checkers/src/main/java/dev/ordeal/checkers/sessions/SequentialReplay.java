@@ -12,17 +12,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays a sequential order in linear time and says what is wrong with it. It shares nothing with
- * what found the order, so that a fault there cannot acquit anything.
+ * Verifies a sequentially consistent order by replaying it in linear time. It shares no code with
+ * the search that found the order, so a bug there cannot produce a false valid verdict.
  */
 final class SequentialReplay {
 
   private SequentialReplay() {}
 
   /**
-   * What is wrong with an order of operations, given by their invocations; empty if each read and
-   * write that is ok is in it once, no failed one is, each process keeps its own order, and every
-   * read answers what was written last to its key, or nil.
+   * Returns why an order, given as invocation indices, is wrong, or an empty optional if it is
+   * correct. A correct order contains each successful read and write exactly once and no failed
+   * one, respects each process's order, and has every read return the last value written to its
+   * key, or nil.
    */
   static Optional<String> objection(History history, boolean isKeyed, int[] invocations) {
     var placed = new BitSet();
@@ -33,7 +34,10 @@ final class SequentialReplay {
       var operation = new Operation(invoke, history.completion(invoke));
       Integer last = lastOfProcess.put(invoke.process(), at);
       if (placed.get(at) || operation.outcome() == Type.FAIL || last != null && last > at) {
-        return Optional.of(invoke + " is placed twice, or failed, or comes too late");
+        return Optional.of(
+            invoke
+                + " is placed twice, is placed although it failed, or violates its process's"
+                + " order");
       }
       placed.set(at);
       boolean isWrite = invoke.f().equals("write");
@@ -51,7 +55,7 @@ final class SequentialReplay {
       if (isOk
           && List.of("read", "write").contains(history.f(at))
           && !placed.get(history.partner(at))) {
-        return Optional.of(history.get(at) + " is not placed");
+        return Optional.of(history.get(at) + " is missing from the order");
       }
     }
     return Optional.empty();

@@ -18,35 +18,38 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether registers keep the session guarantees: read your writes, monotonic reads, monotonic
- * writes, writes follow reads; per key, a session being a process.
+ * Checks whether a register history satisfies the four session guarantees: read your writes,
+ * monotonic reads, monotonic writes and writes follow reads. Each key is checked separately, and
+ * each process is one session. Checking takes time linear in the length of the history, and
+ * timestamps do not affect the result.
  *
- * <p>A history is valid if the versions of each key have an order, the initial one first, under
- * which every session keeps all guarantees asked for. That is what the definitions say of a black
- * box. Viotti and Vukolic define the guarantees by what is visible to a read and by one arbitration
- * order of all writes, where a read of a register returns the newest visible write. Given an order
- * of versions, let a read see what it returned, what its session saw in earlier reads (monotonic
- * reads) and what it wrote itself (read your writes): what it returned is the newest of these if
- * and only if it is not older than any of them, and seeing more can only make a read newer. The two
- * guarantees of writes speak of the arbitration alone.
+ * <p>A history is valid if the versions of each key can be ordered, starting with the initial
+ * version, so that every session satisfies all requested guarantees. This is the black-box form of
+ * the definitions by Viotti and Vukolic. They define the guarantees by the writes that are visible
+ * to a read and by one arbitration order of all writes, where a read returns the newest visible
+ * write. Given a version order, let a read see the version that it returned, the versions that its
+ * session saw in earlier reads (monotonic reads) and the session's own writes (read your writes).
+ * The returned version is the newest of these if and only if it is not older than any of them, and
+ * seeing more can only make a read newer. The two guarantees about writes constrain only the
+ * arbitration order.
  *
- * <p>So clocks do not matter, only what sessions did and saw. No single history refutes monotonic
- * writes alone: who sees two writes in the wrong order may as well have moved to an older replica,
- * which only monotonic reads forbid. An anomaly is therefore a smallest set of guarantees that no
- * order keeps together, shown by the shortest chain of reasons that puts a version before itself.
- * It is named after the one of them that comes first of: read your writes, writes follow reads,
- * monotonic writes, monotonic reads; the last is what most others are seen by.
+ * <p>No history can violate monotonic writes alone: a session that sees two writes in the wrong
+ * order may simply have moved to a stale replica, which only monotonic reads forbids. An anomaly is
+ * therefore a minimal set of guarantees that no version order satisfies together, shown by the
+ * shortest chain of constraints that orders a version before itself. It is named after the first of
+ * its guarantees in this list: read your writes, writes follow reads, monotonic writes, monotonic
+ * reads. Monotonic reads is last because most other violations are observed through it.
  *
- * <p>Reads of what nobody wrote ({@code garbage-read}) or only a failed write ({@code
- * aborted-read}) are anomalies by themselves. A write that nobody saw end happened if somebody read
- * it; else it does not matter. Time is linear in the history.
+ * <p>A read of a value that was never written ({@code thin-air-read}) or that only a failed write
+ * wrote ({@code aborted-read}) is an anomaly in itself. An indeterminate write counts as having
+ * taken effect if it was read, and is irrelevant otherwise.
  *
  * @see Guarantee
  * @see <a href="https://doi.org/10.1145/2926965">Viotti and Vukolic, Consistency in
  *     non-transactional distributed storage systems, 2016</a>
  */
 public final class SessionGuarantees extends RegisterChecker {
-  /** A cycle of more operations is shown as it was found. */
+  /** A cycle with more operations than this is reported without being minimised. */
   private static final int MOST_MADE_SMALLER = 200;
 
   private static final int SHOWN_VERSIONS = 1_000;
@@ -65,17 +68,26 @@ public final class SessionGuarantees extends RegisterChecker {
     this.guarantees = Collections.unmodifiableSet(guarantees);
   }
 
-  /** All four, of one register: {@code read} answers a value, {@code write} takes one. */
+  /**
+   * Returns a checker of all four guarantees for a single register, where {@code write} takes a
+   * value and {@code read} returns one.
+   */
   public static SessionGuarantees ofRegister() {
     return new SessionGuarantees(false, EnumSet.allOf(Guarantee.class));
   }
 
-  /** All four, of many registers: values of {@code read} and {@code write} are [key value]. */
+  /**
+   * Returns a checker of all four guarantees for one register per key, where the values of {@code
+   * read} and {@code write} are {@code [key value]}.
+   */
   public static SessionGuarantees ofKeys() {
     return new SessionGuarantees(true, EnumSet.allOf(Guarantee.class));
   }
 
-  /** The same checker, asking for these alone, together. */
+  /**
+   * Returns a copy of this checker that checks only the given guarantees, which must hold together.
+   * The default is all four.
+   */
   public SessionGuarantees only(Guarantee first, Guarantee... more) {
     return new SessionGuarantees(isKeyed, EnumSet.of(first, more));
   }
@@ -102,7 +114,9 @@ public final class SessionGuarantees extends RegisterChecker {
         var objection = SessionReplay.objection(observed, key, order.get(), guarantees);
         if (objection.isPresent()) {
           return Verdict.unknown(
-                  "an order of versions does not replay, please report this: " + objection.get())
+                  "the version order that was found fails verification; please report this as a"
+                      + " bug: "
+                      + objection.get())
               .withStats(stats);
         }
         orders.add(order.get());
@@ -120,14 +134,14 @@ public final class SessionGuarantees extends RegisterChecker {
       return Verdict.unknown(observed.doubt().get()).withStats(stats);
     }
     if (observed.reads() == 0) {
-      return Verdict.unknown("nobody saw a read succeed, so nothing was seen of the writes")
+      return Verdict.unknown("no read succeeded, so the writes were never observed")
           .withStats(stats);
     }
     if (observed.versions() <= SHOWN_VERSIONS) {
       stats.put("version-orders", shown(observed, orders));
     }
     String reason =
-        "an order of the %d versions of %d keys was found, and replayed"
+        "a legal order of the %d versions of %d keys was found and verified"
             .formatted(observed.versions(), observed.keys());
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
   }
@@ -172,7 +186,10 @@ public final class SessionGuarantees extends RegisterChecker {
         keys.stream()
             .flatMap(key -> cycle(observed, key, conflict).stream())
             .findFirst()
-            .orElseThrow(() -> new IllegalStateException("no key breaks " + conflict));
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "no key violates the guarantees with bit mask " + conflict));
     cycle = smaller(cycle, conflict);
     var name = NAMING.stream().filter(cycle.guarantees()::contains).findFirst().orElseThrow();
     return cycle.anomaly(name.kebab());
@@ -187,7 +204,7 @@ public final class SessionGuarantees extends RegisterChecker {
         : Optional.of(VersionCycle.among(observed, key, versions, conflict));
   }
 
-  /** A shortest cycle may do the same thing twice, so reads that can be spared are left out. */
+  /** Minimises a cycle by omitting unnecessary reads, which even a shortest cycle may contain. */
   private static VersionCycle smaller(VersionCycle cycle, int conflict) {
     var smallest = cycle;
     var less = Optional.of(cycle);

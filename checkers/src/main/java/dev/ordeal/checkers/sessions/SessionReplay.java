@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Replays orders of versions against the guarantees in linear time and says what is wrong with
- * them. It knows nothing of graphs, so that a fault there cannot acquit anything.
+ * Verifies version orders against the session guarantees by replaying them in linear time. It does
+ * not use the constraint graph, so a bug there cannot produce a false valid verdict.
  */
 final class SessionReplay {
   private static final int NOTHING = -1;
@@ -14,8 +14,9 @@ final class SessionReplay {
   private SessionReplay() {}
 
   /**
-   * What is wrong with an order of the versions of a key, given by the place of each; empty if the
-   * initial version is the first, no two share a place, and each session keeps the guarantees.
+   * Returns why a key's version order, given as the position of each version, is wrong, or an empty
+   * optional if it is correct. In a correct order the initial version is first, positions are
+   * distinct, and every session satisfies the guarantees.
    */
   static Optional<String> objection(
       RegisterObservations observed, int key, int[] place, Set<Guarantee> guarantees) {
@@ -24,7 +25,8 @@ final class SessionReplay {
     Arrays.sort(sorted);
     for (int i = 0; i < sorted.length; i++) {
       if (sorted[i] != i || place[0] != 0) {
-        return Optional.of("the places of " + observed.register(key) + " are not an order");
+        return Optional.of(
+            "the version positions of " + observed.register(key) + " do not form an order");
       }
     }
     int[] written = new int[observed.sessions()];
@@ -41,7 +43,7 @@ final class SessionReplay {
           int before = (guarantee.first().equals("wrote") ? written : read)[session];
           if (isWrite ? before >= now : before > now) {
             return Optional.of(
-                guarantee.kebab() + " is broken at " + observed.ops(Set.of(operation)));
+                guarantee.kebab() + " is violated at " + observed.ops(Set.of(operation)));
           }
         }
       }

@@ -8,17 +8,21 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Leaves out what a refutation does not need: halves, quarters, single units of operations, while
- * the rest is refuted still. A unit is a write with the reads of it, then a read alone.
+ * Shrinks a witness by delta debugging: it omits halves, quarters and finally single units of
+ * operations as long as the rest is still a violation. A unit is first a write together with its
+ * reads, and then a single read.
  *
  * @see <a href="https://doi.org/10.1109/32.988498">Zeller and Hildebrandt, Simplifying and
  *     isolating failure-inducing input, 2002</a>
  */
 final class SmallerWitness {
-  /** Operations looked at in all attempts together. */
+  /** The maximum number of operations examined over all attempts. */
   private static final long WORK_MAX = 4_000_000;
 
-  /** An attempt tells each operation what is before it in every session; so many cost one more. */
+  /**
+   * An attempt computes a vector clock per operation, so each this many sessions add one unit to an
+   * operation's cost.
+   */
   private static final int SESSIONS = 64;
 
   private final Predicate<RegisterObservations> isRefuted;
@@ -30,7 +34,10 @@ final class SmallerWitness {
     this.isRefuted = isRefuted;
   }
 
-  /** The least that was found of some operations that is refuted; they must be, themselves. */
+  /**
+   * Returns the smallest subset found that still satisfies {@code isRefuted}. The given witness
+   * must satisfy it.
+   */
   static RegisterObservations of(
       RegisterObservations witness, Predicate<RegisterObservations> isRefuted) {
     var smaller = new SmallerWitness(witness, isRefuted);
@@ -46,7 +53,7 @@ final class SmallerWitness {
   private void leaveOut(boolean byVersion) {
     int chunk = Math.max(1, units(byVersion).size() / 2);
     while (work < WORK_MAX) {
-      // Numbers of operations change with each success, so units are taken from the end.
+      // Each successful removal renumbers the operations, so remove units from the end.
       for (int end = units(byVersion).size(); end > 0 && work < WORK_MAX; end -= chunk) {
         var units = units(byVersion);
         attempt(units.subList(Math.max(0, end - chunk), end));
@@ -74,7 +81,9 @@ final class SmallerWitness {
     }
   }
 
-  /** What can be left out at once, in an order that leaving out from the end does not change. */
+  /**
+   * Returns the removable units, in an order that is stable when units are removed from the end.
+   */
   private List<List<Integer>> units(boolean byVersion) {
     var units = new ArrayList<List<Integer>>();
     for (int i = 0; i < (byVersion ? witness.versions() : witness.operations()); i++) {

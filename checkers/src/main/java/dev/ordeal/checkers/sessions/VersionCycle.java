@@ -19,39 +19,39 @@ import org.jgrapht.graph.DirectedPseudograph;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shortest chain of reasons that puts a version of a key before itself, as a graph of some
- * dozens of versions, and as prose.
+ * The shortest chain of constraints that orders a version of a key before itself. It is found in a
+ * graph of a few dozen versions, and can be rendered as an anomaly.
  *
- * @param hops the reasons, each going on where the one before it ends
+ * @param hops the constraints, each starting where the previous one ends
  */
 record VersionCycle(RegisterObservations observed, List<Hop> hops) {
 
-  /** From as many versions a shortest cycle is sought as take so many steps. */
+  /** Limits how many start versions are tried in the search for a shortest cycle. */
   private static final int MOST_STEPS = 1_000_000;
 
-  /** Why a version is not newer than another one, or older than it. */
+  /** A constraint that one version is older than, or not newer than, another. */
   sealed interface Hop {
     int from();
 
     int to();
   }
 
-  /** A session did something with one version and later something with the other. */
+  /** A constraint from a session that accessed one version and later the other. */
   record Session(int from, int to, Guarantee guarantee, int first, int second) implements Hop {}
 
   /** Every version comes after the initial one. */
   record Initial(int from, int to) implements Hop {}
 
-  /** What a session did so far with the versions of interest: the first time of each. */
+  /** A session's first write and first read of each relevant version so far. */
   private static final class Firsts {
     final Map<Integer, Integer> written = new HashMap<>();
     final Map<Integer, Integer> read = new HashMap<>();
   }
 
   /**
-   * A shortest cycle among these versions of a key.
+   * Returns a shortest cycle among the given versions of a key.
    *
-   * @param guarantees a set of {@link Guarantee#bit}s that no order of these versions keeps
+   * @param guarantees a set of {@link Guarantee#bit}s that no order of these versions satisfies
    */
   static VersionCycle among(
       RegisterObservations observed, int key, int[] versions, int guarantees) {
@@ -69,7 +69,8 @@ record VersionCycle(RegisterObservations observed, List<Hop> hops) {
       }
     }
     if (best.isEmpty()) {
-      throw new IllegalStateException("versions " + Arrays.toString(versions) + " have an order");
+      throw new IllegalStateException(
+          "expected a cycle, but versions " + Arrays.toString(versions) + " can be ordered");
     }
     return new VersionCycle(observed, List.copyOf(best));
   }
@@ -97,7 +98,8 @@ record VersionCycle(RegisterObservations observed, List<Hop> hops) {
       if (graph.containsVertex(version)) {
         var firsts = sessions.computeIfAbsent(observed.session()[operation], s -> new Firsts());
         int known = firsts.written.size() + firsts.read.size();
-        // The same again, with nothing new before it, says nothing new.
+        // A repeated access adds no constraint unless the session accessed a new version in
+        // between.
         if (done.add(List.of(observed.session()[operation], version, known))) {
           addHops(graph, observed, operation, firsts, guarantees);
         }
@@ -131,7 +133,7 @@ record VersionCycle(RegisterObservations observed, List<Hop> hops) {
     }
   }
 
-  /** The guarantees that are needed for it. */
+  /** Returns the guarantees that this cycle depends on. */
   Set<Guarantee> guarantees() {
     var needed = EnumSet.noneOf(Guarantee.class);
     for (Hop hop : hops) {
@@ -142,7 +144,7 @@ record VersionCycle(RegisterObservations observed, List<Hop> hops) {
     return needed;
   }
 
-  /** The operations of it, and the writes of all versions that it passes. */
+  /** Returns the operations of this cycle and the writes of all its versions. */
   Set<Integer> operations() {
     var operations = new LinkedHashSet<Integer>();
     for (Hop hop : hops) {
@@ -157,7 +159,7 @@ record VersionCycle(RegisterObservations observed, List<Hop> hops) {
     return operations;
   }
 
-  /** It as an anomaly, under the name of a guarantee that is broken. */
+  /** Returns this cycle as an anomaly that is named after a violated guarantee. */
   Anomaly anomaly(String name) {
     String together =
         guarantees().stream().map(Guarantee::kebab).collect(Collectors.joining(" and "));
@@ -168,7 +170,7 @@ record VersionCycle(RegisterObservations observed, List<Hop> hops) {
     }
     return new Anomaly(
         name,
-        "no order of the versions of %s keeps %s:%n%s: a contradiction"
+        "no order of the versions of %s satisfies %s:%n%s: a contradiction"
             .formatted(observed.register(observed.key()[any]), together, String.join(";\n", lines))
             .replace(System.lineSeparator(), "\n"),
         observed.ops(operations()));
@@ -187,6 +189,6 @@ record VersionCycle(RegisterObservations observed, List<Hop> hops) {
               observed.value(hop.to()),
               session.guarantee().kebab());
     }
-    return order + ", because every register begins with it";
+    return order + ", because the initial value comes first";
   }
 }

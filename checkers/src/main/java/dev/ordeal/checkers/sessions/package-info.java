@@ -1,6 +1,6 @@
 /**
- * What a session may count on: the session guarantees per key, and sequential consistency, on
- * registers whose writers never write a value twice.
+ * Checkers for the per-key session guarantees and for sequential consistency, on registers to which
+ * no value is written twice.
  */
 @NullMarked
 package dev.ordeal.checkers.sessions;

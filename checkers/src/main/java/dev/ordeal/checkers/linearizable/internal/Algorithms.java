@@ -18,12 +18,12 @@ import dev.ordeal.checkers.linearizable.internal.registers.GibbonsKorach;
 import dev.ordeal.checkers.linearizable.internal.registers.ValueSources;
 import java.util.List;
 
-/** Which algorithm was made for which structure. */
+/** Maps each data structure to the linearizability algorithms that are specialised for it. */
 public final class Algorithms {
 
   private Algorithms() {}
 
-  /** The algorithms that may decide histories of a structure, the fastest first. */
+  /** Returns the algorithms that may decide histories of the given structure, fastest first. */
   public static List<Algorithm> of(Structure structure) {
     if (structure instanceof Structure.Register) {
       return List.of(new GibbonsKorach(), new ValueSources());

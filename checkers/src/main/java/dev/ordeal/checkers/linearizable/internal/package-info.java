@@ -1,16 +1,16 @@
 /**
- * How linearizability is decided; not API. {@link
- * dev.ordeal.checkers.linearizable.internal.Algorithms} says which algorithm was made for which
- * structure.
+ * The implementation of the linearizability checker; not public API. {@link
+ * dev.ordeal.checkers.linearizable.internal.Algorithms} selects the algorithms for a data
+ * structure. The subpackages are:
  *
  * <ol>
- *   <li>{@code problem}: the operations that an order is sought for;
- *   <li>{@code algorithm}: what every algorithm is asked and answers;
+ *   <li>{@code problem}: the operations to be ordered;
+ *   <li>{@code algorithm}: the interface that all algorithms implement;
  *   <li>{@code registers}, {@code collections}, {@code locks}, {@code counters}, {@code growonly}:
- *       the algorithms made for one structure, a class each;
- *   <li>{@code search}: the general search, for whatever these leave undecided;
- *   <li>{@code witness}: the few operations that show why there is no order;
- *   <li>{@code explanation}: the same in sentences.
+ *       the specialised algorithms, one class each;
+ *   <li>{@code search}: the general search, for histories that these leave undecided;
+ *   <li>{@code witness}: minimal sets of operations that are not linearizable;
+ *   <li>{@code explanation}: the text that explains a witness.
  * </ol>
  */
 @NullMarked

@@ -4,19 +4,20 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.linearizable.internal.problem.Intervals;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 
-/** A way to decide whether operations have a linearization. */
+/** An algorithm that decides whether a set of operations is linearizable. */
 public interface Algorithm {
 
-  /** Its name in kebab case, as verdicts show it. */
+  /** Returns the algorithm's name in kebab case, as shown in verdicts. */
   String name();
 
   /**
-   * Decides by the interval order alone; of a problem whose processes touch themselves ({@link
-   * Problem#isTied}) the caller asks for both orders that enclose the true one.
+   * Decides linearizability under the given interval order. If the problem has ties within a
+   * process ({@link Problem#isTied}), the caller tries both interval orders that bound the true
+   * precedence order.
    *
-   * @param problem the operations; what each did is asked by {@link Problem#call}
-   * @param order when they happened; not always {@link Problem#intervals}
-   * @param model what they promise
+   * @param problem the operations; {@link Problem#call} returns the input and result of each
+   * @param order the intervals of the operations, not necessarily {@link Problem#intervals}
+   * @param model the sequential specification
    */
   Decision decide(Problem problem, Intervals order, Model<?> model);
 }

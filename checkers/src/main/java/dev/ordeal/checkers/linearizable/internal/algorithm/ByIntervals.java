@@ -7,19 +7,23 @@ import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 
 /**
- * Lets an algorithm for interval orders decide problems whose precedence is almost one.
+ * Applies an algorithm for interval orders to a problem whose precedence is almost an interval
+ * order.
  *
- * <p>Endpoints that touch are concurrent, except within one process; where that exception matters,
- * precedence is no interval order (two processes that touch themselves at one instant form a 2+2,
- * which no interval order has; Fishburn, 1970). Two interval orders enclose it: one that forgets
- * the exception and one that takes the order of the history's lines at its word. What has no
- * linearization under the weaker one has none, and a linearization under the stronger one is one.
+ * <p>Operations whose endpoints have the same timestamp are concurrent, except within one process.
+ * Where that exception applies, precedence need not be an interval order: two processes that each
+ * complete and invoke an operation at the same instant form a 2+2, which no interval order contains
+ * (Fishburn, 1970). Two interval orders bound the true order. The weaker one ignores the exception,
+ * and the stronger one follows the line order of the history. If there is no linearization under
+ * the weaker order, there is none at all; a linearization under the stronger order is a true one.
  */
 public final class ByIntervals {
 
   private ByIntervals() {}
 
-  /** What an algorithm says, where both orders that enclose the true one lead to an answer. */
+  /**
+   * Returns the algorithm's decision, or an undecided result if the two bounding orders disagree.
+   */
   public static Decision decide(Algorithm algorithm, Problem problem, Model<?> model) {
     Decision weak = algorithm.decide(problem, problem.intervals(), model);
     if (!problem.isTied()
@@ -34,7 +38,7 @@ public final class ByIntervals {
     }
     String reason =
         strong instanceof Refuted
-            ? "the answer hangs on operations of one process that touch each other"
+            ? "the verdict depends on consecutive operations of one process that share a timestamp"
             : ((Undecided) strong).reason();
     return new Undecided(reason, steps);
   }

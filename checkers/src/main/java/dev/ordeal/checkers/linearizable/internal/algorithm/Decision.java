@@ -1,12 +1,12 @@
 package dev.ordeal.checkers.linearizable.internal.algorithm;
 
-/** What an algorithm found out about a problem. */
+/** The result of running a linearizability algorithm on a problem. */
 public sealed interface Decision {
 
-  /** The steps that were spent on it, in the algorithm's own measure. */
+  /** Returns the number of steps spent, as the algorithm counts them. */
   long steps();
 
-  /** The same, after more steps than it counts. */
+  /** Returns a copy of this decision with the given number of steps added. */
   default Decision withMoreSteps(long more) {
     if (this instanceof Ordered ordered) {
       return new Ordered(ordered.order(), steps() + more);
@@ -18,31 +18,34 @@ public sealed interface Decision {
   }
 
   /**
-   * There is a linearization.
+   * The operations are linearizable.
    *
-   * @param order the operations in its order: all that somebody saw end, and what else took effect
+   * @param order the linearization: all completed operations, and the indeterminate ones that took
+   *     effect
    */
   record Ordered(int[] order, long steps) implements Decision {}
 
   /**
-   * There is none.
+   * The operations are not linearizable.
    *
    * @param name the anomaly's name, in kebab case
    * @param because one sentence without a full stop
-   * @param operations a few that have no linearization by themselves, in ascending order
-   * @param isLaw whether that holds whatever else happened, so that nothing explains it better
+   * @param operations a small set of operations that is not linearizable on its own, in ascending
+   *     order
+   * @param isLaw whether an invariant is violated regardless of all other operations, so that no
+   *     better explanation exists
    */
   record Refuted(String name, String because, int[] operations, boolean isLaw, long steps)
       implements Decision {
 
-    /** Of operations that others may explain better. */
+    /** Creates a refutation for which other operations may give a better explanation. */
     public Refuted(String name, String because, int[] operations, long steps) {
       this(name, because, operations, false, steps);
     }
   }
 
   /**
-   * The algorithm cannot tell, or was not made for this history.
+   * The algorithm could not decide, or does not apply to this history.
    *
    * @param reason a sentence without a full stop
    */

@@ -4,20 +4,24 @@ import dev.ordeal.checkers.linearizable.internal.problem.Intervals;
 import java.util.Optional;
 
 /**
- * Tells whether a sequence of operations keeps an interval order.
+ * Checks whether a sequence of operations respects an interval order.
  *
- * <p>If each takes effect as early as it can, at its own begin or with the one before it, it does
- * so at the latest begin up to there. The sequence keeps the order if and only if no operation
- * ended before that: what began then would have to come after it, but came before.
+ * <p>Let each operation take effect as early as possible: at its own invocation or together with
+ * its predecessor, whichever is later. That point is the latest invocation so far. The sequence
+ * respects the order if and only if no operation completed before its point. Otherwise, an
+ * operation that was invoked after that completion is placed before it.
  */
 public final class EarliestPoints {
 
   private EarliestPoints() {}
 
-  /** Two operations that stand in the wrong order: the later one in the sequence ended first. */
+  /**
+   * Two operations in the wrong order: the later one in the sequence completed before the earlier
+   * one was invoked.
+   */
   public record Conflict(int earlier, int later) {}
 
-  /** The first conflict of a sequence, if there is any. */
+  /** Returns the first conflict in a sequence, if there is one. */
   public static Optional<Conflict> conflict(Intervals order, int[] sequence) {
     int latest = -1;
     int begin = -1;

@@ -4,8 +4,8 @@ import dev.ordeal.checkers.linearizable.internal.problem.Intervals;
 import java.util.Arrays;
 
 /**
- * Interchangeable operations that have begun and did not take effect yet, the one that ends first
- * in front; those that nobody saw end stand behind all others, in the order of their begin.
+ * A priority queue of interchangeable operations that have been invoked but have not yet taken
+ * effect, ordered by completion. Indeterminate operations come last, in invocation order.
  */
 public final class PendingOperations {
   /** No operation. */
@@ -24,7 +24,7 @@ public final class PendingOperations {
     this.ends = new RankSet(operationAt.length);
   }
 
-  /** Per rank the operation that begins or ends there, or {@link #NONE}. */
+  /** Returns, for each rank, the operation that begins or ends there, or {@link #NONE}. */
   public static int[] operationAt(Intervals order) {
     int[] operationAt = new int[2 * order.size()];
     Arrays.fill(operationAt, NONE);
@@ -48,18 +48,21 @@ public final class PendingOperations {
     optional[optionalTo++] = operation;
   }
 
-  /** Takes out an operation that somebody saw end. */
+  /** Removes an operation, which must not be indeterminate. */
   public void remove(int operation) {
     ends.remove(order.end()[operation]);
   }
 
-  /** The rank at which the first of them ends; {@link Intervals#NEVER} if none does. */
+  /**
+   * Returns the earliest completion rank, or {@link Intervals#NEVER} if no pending operation
+   * completes.
+   */
   public int firstEnd() {
     int first = ends.first();
     return first == RankSet.NONE ? Intervals.NEVER : first;
   }
 
-  /** Takes out the operation in front; {@link #NONE} if there is none. */
+  /** Removes and returns the first operation, or returns {@link #NONE} if there is none. */
   public int take() {
     int end = ends.first();
     if (end != RankSet.NONE) {

@@ -1,18 +1,19 @@
 package dev.ordeal.checkers.linearizable.internal.algorithm;
 
 /**
- * A set of ranks that knows its least: bits, and above each level of words the bits that say which
- * of them are not empty. Every step touches a word per level, of which a million ranks need four.
+ * A set of ranks with a fast minimum query, implemented as a hierarchical bitset. Each level has
+ * one bit per non-empty word of the level below. An operation touches one word per level, and a
+ * million ranks need four levels.
  */
 public final class RankSet {
-  /** What {@link #first} answers when there is none. */
+  /** The value that {@link #first} returns for an empty set. */
   public static final int NONE = -1;
 
   private static final int BITS = 6;
 
   private final long[][] levels;
 
-  /** An empty set of ranks below a bound. */
+  /** Creates an empty set for ranks below the given bound. */
   public RankSet(int bound) {
     int depth = 1;
     for (int words = words(bound); words > 1; words = words(words)) {

@@ -1,4 +1,7 @@
-/** What an algorithm is asked and answers, and the steps that several of them share. */
+/**
+ * The interface and result type of the linearizability algorithms, and helpers that several of them
+ * share.
+ */
 @NullMarked
 package dev.ordeal.checkers.linearizable.internal.algorithm;
 

@@ -3,8 +3,8 @@ package dev.ordeal.checkers.linearizable.internal.collections;
 import java.util.Arrays;
 
 /**
- * The items of a stack in the order of their {@code c}, as a segment tree: finds one that can lie
- * below all others of a range. Items are removed one by one.
+ * A segment tree over the items of a stack, sorted by {@code c} (see {@link Items}). It finds an
+ * item that can lie below all others in a range, and supports removing items one at a time.
  */
 final class BottomItems {
   private static final int NONE = -1;
@@ -53,7 +53,7 @@ final class BottomItems {
     }
   }
 
-  /** The least {@code b} from one place to another, both included. */
+  /** Returns the least {@code b} at the positions {@code from} to {@code to}, inclusive. */
   int leastB(int from, int to) {
     int least = Integer.MAX_VALUE;
     int low = leaves + from;
@@ -69,7 +69,10 @@ final class BottomItems {
     return least;
   }
 
-  /** Where, in a range of places, one is put before a cut and taken after another; or -1. */
+  /**
+   * Returns the position of an item in the range with {@code a < aBelow} and {@code d > dAbove}, or
+   * -1.
+   */
   int find(int from, int to, int aBelow, int dAbove) {
     return find(1, 0, leaves, new Wanted(from, to + 1, aBelow, dAbove));
   }

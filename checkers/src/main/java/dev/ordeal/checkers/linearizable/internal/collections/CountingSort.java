@@ -2,12 +2,12 @@ package dev.ordeal.checkers.linearizable.internal.collections;
 
 import java.util.Arrays;
 
-/** Sorts numbers by small keys in linear time, without changing the order among equals. */
+/** A stable counting sort of integers by small keys, in linear time. */
 final class CountingSort {
 
   private CountingSort() {}
 
-  /** The numbers from 0, by the key of each. */
+  /** Returns the indices of {@code key}, sorted by their keys. */
   static int[] by(int[] key, int keys) {
     int[] all = new int[key.length];
     Arrays.setAll(all, i -> i);
@@ -15,10 +15,10 @@ final class CountingSort {
   }
 
   /**
-   * Some numbers by the key of each.
+   * Returns the given numbers, sorted by their keys.
    *
-   * @param key the key of each number, from 0
-   * @param keys greater than every key
+   * @param key the non-negative key of each number
+   * @param keys an exclusive upper bound on the keys
    */
   static int[] by(int[] key, int keys, int[] numbers) {
     int[] place = new int[keys + 1];

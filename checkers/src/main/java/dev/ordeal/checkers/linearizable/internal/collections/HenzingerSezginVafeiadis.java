@@ -12,43 +12,45 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Decides queues of unique values in linear time, by Henzinger, Sezgin and Vafeiadis' violations
- * ("Aspect-oriented linearizability proofs", CONCUR 2013; shown to be all there are by Bouajjani,
- * Emmi, Enea and Hamza, "On reducing linearizability to state reachability", ICALP 2015).
+ * Decides linearizability of queues with unique values in linear time, by looking for the
+ * violations identified by Henzinger, Sezgin and Vafeiadis ("Aspect-oriented linearizability
+ * proofs", CONCUR 2013). Bouajjani, Emmi, Enea and Hamza showed that there are no others ("On
+ * reducing linearizability to state reachability", ICALP 2015).
  *
- * <p>In the words of {@link Items}, a history is refuted if and only if some value is taken twice
- * or before it is put, or
+ * <p>In the notation of {@link Items}, a history is not linearizable if and only if a value is
+ * taken twice or before it is put, or
  *
  * <ul>
  *   <li>some {@code x} is put before {@code y} and {@code y} is taken before {@code x}: {@code b_x
- *       <= a_y} and {@code d_y <= c_x};
- *   <li>or the zones of some items cover all cuts of a take that found nothing.
+ *       <= a_y} and {@code d_y <= c_x}; or
+ *   <li>the zones of some items cover all cuts of an empty take (one that found nothing).
  * </ul>
  *
- * <p>If none of it holds an order is built. For each take of nothing, choose the first cut in it
- * that no zone covers. An item whose {@code c} is not after a chosen cut lies before it as a whole,
- * any other as a whole after it: if {@code c > t} then {@code b > t}, for {@code t} is not in the
- * zone. The chosen cuts so part the items, and the first condition holds within a part as it did:
- * its inequalities speak of ranks on the same side.
+ * <p>Otherwise the algorithm builds an order. For each empty take, choose its first cut {@code t}
+ * that no zone covers. An item with {@code c <= t} lies entirely before that cut, and any other
+ * item entirely after it: {@code c > t} implies {@code b > t}, because {@code t} is not in the
+ * zone. The chosen cuts thus partition the items. The first condition is unchanged within a part,
+ * because its inequalities compare ranks on the same side.
  *
- * <p>Within a part let {@code u} have the least {@code b} and {@code v} the least {@code d}. If
- * {@code c_u < d_v} nobody must be put or taken before {@code u}, which becomes the next in the
- * queue. Else {@code v} must be taken before {@code u}, so by the first condition {@code a_v <
- * b_u}, and {@code v} becomes the next. What remains is such a part again. In the order so found,
- * the i-th item is put at the greatest {@code a} up to there and taken at the greatest {@code c} or
- * {@code a} up to there: no item after it has to come before it, so both are below its {@code b}
- * and {@code d}. Both grow along the order, and at one cut puts come before takes, so the queue is
+ * <p>Within a part, let {@code u} have the least {@code b} and {@code v} the least {@code d}. If
+ * {@code c_u < d_v}, no item has to be put or taken before {@code u}, so {@code u} is next in the
+ * queue. Otherwise {@code v} must be taken before {@code u}, so the first condition gives {@code
+ * a_v < b_u}, and {@code v} is next. The remaining items again form a part. In the resulting order,
+ * the i-th item is put at the greatest {@code a} so far and taken at the greatest {@code c} or
+ * {@code a} so far. No later item has to come before it, so these cuts are below its {@code b} and
+ * {@code d}. Both increase along the order, and puts precede takes within a cut, so the queue is
  * first in, first out.
  *
- * <p><b>Takes that nobody saw end.</b> Let the <i>left</i> items, those nobody is seen to take, be
- * sorted by {@code b} and the unseen takes by begin; then the i-th item may be given to the i-th
- * take, with {@code d = never}. For take any linearization. An unseen take that is not in it can be
- * added at its end. If of two left items the queue has {@code x} before {@code y} although {@code
- * b_y < b_x}, put and take of {@code x} can be moved to just behind put and take of {@code y}: the
- * put is still within its interval, for it moves to a cut below {@code b_y}; the take has no end to
- * miss; and nobody else notices. (If only {@code x} is taken, its take can take {@code y} instead,
- * at the very end.) So the left items are queued by {@code b}; they are taken in that order, a
- * first part of them, and the takes that do it may be exchanged until they stand by their begins.
+ * <p><b>Indeterminate takes.</b> Sort the <i>leftover</i> items, which no completed take returned,
+ * by {@code b}, and the indeterminate takes by invocation. The i-th item may then be assigned to
+ * the i-th take, with {@code d = never}. To see this, consider any linearization. An indeterminate
+ * take that it omits can be added at its end. Suppose that leftover {@code x} is queued before
+ * leftover {@code y} although {@code b_y < b_x}. Then the put and take of {@code x} can be moved to
+ * just after those of {@code y}: the put stays within its interval, because it moves to a cut below
+ * {@code b_y}; the take has no deadline; and no other operation is affected. (If only {@code x} is
+ * taken, its take can take {@code y} instead, at the very end.) So the leftover items are queued by
+ * {@code b}, a prefix of them is taken in that order, and the takes can be swapped until they are
+ * in invocation order.
  */
 public final class HenzingerSezginVafeiadis implements Algorithm {
 
@@ -66,7 +68,7 @@ public final class HenzingerSezginVafeiadis implements Algorithm {
   private static final class Run {
     private final Items items;
 
-    /** The items that nobody is seen to have taken, by {@code b}. */
+    /** The items that no completed take returned, sorted by {@code b}. */
     private final int[] left;
 
     /** Per empty take the cut chosen for it, and per cut whether it was chosen. */
@@ -74,12 +76,12 @@ public final class HenzingerSezginVafeiadis implements Algorithm {
 
     private final boolean[] isChosen;
 
-    /** The items in the order of the queue, as far as they are queued. */
+    /** The items queued so far, in queue order. */
     private final int[] queue;
 
     private final boolean[] isQueued;
 
-    /** The order that is built, as far as it is. */
+    /** The linearization built so far. */
     private final int[] built;
 
     private int builtSize;
@@ -102,7 +104,7 @@ public final class HenzingerSezginVafeiadis implements Algorithm {
       return covered >= 0 ? falseEmpty(items.empties[covered]) : build();
     }
 
-    /** Chooses a cut for each empty take; answers the first that has none, or -1. */
+    /** Chooses a cut for each empty take. Returns the first take that has no free cut, or -1. */
     private int chooseCuts() {
       int[] free = firstFree();
       for (int i = 0; i < cutOf.length; i++) {
@@ -115,7 +117,7 @@ public final class HenzingerSezginVafeiadis implements Algorithm {
       return -1;
     }
 
-    /** Per cut the first from there on that no zone covers. */
+    /** Returns, for each cut, the first cut at or after it that no zone covers. */
     private int[] firstFree() {
       int[] covering = new int[items.never + 1];
       for (int item = 0; item < items.size(); item++) {
@@ -163,7 +165,7 @@ public final class HenzingerSezginVafeiadis implements Algorithm {
       return new Ordered(Arrays.copyOf(built, builtSize), items.steps());
     }
 
-    /** Queues the items of a part, or says which two cannot be queued. */
+    /** Queues the items of a part, or returns a refutation that names two conflicting items. */
     private Optional<Decision> enqueue(int[] byB, int[] byD, int from, int to) {
       for (int size = from, i = from, j = from; size < to; size++) {
         while (isQueued[byB[i]]) {
@@ -209,7 +211,7 @@ public final class HenzingerSezginVafeiadis implements Algorithm {
 
     private Decision outOfOrder(int first, int second) {
       String because =
-          "%s is put before %s, but %s is taken before anybody can have taken %s"
+          ("%s is inserted before %s, but %s is removed before %s can have been removed")
               .formatted(
                   items.value(first), items.value(second), items.value(second), items.value(first));
       return new Refuted("out-of-order", because, witness(first, second), items.steps());
@@ -221,8 +223,9 @@ public final class HenzingerSezginVafeiadis implements Algorithm {
     }
 
     /**
-     * The operations of some items. For a left one, all left items and unseen takes up to it come
-     * along, so that it is given the same take, or none, when they are judged by themselves.
+     * Returns the operations of the given items. A leftover item brings along all earlier leftover
+     * items and indeterminate takes, so that it is assigned the same take, or none, when the
+     * witness is checked on its own.
      */
     private int[] witness(int... some) {
       int given = Math.min(left.length, items.unseenTakes.length);

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link Items} of a problem, and what single values already refute: a value that is
- * taken twice, or before anybody put it.
+ * Extracts the {@link Items} of a problem, and detects the violations that involve a single value:
+ * a value that is taken twice, or before it is put.
  */
 final class ItemReader {
   private final Problem problem;
@@ -23,7 +23,7 @@ final class ItemReader {
   private final Model<?> model;
   private final ValueNumbers numbers;
 
-  /** Per value who put it and who took it. */
+  /** For each value, the operations that put it and took it. */
   private final int[] put;
 
   private final int[] take;
@@ -47,7 +47,10 @@ final class ItemReader {
     objection = read();
   }
 
-  /** Why these are no items, or no history of any collection. */
+  /**
+   * Returns a decision if the history cannot be represented as items or is illegal for every
+   * collection.
+   */
   Optional<Decision> objection() {
     return Optional.ofNullable(objection);
   }
@@ -59,7 +62,7 @@ final class ItemReader {
       if (role instanceof Role.Put one) {
         int value = numbers.of(one.value());
         if (put[value] != Items.NOBODY) {
-          return new Undecided("a value is put twice", problem.size());
+          return new Undecided("a value is inserted twice", problem.size());
         }
         put[value] = i;
       } else if (role instanceof Role.Take && order.isOptional(i)) {
@@ -73,7 +76,7 @@ final class ItemReader {
       } else if (role instanceof Role.TakeNothing) {
         empties[emptiesSize++] = i;
       } else {
-        return new Undecided("a call puts nothing and takes nothing", problem.size());
+        return new Undecided("an operation neither inserts nor removes a value", problem.size());
       }
     }
     return twice != null ? twice : impossibleTake();
@@ -81,7 +84,7 @@ final class ItemReader {
 
   private Refuted takenTwice(@Nullable Object value, int first, int second) {
     String because =
-        "%s and %s both take %s, which is put once at most"
+        "%s and %s both remove %s, which is inserted at most once"
             .formatted(Items.who(problem, first), Items.who(problem, second), value);
     return new Refuted("taken-twice", because, new int[] {first, second}, problem.size());
   }
@@ -90,12 +93,12 @@ final class ItemReader {
     for (int value = 0; value < numbers.size(); value++) {
       int taken = take[value];
       if (taken != Items.NOBODY && put[value] == Items.NOBODY) {
-        String because = Items.who(problem, taken) + " takes a value that nobody put";
+        String because = Items.who(problem, taken) + " removes a value that was never inserted";
         return new Refuted("unknown-value", because, new int[] {taken}, problem.size());
       }
       if (taken != Items.NOBODY && order.precedes(taken, put[value])) {
         String because =
-            "%s takes a value before %s, which puts it, begins"
+            "%s removes a value before %s, which inserts it, begins"
                 .formatted(Items.who(problem, taken), Items.who(problem, put[value]));
         int[] both = IntStream.of(taken, put[value]).sorted().toArray();
         return new Refuted("unknown-value", because, both, problem.size());
@@ -104,7 +107,7 @@ final class ItemReader {
     return null;
   }
 
-  /** The items; to be asked for only if there is no {@link #objection}. */
+  /** Returns the items. Call this only if there is no {@link #objection}. */
   Items items() {
     int[] values =
         IntStream.range(0, numbers.size())

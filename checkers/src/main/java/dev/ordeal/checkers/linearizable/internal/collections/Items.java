@@ -12,24 +12,25 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that went through a collection, each put at most once: when each may have been put and
- * taken.
+ * The values that passed through a collection, with bounds on when each was put (inserted) and
+ * taken (removed). Each value is put at most once.
  *
- * <p>A <i>cut</i> {@code r} is the time just after rank {@code r} and before the next; an operation
- * took effect at one of the cuts from its begin until before its end. So an item was put at a cut
- * in {@code [a, b)} and taken at one in {@code [c, d)}, where {@code c} is not below {@code a} and
- * {@code b} not above {@code d}, for nothing is taken before it is put. It is certainly there
- * throughout the cuts {@code [b, c)}: its <i>zone</i>, which may be empty.
+ * <p>A <i>cut</i> {@code r} is the moment between rank {@code r} and the next rank. An operation
+ * takes effect at a cut from its begin (inclusive) to its end (exclusive). An item is thus put at a
+ * cut in {@code [a, b)} and taken at a cut in {@code [c, d)}, where {@code c >= a} and {@code b <=
+ * d} because nothing is taken before it is put. The item is certainly present throughout {@code [b,
+ * c)}. This interval, which may be empty, is its <i>zone</i>.
  *
- * <p>What nobody took is given {@code c = never} and {@code d = never + 1}, after all cuts. A put
- * that nobody saw end and whose value nobody saw is left out: such a value can be taken out of any
- * order, together with the unseen call that took it, without harm to the others in any collection.
- * If the value was seen the put did happen, before the take ended.
+ * <p>An item that was never taken has {@code c = never} and {@code d = never + 1}, which are after
+ * all cuts. An indeterminate put whose value was never observed is omitted: in any collection, such
+ * a value can be removed from a linearization, together with the indeterminate call that took it,
+ * without affecting other operations. If the value was observed, the put took effect before the
+ * take ended.
  */
 final class Items {
   static final int NOBODY = -1;
 
-  /** After all cuts; a call that nobody saw end, ends here. */
+  /** A rank after all cuts. Indeterminate calls end here. */
   final int never;
 
   /** Per item the operations that put and took it; the latter may be {@link #NOBODY}. */
@@ -37,7 +38,7 @@ final class Items {
 
   final int[] take;
 
-  /** Per item the bounds of put and take, see above. */
+  /** For each item, the bounds on its put and take; see the class comment. */
   final int[] a;
 
   final int[] b;
@@ -47,7 +48,7 @@ final class Items {
   /** The takes that found nothing. */
   final int[] empties;
 
-  /** The takes that nobody saw end, by begin. */
+  /** The indeterminate takes, in invocation order. */
   final int[] unseenTakes;
 
   private final Problem problem;
@@ -100,7 +101,7 @@ final class Items {
     return Math.min(never, order.end()[operation]);
   }
 
-  /** Whether somebody took it, or is supposed to have. */
+  /** Returns whether the item was taken, or is assumed to have been. */
   boolean isTaken(int item) {
     return take[item] != NOBODY;
   }
@@ -109,25 +110,25 @@ final class Items {
     return d[item] < never;
   }
 
-  /** The items that nobody took, the one whose put ended first, first. */
+  /** Returns the items that were not taken, sorted by the end of their puts. */
   int[] left() {
     return Arrays.stream(CountingSort.by(b, never + 1)).filter(item -> !isTaken(item)).toArray();
   }
 
-  /** Supposes that an unseen call took an item, between its begin and some cut. */
+  /** Assumes that an indeterminate call took the item between its invocation and the given cut. */
   void giveTo(int unseenTake, int item, int before) {
     take[item] = unseenTake;
     bound(item);
     d[item] = before;
   }
 
-  /** Supposes that nobody took a left item. */
+  /** Assumes that a leftover item was never taken. */
   void giveToNobody(int item) {
     take[item] = NOBODY;
     bound(item);
   }
 
-  /** Steps in the order of magnitude that a pass over all operations takes. */
+  /** Returns the approximate number of steps in one pass over all operations. */
   long steps() {
     return order.size();
   }
@@ -142,7 +143,7 @@ final class Items {
         .toArray();
   }
 
-  /** Few items whose zones together cover the cuts from one until before another. */
+  /** Returns a few of the given items whose zones together cover the cuts in {@code [from, to)}. */
   int[] cover(int[] some, int from, int to) {
     int[] key = new int[size()];
     Arrays.setAll(key, item -> b[item]);
@@ -164,15 +165,16 @@ final class Items {
     return cover.stream().mapToInt(Integer::intValue).toArray();
   }
 
-  /** Few items whose zones cover all of a take that found nothing. */
+  /** Returns a few items whose zones cover the whole interval of an empty take. */
   int[] cover(int empty) {
     return cover(IntStream.range(0, size()).toArray(), begin(empty), end(empty));
   }
 
-  /** That a take found nothing while items were there, and the operations that show it. */
+  /** Returns the refutation for a take that found nothing while items were present. */
   Refuted falseEmpty(int empty, int[] cover, int[] operations) {
     String because =
-        "%s takes nothing, but at any time in it %s is there".formatted(who(empty), anyOf(cover));
+        "%s returns nothing, but %s is present at every moment of the call"
+            .formatted(who(empty), anyOf(cover));
     int[] witness =
         operations(
             IntStream.empty(),
@@ -184,12 +186,12 @@ final class Items {
     return ((Role.Put) model.role(problem.call(put[item]))).value();
   }
 
-  /** Some values in words: {@code 1, 2 or 3}. */
+  /** Formats the items' values as {@code 1, 2 or 3}. */
   String anyOf(int[] some) {
     return listed(some, " or ");
   }
 
-  /** Some values in words: {@code 1, 2 and 3}. */
+  /** Formats the items' values as {@code 1, 2 and 3}. */
   String allOf(int[] some) {
     return listed(some, " and ");
   }
@@ -202,7 +204,7 @@ final class Items {
         : String.join(", ", values.subList(0, last)) + conjunction + values.get(last);
   }
 
-  /** An operation in words. */
+  /** Returns an operation's name for messages, such as {@code p1's pop}. */
   String who(int operation) {
     return who(problem, operation);
   }

@@ -14,25 +14,27 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides priority queues of unique values value by value, the best first, as Lee and Mathur do
- * ("Efficient decrease-and-conquer linearizability monitoring", OOPSLA 2025): a value that is the
- * worst of all disturbs none of the others, so it may be judged last and by itself.
+ * Decides linearizability of priority queues with unique values one value at a time, highest
+ * priority ("best") first, following Lee and Mathur ("Efficient decrease-and-conquer
+ * linearizability monitoring", OOPSLA 2025). The worst value affects none of the others, so it can
+ * be checked last and on its own.
  *
- * <p>In the words of {@link Items}: an item can be taken only at a cut that no zone of a strictly
- * better item covers, and nothing can be taken only at a cut that no zone covers. That is enough.
- * Let {@code u} be the first such cut in {@code [c, d)}. The item is taken there, and put at cut
- * {@code min(b - 1, u)}: as late as possible. At one cut, first items are taken, the best first,
- * each put just before if its put is at this cut; then those that find nothing; then whatever else
- * is put.
+ * <p>In the notation of {@link Items}, an item can be taken only at a cut that no zone of a
+ * strictly better item covers, and a take can find the queue empty only at a cut that no zone
+ * covers. These conditions are also sufficient. Let {@code u} be the first such cut in {@code [c,
+ * d)}. The item is taken there, and is put as late as possible, at cut {@code min(b - 1, u)}.
+ * Within one cut, takes come first, best item first, each directly preceded by its put if that is
+ * at the same cut. The empty takes follow, and then the remaining puts.
  *
- * <p>Why: an item {@code y} is so in the queue from its {@code b} on, until {@code u_y}. The cuts
- * {@code [c_y, u_y)} are covered by zones of better ones, so all that is there at a cut covers it
- * by a zone of its own or of a better one. If a cut is covered by no zone better than {@code x},
- * none better than {@code x} is there, but for those put at the end of the cut or taken within it,
- * before {@code x}.
+ * <p>Proof: an item {@code y} is then in the queue from its {@code b} until {@code u_y}. Zones of
+ * better items cover the cuts {@code [c_y, u_y)}, so every item that is present at a cut covers it
+ * with its own zone or with that of a better item. If no zone better than {@code x} covers a cut,
+ * no better item is present there, except those that are put at the end of the cut or taken within
+ * it before {@code x}.
  *
- * <p>As zones only accumulate, the first cut that is left is found by disjoint sets; all but the
- * sorting of the values is almost linear. Takes that nobody saw end: see {@link UnseenTakes}.
+ * <p>Because zones only accumulate, a union-find structure finds the first uncovered cut. Apart
+ * from sorting the values, the running time is almost linear. {@link UnseenTakes} handles
+ * indeterminate takes.
  */
 public final class LeeMathurPriorityQueue implements Algorithm {
 
@@ -139,7 +141,7 @@ public final class LeeMathurPriorityQueue implements Algorithm {
           IntStream.range(0, items.size()).filter(other -> rank[other] < rank[item]).toArray();
       int[] cover = items.cover(better, items.c[item], items.d[item]);
       String because =
-          "%s takes %s, but at any time in it %s is there, which is better"
+          ("%s returns %s, but %s has a higher priority and is present at every moment of the call")
               .formatted(items.who(items.take[item]), items.value(item), items.anyOf(cover));
       int[] witness = items.operations(IntStream.concat(IntStream.of(item), Arrays.stream(cover)));
       return new Refuted("out-of-order", because, witness, items.steps());

@@ -13,36 +13,36 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Decides stacks of unique values by taking away, again and again, a value that can lie below all
- * others, or by parting the values where the stack can be empty: Lee and Mathur, "Efficient
- * decrease-and-conquer linearizability monitoring" (OOPSLA 2025), and Abdulla, Grahn, Jonsson,
- * Krishna and Mishra, "Efficient linearizability monitoring" (2025).
+ * Decides linearizability of stacks with unique values by repeatedly removing a value that can lie
+ * below all others, or splitting the values at a point where the stack can be empty. See Lee and
+ * Mathur, "Efficient decrease-and-conquer linearizability monitoring" (OOPSLA 2025), and Abdulla,
+ * Grahn, Jonsson, Krishna and Mishra, "Efficient linearizability monitoring" (2025).
  *
- * <p>In the words of {@link Items}, let some items be left to be placed.
+ * <p>In the notation of {@link Items}, consider the items that remain to be placed.
  *
- * <p><b>Parting.</b> If no zone covers a cut {@code t}, the items with {@code c <= t} can be put
- * and taken before the others, with an empty stack in between. For take any order of the stack. An
- * item that is there at {@code t} can be taken at {@code t} instead if {@code c <= t}, the last one
- * put first; if {@code c > t} then {@code b > t}, as the zone does not cover {@code t}, and it can
- * be put at {@code t} instead, the last one taken first. An item put and taken after {@code t} can
- * be put and taken at {@code t} if {@code c <= t}. What is so cut off the times in which items are
- * there leaves them nested or apart.
+ * <p><b>Splitting.</b> If no zone covers a cut {@code t}, the items with {@code c <= t} can be put
+ * and taken before the others, with an empty stack in between. To see this, consider any
+ * linearization. An item that is present at {@code t} and has {@code c <= t} can be taken at {@code
+ * t} instead, in reverse order of the puts. If it has {@code c > t}, then {@code b > t} because its
+ * zone does not cover {@code t}, and it can be put at {@code t} instead, in reverse order of the
+ * takes. An item that is put and taken after {@code t} can be put and taken at {@code t} if {@code
+ * c <= t}. Shortening the items' lifetimes in this way keeps them nested or disjoint.
  *
  * <p><b>Bottom.</b> Let {@code C} be the greatest {@code c}. An item {@code z} with {@code a_z < b}
- * for all {@code b} and {@code d_z > C} can be put first and taken last. For whatever an order does
- * after cut {@code C} can be done at {@code C}, and whatever it does before {@code a_z} at {@code
- * a_z}: no put and no take has to end before. Then {@code z} can be put before all and taken after
- * all, and the others notice nothing.
+ * for every {@code b} and {@code d_z > C} can be put first and taken last. Any step of a
+ * linearization after cut {@code C} can be moved to {@code C}, and any step before {@code a_z} to
+ * {@code a_z}, because no put or take has to end earlier. Then {@code z} can be put before and
+ * taken after all other items without affecting them.
  *
- * <p><b>Otherwise</b> there is no order: from the least {@code c} to the greatest some zone covers
- * each cut, so the stack never is empty, and one item lies at its bottom all the time. All that is
- * put before it is still there at the least {@code c}, so it is put first; and it is taken at
- * {@code C} or later. But no item can.
+ * <p><b>Otherwise</b> there is no linearization. Every cut from the least to the greatest {@code c}
+ * is covered by a zone, so the stack is never empty and one item stays at its bottom throughout.
+ * Anything put before that item would still be present at the least {@code c}, so the item is put
+ * first, and it is taken at {@code C} or later. But no item meets both conditions.
  *
- * <p>A take that finds nothing has a cut that no zone covers; by parting, which one does not
- * matter. Only the items between the least and the greatest {@code c} have zones there, so the few
- * that cover these cuts, with one that has the least {@code b} and one that has {@code C}, are
- * impossible by themselves. Takes that nobody saw end: see {@link UnseenTakes}.
+ * <p>An empty take needs a cut that no zone covers; by the splitting argument, any such cut will
+ * do. Only the items between the least and the greatest {@code c} have zones in that range. A
+ * witness therefore consists of a few items that cover these cuts, one with the least {@code b},
+ * and one with {@code c = C}. {@link UnseenTakes} handles indeterminate takes.
  */
 public final class LeeMathurStack implements Algorithm {
 
@@ -57,7 +57,7 @@ public final class LeeMathurStack implements Algorithm {
     return reader.objection().orElseGet(() -> decide(reader.items()));
   }
 
-  /** What is put after an item's put has ended lies above it. */
+  /** An item that is put after another item's put has ended lies above that item. */
   private static Decision decide(Items items) {
     int[] place = Arrays.stream(items.b).map(b -> items.never + 1 - b).toArray();
     int[] front = Arrays.stream(items.a).map(a -> items.never - a).toArray();
@@ -74,12 +74,15 @@ public final class LeeMathurStack implements Algorithm {
     private final ZoneCoverage coverage;
     private final BottomItems bottoms;
 
-    /** The places of items that are left to be placed; and the same from the other end. */
+    /**
+     * The positions of the unplaced items, searchable forwards ({@code after}) and backwards
+     * ({@code before}).
+     */
     private final NextFree after;
 
     private final NextFree before;
 
-    /** What is left to do, the next at the end: ranges of places, and operations. */
+    /** A stack of pending tasks. A task is a range of positions or a single operation. */
     private int[] tasks = new int[64];
 
     private int tasksSize;
@@ -136,7 +139,9 @@ public final class LeeMathurStack implements Algorithm {
       tasks[tasksSize++] = operation;
     }
 
-    /** Ranges are kept as two numbers, the second of which no operation has. */
+    /**
+     * Pushes a range as two numbers. The second is negative, to distinguish it from an operation.
+     */
     private void doLater(int from, int to) {
       doLater(to);
       doLater(~from);
@@ -183,7 +188,7 @@ public final class LeeMathurStack implements Algorithm {
       }
     }
 
-    /** Puts an item and takes it later, unless something above it stays for ever. */
+    /** Places an item's put now and its take later, unless an item above it is never taken. */
     private void placeBelow(int place, int greatestC) {
       int item = byC[place];
       built[builtSize++] = items.put[item];
@@ -197,7 +202,7 @@ public final class LeeMathurStack implements Algorithm {
       before.remove(mirrored, mirrored + 1);
     }
 
-    /** The last place of an item whose {@code c} is smaller. */
+    /** Returns the last position of an item with {@code c < cut}. */
     private int lastBefore(int cut) {
       return smaller[cut] - 1;
     }
@@ -215,7 +220,8 @@ public final class LeeMathurStack implements Algorithm {
       int[] few =
           IntStream.concat(IntStream.of(first, last), Arrays.stream(cover)).distinct().toArray();
       String because =
-          "of %s, one of which is there at any time, none can have lain below all others"
+          ("at least one of %s is on the stack at every moment, but none can be below all the"
+                  + " others")
               .formatted(items.allOf(few));
       return new Refuted("out-of-order", because, items.operations(Arrays.stream(few)), steps());
     }

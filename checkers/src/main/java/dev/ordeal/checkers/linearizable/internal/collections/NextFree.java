@@ -3,21 +3,23 @@ package dev.ordeal.checkers.linearizable.internal.collections;
 import java.util.Arrays;
 
 /**
- * Numbers that are taken away range by range: which is the next that is left? Disjoint sets of
- * numbers with the same answer (Tarjan and van Leeuwen, 1984: path halving), so that all questions
- * together cost almost linear time.
+ * A set of integers that supports removing ranges and finding the next remaining number. It is a
+ * union-find structure with path halving (Tarjan and van Leeuwen, 1984), so all queries together
+ * take almost linear time.
  */
 final class NextFree {
-  /** Per number one that is not greater than the next that is left. */
+  /** For each number, a lower bound on the next remaining number. */
   private final int[] next;
 
-  /** All numbers from 0 up to, and without, a bound; the bound itself is never taken away. */
+  /** Creates the set {@code [0, bound)}. The bound is a sentinel that is never removed. */
   NextFree(int bound) {
     next = new int[bound + 1];
     Arrays.setAll(next, i -> i);
   }
 
-  /** The first number that is left, from this on; or the bound. */
+  /**
+   * Returns the first remaining number at or after the given one, or the bound if there is none.
+   */
   int from(int number) {
     int at = number;
     while (next[at] != at) {
@@ -27,7 +29,7 @@ final class NextFree {
     return at;
   }
 
-  /** Takes away the numbers from one until before another. */
+  /** Removes the numbers in {@code [from, to)}. */
   void remove(int from, int to) {
     for (int at = from(from); at < to; at = from(at + 1)) {
       next[at] = at + 1;

@@ -8,17 +8,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders values as a comparator does.
+ * Ranks values according to a comparator.
  *
- * <p>Most comparators have longs in their natural order, or in the reverse one. So longs are sorted
- * by that first, as numbers in one array, and the comparator is asked of neighbours only: if it
- * agrees with all of these, it agrees with the whole, for it is transitive.
+ * <p>Most comparators order longs naturally or in reverse. Longs are therefore first sorted as
+ * primitives, and the comparator is applied only to adjacent pairs. If it agrees with every pair,
+ * then by transitivity it agrees with the whole order.
  */
 record Ranking(@Nullable Object[] values, Comparator<Object> comparator) {
 
   /**
-   * An order of the values: their numbers, and the values themselves. Those of longs are made anew
-   * from the keys that were sorted: the values lie all over the memory.
+   * A sorted order, as the indices of the values and the values themselves. Longs are rebuilt from
+   * the sort keys, because the boxed originals are scattered in memory.
    */
   private record Sorted(int[] numbers, IntFunction<@Nullable Object> values) {
     Sorted reversed() {
@@ -28,7 +28,7 @@ record Ranking(@Nullable Object[] values, Comparator<Object> comparator) {
     }
   }
 
-  /** Per value how many are strictly before it. */
+  /** Returns, for each value, the number of strictly smaller values. */
   int[] ranks() {
     Optional<Sorted> natural = asLongs();
     Sorted sorted =
@@ -45,7 +45,7 @@ record Ranking(@Nullable Object[] values, Comparator<Object> comparator) {
     return rank;
   }
 
-  /** Compares the value at a place of an order with the next one. */
+  /** Compares the values at {@code place - 1} and {@code place}. */
   private int compare(Sorted sorted, int place) {
     return comparator.compare(sorted.values().apply(place - 1), sorted.values().apply(place));
   }
@@ -54,7 +54,10 @@ record Ranking(@Nullable Object[] values, Comparator<Object> comparator) {
     return IntStream.range(1, values.length).allMatch(i -> compare(sorted, i) <= 0);
   }
 
-  /** By the natural order of longs that are not too far apart; empty if they are, or others. */
+  /**
+   * Sorts the values as longs. The result is empty if they are not all longs or their range is too
+   * wide.
+   */
   private Optional<Sorted> asLongs() {
     if (values.length == 0 || !Arrays.stream(values).allMatch(Long.class::isInstance)) {
       return Optional.empty();

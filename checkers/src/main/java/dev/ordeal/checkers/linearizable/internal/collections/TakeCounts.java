@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refutes histories of collections, of whatever order, in which a value is taken more often than it
- * was put in by then. Counting needs no search, also where values are put in several times.
+ * Detects, for a collection with any ordering, that a value has been removed more often than it has
+ * been inserted so far. Counting needs no search, even if values are inserted more than once.
  */
 public final class TakeCounts implements Algorithm {
 
@@ -39,7 +39,7 @@ public final class TakeCounts implements Algorithm {
       } else if (role instanceof Role.Take take && !order.isOptional(i)) {
         uses(values, take.value()).takes.add(i);
       } else if (role == Role.OTHER) {
-        return new Undecided("some operation neither puts nor takes", i);
+        return new Undecided("an operation neither inserts nor removes a value", i);
       }
     }
     return values.entrySet().stream()
@@ -47,7 +47,7 @@ public final class TakeCounts implements Algorithm {
             value -> excess(problem, order, value.getKey().orElse(null), value.getValue()).stream())
         .min(Comparator.comparingInt(found -> found.operations().length))
         .<Decision>map(found -> found)
-        .orElse(new Undecided("all that was taken had been put in", problem.size()));
+        .orElse(new Undecided("every removed value had been inserted", problem.size()));
   }
 
   /** The operations on one value, in the order of their invocations. */
@@ -76,9 +76,12 @@ public final class TakeCounts implements Algorithm {
                 .toArray();
         var phrases = new Phrases(problem);
         String took =
-            "%s took %s at %s, which ".formatted(phrases.process(take), value, phrases.end(take));
+            "%s removed %s at %s, which "
+                .formatted(phrases.process(take), value, phrases.end(take));
         String why =
-            uses.puts.isEmpty() ? "nobody ever put in" : "was taken more often than put in by then";
+            uses.puts.isEmpty()
+                ? "was never inserted"
+                : "by then was removed more often than it was inserted";
         return Optional.of(
             new Refuted(
                 begun == 0 ? "unknown-value" : "taken-twice", took + why, witness, problem.size()));

@@ -8,35 +8,38 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Supposes which items were taken by calls that nobody saw end.
+ * Guesses which items were removed by indeterminate takes.
  *
- * <p>Such a call took one of the <i>left</i> items, those that nobody is seen to have taken, at any
- * time after its begin, or it did nothing. Three questions enclose the answer:
+ * <p>Such a take either did nothing or, at any time after its invocation, removed a <i>leftover</i>
+ * item: one that no completed take returned. Three tests bound the result:
  *
  * <ul>
- *   <li>Some left items must be gone before a certain cut, or else a call that is seen to take what
- *       lies behind it has no place. If up to some cut there are more of those than unseen calls
- *       have begun, there is no order (Hall, 1935).
- *   <li>If a history has no order although every left item may be taken from the first unseen call
- *       on, however few there are, it has none.
- *   <li>If it has an order although each unseen call may take only one certain item, it has one.
- *       The first guess gives the calls, by their begins, to the items, by the cuts before which
- *       they must be gone. A guess that is refuted names few items that are in each other's way;
- *       the left ones among these are given to earlier calls in the next guess.
+ *   <li>Some leftover items must be gone before a certain cut, because a completed take returns an
+ *       item behind them. If, up to some cut, there are more such items than indeterminate takes
+ *       have been invoked, there is no linearization (Hall, 1935).
+ *   <li>If there is no linearization even when every leftover item may be taken at any time after
+ *       the first indeterminate take begins, however few such takes there are, then there is none
+ *       at all.
+ *   <li>If there is a linearization even when each indeterminate take is restricted to one
+ *       particular item, then it is a true one. The first guess assigns the takes, in invocation
+ *       order, to the items, in order of the cut by which they must be gone. A refuted guess names
+ *       a few conflicting items, and the next guess assigns the leftover ones among them to earlier
+ *       takes.
  * </ul>
  *
- * <p>To suppose that an item may be taken from some time on is never worse than that nobody takes
- * it, for it may stay to the end. If no guess works out, nothing is decided here.
+ * <p>Allowing an item to be taken from some time on is never more restrictive than assuming that it
+ * is not taken, because it may still stay until the end. If no guess succeeds, the result is
+ * undecided.
  */
 final class UnseenTakes {
   private static final int NOTHING = -1;
 
-  /** How often the items are given to other calls. */
+  /** The maximum number of guesses. */
   private static final int ROUNDS = 32;
 
   private final Items items;
 
-  /** Per item a place among all, and one such that the items of greater places lie behind it. */
+  /** For each item, its position and the position beyond which other items lie behind it. */
   private final int[] place;
 
   private final int[] front;
@@ -44,15 +47,19 @@ final class UnseenTakes {
   /** Per item the cut before which it must be gone, or {@code never}. */
   private final int[] deadline;
 
-  /** The item that is taken then, or the number of items plus that of the take of nothing. */
+  /**
+   * For each item, the cause of its deadline: the item taken then, or the number of items plus the
+   * index of an empty take.
+   */
   private final int[] forcedBy;
 
   /**
-   * The unseen takes of a collection where an item cannot be taken before what it lies behind.
+   * Creates the analysis for a collection in which an item cannot be taken before the items in
+   * front of it.
    *
-   * @param place per item where it lies, from 0
-   * @param front per item the last place, from -1, of which nothing lies behind it; {@code y} lies
-   *     behind {@code x}, given that both are there, if {@code place[y] > front[x]}
+   * @param place the position of each item, from 0
+   * @param front for each item, the last position (from -1) that does not lie behind it; if both
+   *     are present, {@code y} lies behind {@code x} when {@code place[y] > front[x]}
    */
   UnseenTakes(Items items, int[] place, int[] front) {
     this.items = items;
@@ -64,7 +71,10 @@ final class UnseenTakes {
     Arrays.fill(forcedBy, NOTHING);
   }
 
-  /** What an algorithm that knows nothing of unseen takes decides, if they do what they can. */
+  /**
+   * Runs an algorithm that does not support indeterminate takes, under the most favourable
+   * assumptions about them.
+   */
   Decision decide(Supplier<Decision> algorithm) {
     int[] unseen = items.unseenTakes;
     int[] left = items.left();
@@ -85,7 +95,10 @@ final class UnseenTakes {
     return hopeful instanceof Refuted ? hopeful : suppose(algorithm, left);
   }
 
-  /** Gives the earlier calls to the items that are in the way, until it works out. */
+  /**
+   * Repeatedly assigns earlier takes to the conflicting items, until a guess succeeds or the rounds
+   * run out.
+   */
   private Decision suppose(Supplier<Decision> algorithm, int[] left) {
     int[] wish = deadline.clone();
     long steps = items.steps();
@@ -107,10 +120,11 @@ final class UnseenTakes {
         break;
       }
     }
-    return new Undecided("it hangs on what calls took that nobody saw end", steps);
+    return new Undecided(
+        "the verdict depends on which values the indeterminate operations removed", steps);
   }
 
-  /** Wishes left items to be taken before they get in the way; whether any can be. */
+  /** Moves the target cuts of conflicting leftover items earlier. Returns whether any changed. */
   private boolean hasten(int[] wish, int[] left, int[] operations) {
     boolean hastened = false;
     for (int item : left) {
@@ -125,7 +139,9 @@ final class UnseenTakes {
     return hastened;
   }
 
-  /** Finds for each left item the first seen take of what lies behind it all along. */
+  /**
+   * Finds, for each leftover item, the first completed take of an item that is always behind it.
+   */
   private void findDeadlines(int[] left) {
     int[] seen = IntStream.range(0, items.size()).filter(items::isSeenTaken).toArray();
     int places =
@@ -168,17 +184,20 @@ final class UnseenTakes {
                 Arrays.stream(items.unseenTakes, 0, last))
             .toArray();
     String because =
-        "%s must have been taken before others could be as they were, and %s"
+        "%s must have been removed to explain the other results, but %s"
             .formatted(
                 items.allOf(lost),
                 last == 0
-                    ? "nobody can have done it"
-                    : "only %d calls that nobody saw end can have done it".formatted(last));
+                    ? "no operation can have done so"
+                    : "only %d indeterminate operations can have done so".formatted(last));
     int[] witness = items.operations(IntStream.concat(Arrays.stream(lost), taken), others);
     return new Refuted("lost-value", because, witness, items.steps());
   }
 
-  /** Of intervals that begin at a cut or later, the one that ends first (Fenwick's tree, 1994). */
+  /**
+   * A Fenwick tree (1994) that finds, among the intervals that begin at or after a cut, the one
+   * that ends first.
+   */
   private static final class FirstEnd {
     private final int[] end;
     private final int[] whose;

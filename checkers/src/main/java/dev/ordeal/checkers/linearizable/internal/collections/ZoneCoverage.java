@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.linearizable.internal.collections;
 
 /**
- * How many zones cover each cut, as a segment tree: zones come and go, and the first cut of a range
- * that none covers is found, each in logarithmic time.
+ * A segment tree that counts how many zones (see {@link Items}) cover each cut. Adding a zone,
+ * removing a zone and finding the first uncovered cut in a range each take logarithmic time.
  */
 final class ZoneCoverage {
   private final int leaves;
@@ -10,7 +10,10 @@ final class ZoneCoverage {
   /** Per node how many zones cover all of it, but not all of its parent. */
   private final int[] all;
 
-  /** Per node how many of the zones that do not reach beyond it cover its least covered cut. */
+  /**
+   * For each node, the minimum coverage of its cuts, ignoring zones that are counted at its
+   * ancestors.
+   */
   private final int[] least;
 
   private long steps;
@@ -21,7 +24,9 @@ final class ZoneCoverage {
     least = new int[2 * leaves];
   }
 
-  /** Lets a zone cover the cuts from one until before another; or, by -1, no longer. */
+  /**
+   * Adds ({@code zones = 1}) or removes ({@code zones = -1}) a zone that covers {@code [from, to)}.
+   */
   void add(int from, int to, int zones) {
     if (from < to) {
       add(1, 0, leaves, from, to, zones);
@@ -45,12 +50,12 @@ final class ZoneCoverage {
     least[node] = all[node] + Math.min(least[2 * node], least[2 * node + 1]);
   }
 
-  /** The first cut that no zone covers, from one until before another; or -1. */
+  /** Returns the first cut in {@code [from, to)} that no zone covers, or -1. */
   int firstFree(int from, int to) {
     return from < to ? firstFree(1, 0, leaves, from, to) : -1;
   }
 
-  /** A node is asked only if no zone covers all of any node above it. */
+  /** A node is visited only if no zone fully covers any of its ancestors. */
   private int firstFree(int node, int low, int high, int from, int to) {
     steps++;
     if (least[node] > 0 || to <= low || high <= from) {

@@ -1,4 +1,4 @@
-/** The algorithms for queues, stacks and priority queues, and the items that went through them. */
+/** Linearizability algorithms for queues, stacks and priority queues. */
 @NullMarked
 package dev.ordeal.checkers.linearizable.internal.collections;
 

@@ -15,10 +15,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operations add to named sums, and what they read of them.
+ * The amounts that operations add to named sums, and the sums that they read.
  *
- * <p>Several sums are a vector, and so is what is added to them; both are told as one number: see
- * {@link Weights}.
+ * <p>Several sums form a vector, as do the amounts added to them. {@link Weights} encodes each
+ * vector as a single number.
  */
 final class Amounts {
   /** The name of the only sum of a counter. */
@@ -30,7 +30,7 @@ final class Amounts {
     READS
   }
 
-  /** What one operation does. */
+  /** The effect of one operation. */
   private record Entry(Kind kind, Map<String, Long> amounts) {}
 
   private final List<@Nullable Entry> entries = new ArrayList<>();
@@ -40,7 +40,7 @@ final class Amounts {
     this.initial = initial;
   }
 
-  /** What the operations of a problem do; look at {@link #isForeign} first. */
+  /** Returns the amounts of a problem's operations. Check {@link #isForeign} before using them. */
   static Amounts of(Problem problem, Model<?> model) {
     boolean isCounter = model.structure() instanceof Structure.Counter;
     var amounts =
@@ -76,7 +76,7 @@ final class Amounts {
         : null;
   }
 
-  /** Whether some operation does anything else. */
+  /** Returns whether any operation neither adds to, sets nor reads the sums. */
   boolean isForeign() {
     return entries.contains(null);
   }
@@ -93,7 +93,7 @@ final class Amounts {
     return entry(operation).kind == Kind.READS;
   }
 
-  /** Adds to the sums what an operation adds, or sets them. */
+  /** Applies an operation's additions or assignments to the sums. */
   void addTo(Map<String, Long> sums, int operation) {
     var entry = entry(operation);
     if (entry.kind == Kind.SETS) {
@@ -104,8 +104,9 @@ final class Amounts {
   }
 
   /**
-   * The operation that sets the sums, if it is the only one, ended before a read began, and all
-   * else moves amounts between sums that are read: then the read tells the same total.
+   * Returns the operation that fixes the total that a read must see. It must be the only one that
+   * sets the sums and must precede the read, and all other updates must only move amounts between
+   * sums that the read covers.
    */
   OptionalInt opening(int read, Intervals order) {
     int[] sets =
@@ -132,7 +133,7 @@ final class Amounts {
     return entry.amounts.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** What has to be added to the sums that a read tells of until they are what it tells. */
+  /** Returns the encoded difference between the result of a read and the given sums. */
   long missing(int read, Map<String, Long> sums) {
     long missing = 0;
     for (var told : entry(read).amounts.entrySet()) {
@@ -142,7 +143,7 @@ final class Amounts {
     return missing;
   }
 
-  /** What an operation adds to those sums. */
+  /** Returns the encoded amount that an operation adds to the sums that a read covers. */
   long sum(int operation, int read) {
     var entry = entry(operation);
     var told = entry(read).amounts;

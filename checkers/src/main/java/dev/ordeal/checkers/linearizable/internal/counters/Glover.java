@@ -16,27 +16,28 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Decides counters whose increments all add the same amount, by a matching of increments to the
- * gaps between reads (Glover, "Maximum matching in a convex bipartite graph", 1967).
+ * Decides linearizability of counters whose increments all add the same amount, by matching
+ * increments to the gaps between reads (Glover, "Maximum matching in a convex bipartite graph",
+ * 1967).
  *
- * <p>A read answers how many increments came before it, so reads stand in the order of their
- * answers; those that answer the same stand together, in the order of their begins. The gap before
- * reads that answer {@code k} takes exactly {@code k - j} increments if the reads before answer
- * {@code j}; the gap after all reads takes any number. An increment fits into a gap if it began
- * before any read behind the gap ended, and did not end before some read in front of it began. Both
- * bounds only grow from gap to gap, so the gaps that fit are neighbours: the graph is convex, and
- * to fill each gap in turn with those that fit, first what ends first, finds a matching if there is
- * one.
+ * <p>A read returns the number of increments before it, so reads are ordered by their results, and
+ * reads with equal results by invocation. The gap before the reads that return {@code k} takes
+ * exactly {@code k - j} increments if the preceding reads return {@code j}. The gap after all reads
+ * takes any number. An increment fits a gap if it began before every read after the gap ended, and
+ * did not end before any read before the gap began. Both bounds increase from gap to gap, so the
+ * gaps that an increment fits are adjacent and the graph is convex. Filling each gap in turn with
+ * the fitting increments that end first therefore finds a matching if one exists.
  *
- * <p>Increments keep their own order, too: one that ended before another began fits wherever the
- * other stands earlier, ends first, and so is taken first. Those that nobody saw end are taken
- * last, and never must be.
+ * <p>This also preserves the order among increments. If one ended before another began, it fits any
+ * earlier gap that the other fits, and is chosen first because it ends first. Indeterminate
+ * increments are chosen last and may be left out.
  *
- * <p><em>What refutes.</em> If a gap cannot be filled, all that fit in a gap up to there are used
- * up: fewer increments than the read's answer began before it ended. If an increment is left over
- * that fits into no later gap, go back to the last one taken that would have fit into one. It was
- * not kept back, so what came after it began only after a read ended; what that read had counted
- * and what lies between the two is more than the later read counted.
+ * <p><em>Violations.</em> If a gap cannot be filled, all increments that fit a gap up to it are
+ * used up, so fewer increments began before the read ended than the read counted. If an increment
+ * is left over and fits no later gap, go back to the last chosen increment that would have fitted a
+ * later gap. That one was not held back, so the increments after it began only after some read
+ * ended. That read's count plus the increments between the two reads exceeds the later read's
+ * count.
  */
 public final class Glover implements Algorithm {
   /** Sums stay far below the range of a long. */
@@ -44,12 +45,12 @@ public final class Glover implements Algorithm {
 
   private static final long LARGEST_SUM = 1L << 62;
 
-  /** More operations are counted, not shown. */
+  /** With more increments than this, a witness gives only their number. */
   private static final int FEW = 16;
 
   private static final int NONE = -1;
 
-  /** Instead of what a read counts: an increment, or a read that nobody saw end. */
+  /** Markers stored in place of a read's count: an increment, or an indeterminate read. */
   private static final int INCREMENT = -2;
 
   private static final int UNSEEN = -3;
@@ -78,12 +79,12 @@ public final class Glover implements Algorithm {
         counts[i] = order.isOptional(i) ? UNSEEN : 0;
         answers[i] = read.value() instanceof Long answer ? answer : Long.MAX_VALUE;
       } else {
-        return new Undecided("increments by different amounts", i);
+        return new Undecided("the increments have different amounts", i);
       }
     }
     long unit = increments == 0 ? 1 : amount;
     if (!isFit(unit, LARGEST_AMOUNT) || !isFit(counter.initial() | 1, LARGEST_SUM >> 8)) {
-      return new Undecided("increments by nothing, or by too much", order.size());
+      return new Undecided("the increment is zero, or the numbers are too large", order.size());
     }
     for (int i = 0; i < counts.length; i++) {
       if (counts[i] == 0) {
@@ -110,12 +111,12 @@ public final class Glover implements Algorithm {
 
   private static Refuted uncountable(Problem problem, int read, int increments) {
     String because =
-        "%s answers what none of the %d increments add up to"
+        "%s returns a value that no subset of the %d increments adds up to"
             .formatted(new Phrases(problem).operation(read), increments);
     return new Refuted("unexpected-read", because, new int[] {read}, problem.size());
   }
 
-  /** One decision. */
+  /** The state of one run of the algorithm. */
   private static final class Run {
     private final Problem problem;
     private final Intervals order;
@@ -125,12 +126,12 @@ public final class Glover implements Algorithm {
     private final int[] found;
     private int size;
 
-    /** The reads in the order of what they count, and where those of each count begin. */
+    /** The reads sorted by count, and the index at which each count starts. */
     private final int[] reads;
 
     private final int[] readsFrom;
 
-    /** Per count the read that ends first of those that count as much or more. */
+    /** For each count, the first read to end among those with at least that count. */
     private final int[] firstToEnd;
 
     Run(Problem problem, Intervals order, int[] counts, int increments) {
@@ -199,7 +200,7 @@ public final class Glover implements Algorithm {
         for (int i = from; i < to; i++) {
           found[size++] = reads[i];
         }
-        // Operations are numbered in the order of their begins.
+        // Operations are numbered in invocation order.
         latest = Math.max(latest, reads[to - 1]);
       }
       beginBefore(begun, Intervals.NEVER);
@@ -212,7 +213,7 @@ public final class Glover implements Algorithm {
       return new Ordered(Arrays.copyOf(found, size), operationAt.length);
     }
 
-    /** Makes the increments pending that began before a rank, and tells which operation is next. */
+    /** Marks the increments that began before a rank as pending, and returns the next operation. */
     private int beginBefore(int from, int rank) {
       int next = from;
       for (; next < counts.length && order.begin()[next] < rank; next++) {
@@ -267,7 +268,7 @@ public final class Glover implements Algorithm {
       int needed = Math.max(0, counts[read] - counts[before] + 1);
       String more = needed == 0 ? "" : ", and " + needed + " more ran between the two";
       String because =
-          "%s counts %d increments, but %s before it counted %d%s"
+          "%s counts %d increments, but the earlier %s counted %d%s"
               .formatted(
                   phrases.operation(read),
                   counts[read],

@@ -23,13 +23,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds an order of what adds amounts to sums that are read, however much of it nobody saw end.
+ * Finds a linearization for operations that add amounts to sums and read them, even if many are
+ * indeterminate.
  *
- * <p>A search would have to try each set of what may have happened before a read. But the read
- * tells the sum of that set, and a sum has few addends: {@link Subsets} finds them. An operation is
- * placed when it ends, and before that only if a read needs it, so the order keeps precedence, and
- * each step of it is one of the model. That is a guess: one set is taken where several fit. If it
- * does not work out, nothing is decided, except that money that only moves keeps its total.
+ * <p>A search would have to try every set of operations that may have taken effect before a read.
+ * But the read reveals the sum of that set, and {@link Subsets} finds the few addends that produce
+ * it. An operation is placed when it completes, or earlier if a read needs it. The order therefore
+ * respects precedence, and each step is validated by the model.
+ *
+ * <p>This is a heuristic, because it picks one set where several may fit. If it fails, the result
+ * is undecided, unless a read shows that transfers changed the total balance.
  */
 public final class SubsetSums implements Algorithm {
 
@@ -46,7 +49,7 @@ public final class SubsetSums implements Algorithm {
     }
     var amounts = Amounts.of(problem, model);
     return amounts.isForeign()
-        ? new Undecided("some operation neither adds to the sums nor reads them", 0)
+        ? new Undecided("an operation neither adds to the sums nor reads them", 0)
         : new Books<>(problem, order, model, amounts).decide();
   }
 
@@ -56,7 +59,7 @@ public final class SubsetSums implements Algorithm {
     private final Model<S> model;
     private final Amounts amounts;
 
-    /** What has begun and is not placed: reads, and all else. */
+    /** The invoked operations that are not yet placed: reads, and all others. */
     private final Set<Integer> reads = new LinkedHashSet<>();
 
     private final Set<Integer> open = new LinkedHashSet<>();
@@ -83,13 +86,14 @@ public final class SubsetSums implements Algorithm {
         } else if (reads.contains(operation) && !explain(operation)) {
           return refuted(operation);
         } else if (open.contains(operation) && !end(operation)) {
-          return new Undecided("no choice of what was open explains what ended", placed.size());
+          return new Undecided(
+              "no subset of the pending operations explains a completed one", placed.size());
         }
       }
       return new Ordered(placed.stream().mapToInt(i -> i).toArray(), problem.size());
     }
 
-    /** Places an operation that ends, after the reads that did not see it yet. */
+    /** Places a completing operation, after the pending reads that do not reflect it. */
     private boolean end(int operation) {
       for (int read : List.copyOf(reads)) {
         List<Integer> needed = needed(read);
@@ -104,7 +108,10 @@ public final class SubsetSums implements Algorithm {
       return place(needed(read)) && !reads.contains(read);
     }
 
-    /** Few of the open operations that lead to what was read; empty if there are none. */
+    /**
+     * Returns a few pending operations that produce the read's result, or an empty list if there
+     * are none.
+     */
     private List<Integer> needed(int read) {
       long missing = amounts.missing(read, held);
       var latest = new ArrayList<>(open);
@@ -119,7 +126,7 @@ public final class SubsetSums implements Algorithm {
               .toList();
     }
 
-    /** Places some open operations, in whatever order is legal; all or none. */
+    /** Places the given pending operations in a legal order: either all of them or none. */
     private boolean place(List<Integer> some) {
       S reached = state;
       var left = new ArrayList<>(some);
@@ -146,7 +153,7 @@ public final class SubsetSums implements Algorithm {
       return true;
     }
 
-    /** Places the reads that are legal now, for they change nothing. */
+    /** Places all reads that are legal now, which is safe because they do not change the state. */
     private void placeReads() {
       for (int read : List.copyOf(reads)) {
         if (model.step(state, problem.call(read)) instanceof To<S>) {
@@ -156,19 +163,22 @@ public final class SubsetSums implements Algorithm {
       }
     }
 
-    /** Where money only moves, a wrong total needs no search. */
+    /**
+     * Refutes a read with a wrong total if all updates are transfers; otherwise the result is
+     * undecided.
+     */
     private Decision refuted(int read) {
       OptionalInt opening = amounts.opening(read, order);
       if (opening.isPresent() && amounts.total(opening.getAsInt()) != amounts.total(read)) {
         var phrases = new Phrases(problem);
         String because =
-            "%s reads %d in all, where %d were deposited and money only moves"
+            ("%s reads a total of %d, but %d was deposited and transfers cannot change the total")
                 .formatted(
                     phrases.process(read), amounts.total(read), amounts.total(opening.getAsInt()));
         int[] both = {opening.getAsInt(), read};
         return new Refuted("wrong-total", because, both, true, placed.size());
       }
-      return new Undecided("no choice of what was open explains a read", placed.size());
+      return new Undecided("no subset of the pending operations explains a read", placed.size());
     }
   }
 }

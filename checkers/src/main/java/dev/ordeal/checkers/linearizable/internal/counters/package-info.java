@@ -1,4 +1,4 @@
-/** The algorithms for counters, and for accounts whose sums are read. */
+/** Linearizability algorithms for counters and bank accounts. */
 @NullMarked
 package dev.ordeal.checkers.linearizable.internal.counters;
 

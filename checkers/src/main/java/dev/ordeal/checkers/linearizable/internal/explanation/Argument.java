@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says in sentences why a witness has no order: as a cycle where its model is a register and all
- * writes differ ({@link RegisterCycle}), else case by case ({@link CaseByCase}).
+ * Explains in sentences why a witness is not linearizable. The explanation is a cycle ({@link
+ * RegisterCycle}) if the model is a register and all written values are distinct, and a case
+ * analysis ({@link CaseByCase}) otherwise.
  */
 public final class Argument {
 
   private Argument() {}
 
-  /** A sentence per step, indented where it stands under a case. */
+  /** Returns one sentence per step of the argument. Steps that belong to a case are indented. */
   public static <S> List<String> of(Problem problem, Model<S> model, int[] witness) {
     if (witness.length > SmallProblem.MOST) {
       return List.of();
@@ -27,7 +28,7 @@ public final class Argument {
     var argument = new ArrayList<>(cycle.orElseGet(() -> CaseByCase.of(few, names)));
     if (few.size() <= CaseByCase.MOST_NAMED) {
       for (int one : names.unmentioned()) {
-        argument.add(names.name(one) + " changes nothing of that, whenever it happened.");
+        argument.add(names.name(one) + " does not affect this, whenever it took effect.");
       }
     }
     return argument;

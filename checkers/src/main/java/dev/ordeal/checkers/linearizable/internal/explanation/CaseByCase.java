@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The proof that a few operations have no order, case by case: what must come first, what can come
- * next then, and where it ends. A proof of many lines is counted instead of shown.
+ * A proof by case analysis that a few operations are not linearizable. It states which operation
+ * must come first, which can follow, and where each case reaches a contradiction. A long proof is
+ * replaced by a summary.
  */
 final class CaseByCase<S> {
   private static final int MOST_LINES = 10;
@@ -26,7 +27,10 @@ final class CaseByCase<S> {
 
   private record Configuration<S>(long placed, S state) {}
 
-  /** What can come next somewhere: what is legal, and of what must be placed what is not. */
+  /**
+   * The candidates for the next position: the legal operations, and the required ones that are
+   * illegal there.
+   */
   private record Next<S>(Map<Integer, S> legal, Map<Integer, Illegal<S>> illegal, boolean isFree) {}
 
   private final SmallProblem<S> few;
@@ -41,7 +45,7 @@ final class CaseByCase<S> {
     this.names = names;
   }
 
-  /** Some lines, indented where they stand under a case. */
+  /** Returns the lines of the proof. Steps that belong to a case are indented. */
   static <S> List<String> of(SmallProblem<S> few, OperationNames names) {
     var proof = new CaseByCase<>(few, names);
     proof.refute(0, few.initial(), "");
@@ -77,7 +81,7 @@ final class CaseByCase<S> {
       return;
     }
     if (!seen.add(new Configuration<>(placed, state))) {
-      lines.add(indent + "The same operations are left as in a case before: a contradiction.");
+      lines.add(indent + "The same operations remain as in an earlier case: a contradiction.");
       return;
     }
     Next<S> next = next(placed, state);
@@ -109,19 +113,22 @@ final class CaseByCase<S> {
   }
 
   private String named(int number) {
-    return names.name(number) + (few.isRequired(number) ? "" : ", which nobody saw end,");
+    return names.name(number) + (few.isRequired(number) ? "" : ", which is indeterminate,");
   }
 
   private String only(int one, Next<S> next, long placed, String place) {
     if (next.isFree()) {
-      return named(one) + " fits here and changes nothing, so it may as well come " + place + ".";
+      return named(one)
+          + " is legal here and changes nothing, so assume that it comes "
+          + place
+          + ".";
     }
     if (!next.illegal().isEmpty()) {
       return "Only " + named(one) + " can come " + place + ": " + cannot(next, place) + ".";
     }
     boolean isAlone = (few.required() & ~placed & ~(1L << one)) == 0;
     return isAlone || !few.isRequired(one)
-        ? "Only " + named(one) + " is left to come " + place + "."
+        ? "Only " + named(one) + " remains to come " + place + "."
         : "%s comes %s: it ended (%s) before the others began."
             .formatted(names.name(one), place, names.ended(one));
   }
@@ -130,7 +137,7 @@ final class CaseByCase<S> {
     return next.illegal().entrySet().stream()
         .map(
             one ->
-                "%s cannot come %s, for %s"
+                "%s cannot come %s, because %s"
                     .formatted(names.name(one.getKey()), place, one.getValue().because()))
         .collect(Collectors.joining("; "));
   }
@@ -171,10 +178,10 @@ final class CaseByCase<S> {
       for (int i = 0; i < few.size(); i++) {
         unordered.add(named(i).replaceAll(",$", ""));
       }
-      summary.add("These cannot be ordered: " + String.join("; ", unordered) + ".");
+      summary.add("These operations cannot be ordered: " + String.join("; ", unordered) + ".");
     }
     summary.add(
-        "All %s ways to order them were tried as far as they go; what ends them, most often: %s%s."
+        ("All %s candidate orders reach an illegal step; the most common reasons: %s%s.")
             .formatted(
                 counted > MOST_COUNTED ? "(more than " + MOST_COUNTED + ")" : counted,
                 most,
@@ -182,7 +189,9 @@ final class CaseByCase<S> {
     return summary;
   }
 
-  /** Counts the orders that are tried, by the rule that the most urgent operation breaks. */
+  /**
+   * Counts the candidate orders, grouped by the rule that the earliest-ending operation violates.
+   */
   private void count(long placed, S state) {
     if (counted > MOST_COUNTED) {
       return;

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
-/** How a few operations are called in sentences, and which of them were mentioned. */
+/**
+ * Names the operations of a witness in an explanation, and tracks which of them have been
+ * mentioned.
+ */
 final class OperationNames {
   private static final int VALUE_WIDTH = 30;
 
@@ -30,7 +33,7 @@ final class OperationNames {
     }
     for (int i = 0; i < names.length; i++) {
       if (counts.getOrDefault(names[i], 0) > 1) {
-        names[i] += few.isRequired(i) ? " at " + ended(i) : " begun at " + began(i);
+        names[i] += few.isRequired(i) ? " at " + ended(i) : " invoked at " + began(i);
       }
     }
   }
@@ -42,18 +45,18 @@ final class OperationNames {
     return ("p" + call.process() + "'s " + call.f() + " " + cut).strip();
   }
 
-  /** {@code p3's read 1}, and when it ended if several have the same name. */
+  /** Returns a name such as {@code p3's read 1}, with a timestamp if the name is ambiguous. */
   String name(int number) {
     mentioned.set(number);
     return names[number];
   }
 
-  /** When it began: {@code 4.012s}. */
+  /** Returns the invocation time, such as {@code 4.012s}. */
   String began(int number) {
     return seconds(few.problem().invocation(few.operation(number)));
   }
 
-  /** When it ended; of those that somebody saw end. */
+  /** Returns the completion time. The operation must not be indeterminate. */
   String ended(int number) {
     return seconds(few.problem().completion(few.operation(number)));
   }
@@ -62,7 +65,7 @@ final class OperationNames {
     return clock.apply(few.problem().history().time(index));
   }
 
-  /** Those not mentioned so far. */
+  /** Returns the operations that have not been mentioned yet. */
   int[] unmentioned() {
     return IntStream.range(0, names.length).filter(i -> !mentioned.get(i)).toArray();
   }

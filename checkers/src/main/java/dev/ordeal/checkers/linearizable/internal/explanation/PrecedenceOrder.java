@@ -10,15 +10,16 @@ import org.jgrapht.graph.DefaultEdge;
 import org.jgrapht.graph.SimpleDirectedGraph;
 
 /**
- * The precedence order of some dozens of operations, as graphs: small enough to be looked at.
+ * The precedence order of a few dozen operations, as a graph that is small enough to display. Its
+ * vertices are operations of the problem.
  *
- * <p>The search itself runs on the arrays of a {@link Problem}; a graph of a whole history would be
- * too slow. Vertices are operations of the problem.
+ * <p>The search itself works on the arrays of a {@link Problem}, because a graph of a whole history
+ * would be too slow.
  */
 public final class PrecedenceOrder {
   private final Graph<Integer, DefaultEdge> precedes = new SimpleDirectedGraph<>(DefaultEdge.class);
 
-  /** The precedence order of these operations. */
+  /** Creates the precedence order of the given operations. */
   public PrecedenceOrder(Problem problem, int[] operations) {
     for (int operation : operations) {
       precedes.addVertex(operation);
@@ -33,7 +34,10 @@ public final class PrecedenceOrder {
     TransitiveReduction.INSTANCE.reduce(precedes);
   }
 
-  /** The edges that imply all others: each a pair of operations, the first precedes the second. */
+  /**
+   * Returns the edges of the transitive reduction. In each pair, the first operation precedes the
+   * second.
+   */
   public List<List<Integer>> covering() {
     var edges = new ArrayList<List<Integer>>();
     for (DefaultEdge edge : precedes.edgeSet()) {

@@ -19,19 +19,21 @@ import org.jgrapht.graph.SimpleDirectedGraph;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a few operations of a register have no order, as a cycle of what must come before what; in
- * the manner of Elle (Kingsbury and Alvaro, 2020).
+ * Explains why a few register operations are not linearizable, as a cycle of ordering constraints
+ * in the style of Elle (Kingsbury and Alvaro, 2020).
  *
- * <p>An operation comes before another if it ended before that began, a write before the reads of
- * its value, a read of the initial value before all writes. Where all writes differ, nothing may
- * come between a write and a read of it: a write that comes before the read comes before the write
- * as well, and one that comes after the write comes after the read as well. These claims are added
- * until there is a cycle; that there always is one if there is no order follows from Gibbons and
- * Korach's theorem on zones (1997): of two zones in conflict each write comes before the other.
+ * <p>An operation comes before another if it ended before the other began. A write comes before the
+ * reads of its value, and a read of the initial value comes before all writes. If all written
+ * values are distinct, no write may come between a write W and a read R of its value. So a write
+ * that comes before R also comes before W, and a write that comes after W also comes after R.
+ *
+ * <p>These constraints are added until they form a cycle. By Gibbons and Korach's theorem on zones
+ * (1997), a non-linearizable history always yields one: if two zones conflict, each of their writes
+ * comes before the other.
  */
 final class RegisterCycle<S> {
 
-  /** That one operation comes before another, and which claims that follows from. */
+  /** A constraint that one operation comes before another, with the constraints that imply it. */
   private record Claim(int from, int to, String sentence, List<Claim> premises) {}
 
   private static final int INITIAL = -1;
@@ -40,7 +42,10 @@ final class RegisterCycle<S> {
   private final OperationNames names;
   private final Graph<Integer, Claim> before = new SimpleDirectedGraph<>(Claim.class);
 
-  /** Per read the write that it reads, or {@link #INITIAL}; per write itself. */
+  /**
+   * For each read, the write that it observed or {@link #INITIAL}; for each write, the write
+   * itself.
+   */
   private final int[] source;
 
   private RegisterCycle(SmallProblem<S> few, OperationNames names, int[] source) {
@@ -49,7 +54,10 @@ final class RegisterCycle<S> {
     this.source = source;
   }
 
-  /** A sentence per claim and the contradiction; empty if it is no register, or not so simple. */
+  /**
+   * Returns one sentence per constraint, followed by the contradiction. The result is empty if the
+   * model is not a register or this argument does not apply.
+   */
   static <S> Optional<List<String>> of(SmallProblem<S> few, Model<S> model, OperationNames names) {
     if (!(model.structure() instanceof Structure.Register register)) {
       return Optional.empty();
@@ -102,7 +110,9 @@ final class RegisterCycle<S> {
     return source[number] == number;
   }
 
-  /** Whether it surely happened: what nobody saw end did if it was read. */
+  /**
+   * Returns whether an operation certainly took effect. An indeterminate write did if it was read.
+   */
   private boolean happened(int number) {
     return few.isRequired(number) || Arrays.stream(source).filter(s -> s == number).count() > 1;
   }
@@ -119,9 +129,9 @@ final class RegisterCycle<S> {
         if ((few.before(b) >>> a & 1) != 0) {
           claim(a, b, List.of(), "{a} ended (%s) before {b} began (%s).", ended(a), began(b));
         } else if (source[b] == a && a != b) {
-          claim(a, b, List.of(), "{b} reads what {a} wrote, so it comes after that.");
+          claim(a, b, List.of(), "{b} returns the value of {a}, so it comes after that write.");
         } else if (source[a] == INITIAL && isWrite(b)) {
-          claim(a, b, List.of(), "{a} reads what was there at first, so it comes before {b}.");
+          claim(a, b, List.of(), "{a} returns the initial value, so it comes before {b}.");
         }
       }
     }
@@ -139,7 +149,7 @@ final class RegisterCycle<S> {
     before.addEdge(a, b, new Claim(a, b, sentence.formatted(times), premises));
   }
 
-  /** One round of claims; whether there was any new one. */
+  /** Derives one round of constraints, and returns whether any was new. */
   private boolean addWhatFollows() {
     int known = before.edgeSet().size();
     for (int read = 0; read < few.size(); read++) {
@@ -158,7 +168,7 @@ final class RegisterCycle<S> {
   }
 
   private void follow(int read, int write, int other) {
-    String reads = "{%d} reads what {%d} wrote, and ".formatted(read, write);
+    String reads = "{%d} returns the value of {%d}, and ".formatted(read, write);
     var toRead = path(other, read);
     if (toRead != null && !before.containsEdge(other, write)) {
       String so = "{a} comes before that read, so it comes before {b} as well.";
@@ -189,7 +199,10 @@ final class RegisterCycle<S> {
     return Optional.ofNullable(best);
   }
 
-  /** How long a cycle is to tell; of those alike, how long it is. */
+  /**
+   * Returns the cost of a cycle: the number of sentences that it needs, with its length as a
+   * tie-breaker.
+   */
   private static int length(List<Claim> cycle) {
     return withPremises(cycle).size() * SmallProblem.MOST + cycle.size();
   }

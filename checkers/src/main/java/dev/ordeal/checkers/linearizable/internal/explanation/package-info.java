@@ -1,4 +1,4 @@
-/** Says why a witness has no order: in sentences, and as a graph of what precedes what. */
+/** Explains why a witness is not linearizable, in sentences and as a precedence graph. */
 @NullMarked
 package dev.ordeal.checkers.linearizable.internal.explanation;
 

@@ -16,8 +16,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides sources of ids: whatever the order, all that matters is that no id was seen twice. Ids
- * that nobody saw are left out, and the order of the begins is one.
+ * Decides linearizability of unique ID generators. The order is irrelevant: a history is
+ * linearizable if no ID was returned twice. Indeterminate calls are omitted, and the invocation
+ * order serves as the linearization.
  */
 public final class DistinctIds implements Algorithm {
 
@@ -33,7 +34,7 @@ public final class DistinctIds implements Algorithm {
     int size = 0;
     for (int i = 0; i < order.size(); i++) {
       if (!(model.role(problem.call(i)) instanceof Role.Issue issue)) {
-        return new Undecided("a call gives no id", i);
+        return new Undecided("an operation does not generate an id", i);
       }
       if (order.isOptional(i)) {
         continue;
@@ -50,7 +51,7 @@ public final class DistinctIds implements Algorithm {
   private static Refuted twice(Problem problem, @Nullable Object id, int first, int second) {
     var phrases = new Phrases(problem);
     String because =
-        "%s and %s were both given id %s"
+        "%s and %s both returned id %s"
             .formatted(phrases.operation(first), phrases.operation(second), id);
     return new Refuted("duplicate-id", because, new int[] {first, second}, problem.size());
   }

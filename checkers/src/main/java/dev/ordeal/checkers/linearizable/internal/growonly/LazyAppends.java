@@ -11,22 +11,23 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Decides logs in which a value was appended more than once: the longest read tells the order of
- * the values, but not which append of a value is which entry.
+ * Decides linearizability of logs in which a value was appended more than once. The longest read
+ * determines the order of the values, but not which append of a value produced which entry.
  *
- * <p>As in {@link dev.ordeal.checkers.linearizable.internal.locks.LazyDeadlines}, whatever can wait
- * waits, and of the appends of a value the one that ends first goes first. At the end of a read
- * that did not take effect yet, the log must have grown to its length; at the end of an append, to
- * the next entry of its value that is missing, or, if there is none, to all entries, and beyond.
- * Each entry on the way is the pending append of its value that ends first; if there is none, there
- * is no order. Before the log grows, it is read by all pending reads of its length; a read that
- * begins when the log is longer comes too late.
+ * <p>As in {@link dev.ordeal.checkers.linearizable.internal.locks.LazyDeadlines}, every operation
+ * is delayed as long as possible, and among the appends of one value, the one that ends first goes
+ * first. When a read ends without having taken effect, the log must grow to the length that it
+ * read. When an append ends, the log must grow to the next missing entry with its value or, if
+ * there is none, beyond all entries. Each entry on the way is assigned to the pending append of its
+ * value that ends first; if there is no such append, the history is not linearizable. Before the
+ * log grows, all pending reads of its current length take effect. A read that begins when the log
+ * is already longer is a violation.
  *
- * <p><em>Why this is exact.</em> Appends of one value that have both begun may swap places, so the
- * one that ends first may take the earlier entry. Nothing that waits ends before the next end, so
- * what an order does between two ends can be done at the later one, and what it does there beyond
- * what that end asks for can wait as well. So what is done here agrees, step by step, with some
- * order, if there is any.
+ * <p><em>Why this is exact.</em> Two appends of one value that have both begun can be swapped, so
+ * the one that ends first may take the earlier entry. No pending operation ends before the next
+ * completion, so any step that a linearization takes between two completions can be moved to the
+ * later one, and any step that this completion does not require can be delayed further. The
+ * algorithm therefore agrees step by step with some linearization, if one exists.
  */
 final class LazyAppends {
   private static final int NONE = -1;
@@ -34,10 +35,10 @@ final class LazyAppends {
   private final Intervals order;
   private final Phrases phrases;
 
-  /** Per operation its length as a read; {@link #NONE} for an append. */
+  /** For each read, the length of its result; {@link #NONE} for an append. */
   private final int[] length;
 
-  /** Per append the number of its value; {@link #NONE} if nobody read it. */
+  /** For each append, the number of its value; {@link #NONE} if no read contains the value. */
   private final int[] value;
 
   /** Per entry of the longest read the number of its value. */
@@ -49,12 +50,12 @@ final class LazyAppends {
   private final int[] found;
   private int size;
 
-  /** How many entries there are, and whether there is an append behind all that were read. */
+  /** The current length of the log, and whether an append follows all entries that were read. */
   private int grown;
 
   private boolean isBeyond;
 
-  /** What made the log grow last. */
+  /** The operation that last forced the log to grow. */
   private int cause = NONE;
 
   /** Per value the next entry that is missing, and per entry the next of the same value. */
@@ -134,7 +135,10 @@ final class LazyAppends {
     return true;
   }
 
-  /** What must have happened by the end of an operation; false if that cannot be. */
+  /**
+   * Places everything that must have taken effect when an operation ends. Returns false if that is
+   * impossible.
+   */
   private boolean end(int operation) {
     boolean isRead = length[operation] != NONE;
     int next = isRead || value[operation] == NONE ? NONE : nextOfValue[value[operation]];
@@ -205,9 +209,9 @@ final class LazyAppends {
   private Refuted tooLate(int read) {
     Phrases times = phrases.apart(cause, read);
     String because =
-        "%s ended before %s began, which should have read more"
+        "%s ended before %s began, so the latter should have read more entries"
             .formatted(times.operation(cause), times.operation(read));
-    // A lone append of the lone entry, and the read of it, are fine by themselves.
+    // A single append of the only entry and a read of that entry are legal on their own.
     boolean isFine = length[read] == 1 && entries.length == 1 && value[cause] != NONE;
     int[] pair = isFine ? new int[] {read} : new int[] {read, cause, longest};
     return refuted("stale-read", because, pair);
@@ -215,7 +219,7 @@ final class LazyAppends {
 
   private Refuted notBegun(int operation) {
     String because =
-        "when %s ended, too few appends had begun for what %s reads up to there"
+        ("when %s ended, too few appends had begun to explain the entries of %s up to that point")
             .formatted(phrases.operation(operation), phrases.operation(longest));
     return refuted("unexpected-element", because, new int[] {operation, longest});
   }

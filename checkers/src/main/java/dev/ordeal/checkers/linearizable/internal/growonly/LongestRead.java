@@ -21,14 +21,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides logs by their longest read, as Elle recovers the order of appends (Kingsbury and Alvaro,
- * "Elle: inferring isolation anomalies from experimental observations", 2020).
+ * Decides linearizability of logs from their longest read, in the way that Elle recovers the order
+ * of appends (Kingsbury and Alvaro, "Elle: inferring isolation anomalies from experimental
+ * observations", 2020).
  *
- * <p>A log only grows, so every read is a prefix of every longer one, and the longest tells the
- * order of all appends that anybody read. If each of their values was appended once, there is but
- * one order: those appends, each read behind as many of them as it answers, reads of one length by
- * their begins; and last, by their begins, the appends that nobody read, of which those that nobody
- * saw end are left out. {@link EarliestPoints} tell whether it is one.
+ * <p>A log only grows, so every read is a prefix of every longer read, and the longest read
+ * determines the order of all observed appends. If each observed value was appended only once,
+ * there is a single candidate order. It consists of the observed appends, with each read placed
+ * after as many of them as it returned, and reads of equal length in invocation order. The
+ * unobserved appends follow in invocation order, omitting indeterminate ones. {@link
+ * EarliestPoints} checks whether this candidate is a linearization.
  */
 public final class LongestRead implements Algorithm {
   private static final int NONE = -1;
@@ -43,7 +45,7 @@ public final class LongestRead implements Algorithm {
     return new Run(problem, order).decide(model);
   }
 
-  /** One decision. */
+  /** The state of one run of the algorithm. */
   private static final class Run {
     private final Problem problem;
     private final Intervals order;
@@ -71,12 +73,12 @@ public final class LongestRead implements Algorithm {
         if (role instanceof Role.Put put) {
           appended[i] = put.value();
         } else if (!(role instanceof Role.Read read) || order.isOptional(i)) {
-          return new Undecided("a call is no append and no read that somebody saw", i);
+          return new Undecided("an operation is neither an append nor a completed read", i);
         } else if (!(read.value() instanceof List<?> list)) {
-          return refuted("nonlinearizable", phrases.operation(i) + " answers no list", i);
+          return refuted("nonlinearizable", phrases.operation(i) + " does not return a list", i);
         } else if (!isPrefix(i, list)) {
           String because =
-              "%s and %s differ where both have an entry"
+              "%s and %s have different entries at the same position"
                   .formatted(phrases.operation(longest), phrases.operation(i));
           return refuted("incompatible-order", because, longest, i);
         }
@@ -127,7 +129,7 @@ public final class LongestRead implements Algorithm {
       return new LazyAppends(problem, order, length, value, all, longest).decide();
     }
 
-    /** What is read more often than it was appended. */
+    /** Finds a value that a read contains more often than it was appended. */
     private Optional<Refuted> notAppended() {
       Map<@Nullable Object, Integer> left = new HashMap<>();
       for (int i = 0; i < length.length; i++) {
@@ -138,7 +140,7 @@ public final class LongestRead implements Algorithm {
       for (Object entry : entries) {
         if (left.merge(entry, -1, Integer::sum) < 0) {
           String because =
-              "%s has %s more often than it was appended"
+              "%s contains %s more often than it was appended"
                   .formatted(phrases.operation(longest), entry);
           return Optional.of(refuted("unexpected-element", because, longest));
         }
@@ -163,7 +165,7 @@ public final class LongestRead implements Algorithm {
           from[reads + 1]++;
         }
       }
-      // Before the reads of a length stand all shorter ones, and as many appends.
+      // The reads of length n are preceded by all shorter reads and by n appends.
       int reads = 0;
       for (int i = 0; i < from.length; i++) {
         reads += from[i];
@@ -188,7 +190,7 @@ public final class LongestRead implements Algorithm {
       boolean isEarly = length[later] != NONE && length[earlier] == NONE;
       Phrases times = phrases.apart(earlier, later, longest);
       String because =
-          "%s ended before %s began, yet comes after it in what %s shows"
+          "%s ended before %s began, but comes after it according to %s"
               .formatted(
                   times.operation(later), times.operation(earlier), times.operation(longest));
       String name = isEarly ? "unexpected-element" : "stale-read";

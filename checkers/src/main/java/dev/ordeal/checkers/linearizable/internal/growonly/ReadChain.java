@@ -22,21 +22,21 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides sets that only grow, by the chain that their reads form.
+ * Decides linearizability of grow-only sets from the chain that their reads form.
  *
- * <p>Of two reads one contains the other; so reads stand in the order of their sizes, those that
- * answer the same together. Some add of an element comes before the first read that has it, and
- * every add of it after the last read that lacks it. Let the first add of an element to begin be
- * the one that comes first: in an order that has another one first, move it there, just before the
- * other; it began earlier, so nothing stands in its way. That leaves but one order, up to adds
- * between the same reads and up to equal reads, and there the order of begins is as good as any:
- * what was added first of all is read, what was read, and last, what nobody read; {@code
- * EarliestPoints} apply.
+ * <p>Of any two reads, one must contain the other, so reads are ordered by size, with equal reads
+ * adjacent. Some add of an element comes before the first read that contains it, and every add of
+ * it comes after the last read that lacks it. The earliest invoked add of an element can be assumed
+ * to take effect first: in any linearization it can be moved directly before the add that does,
+ * because it began earlier. This leaves a single candidate order, with the unobserved adds last. It
+ * is unique up to the order of adds between the same two reads and the order of equal reads, where
+ * invocation order is as good as any. {@code EarliestPoints} then applies.
  *
- * <p>What adds an element once more may stand anywhere after the first that did, and so stands as
- * early as its begin allows: before the first operation that begins later. There it delays nothing.
+ * <p>A repeated add of an element may take effect at any point after the first add. It is placed as
+ * early as its invocation allows, before the first operation that begins later, where it delays
+ * nothing.
  *
- * <p>An add that nobody saw end is left out unless it is the first of an element that was read.
+ * <p>An indeterminate add is omitted unless it is the first add of an element that was read.
  */
 public final class ReadChain implements Algorithm {
 
@@ -50,7 +50,7 @@ public final class ReadChain implements Algorithm {
     return new Run(problem, order).decide(model);
   }
 
-  /** One decision. */
+  /** The state of one run of the algorithm. */
   private static final class Run {
     private static final int NONE = -1;
 
@@ -67,15 +67,15 @@ public final class ReadChain implements Algorithm {
     /** Per element its first add. */
     private final int[] firstAdd;
 
-    /**
-     * Per element which of the different answers, from the smallest on, is the first to have it.
-     */
+    /** For each element, the index of the smallest distinct read result that contains it. */
     private final int[] readBy;
 
-    /** Per read which of the different answers it is; {@link #NONE} for an add. */
+    /**
+     * For each read, the index of its result among the distinct results; {@link #NONE} for an add.
+     */
     private final int[] answer;
 
-    /** The different answers, and for each a read. */
+    /** The number of distinct read results, and one read for each. */
     private int answers;
 
     private final int[] readOf;
@@ -112,18 +112,18 @@ public final class ReadChain implements Algorithm {
           }
           lastAdd[element[i]] = i;
         } else if (!(role instanceof Role.Read read) || order.isOptional(i)) {
-          return new Undecided("a call is no add and no read that somebody saw", i);
+          return new Undecided("an operation is neither an add nor a completed read", i);
         } else if (read.value() instanceof List<?> list) {
           lists[i] = list;
         } else {
-          return refuted("nonlinearizable", phrases.operation(i) + " answers no list", i);
+          return refuted("nonlinearizable", phrases.operation(i) + " does not return a list", i);
         }
       }
       steps = lists.length;
       return chained(lists).<Decision>map(refuted -> refuted).orElseGet(this::inOrderOfAnswers);
     }
 
-    /** Orders the reads by their size and tells why they form no chain, if they do not. */
+    /** Sorts the reads by size, and returns a refutation if they do not form a chain. */
     private Optional<Refuted> chained(List<?>[] lists) {
       Arrays.fill(readBy, Integer.MAX_VALUE);
       int[] bySize =
@@ -133,7 +133,7 @@ public final class ReadChain implements Algorithm {
               .sorted(Comparator.comparingInt(i -> lists[i].size()))
               .mapToInt(Integer::intValue)
               .toArray();
-      // Per element the last read that has it, from 1.
+      // For each element, the 1-based index of the last read that contains it.
       int[] lastRead = new int[lists.length];
       for (int i = 0; i < bySize.length; i++) {
         int read = bySize[i];
@@ -168,14 +168,15 @@ public final class ReadChain implements Algorithm {
       return isUnknown
           ? refuted(
               "unexpected-element",
-              phrases.operation(read) + " has " + what + ", which nobody added",
+              phrases.operation(read) + " contains " + what + ", which was never added",
               read)
-          : refuted("duplicate-element", phrases.operation(read) + " has " + what + " twice", read);
+          : refuted(
+              "duplicate-element", phrases.operation(read) + " contains " + what + " twice", read);
     }
 
     private Refuted fork(int first, int second) {
       String because =
-          "%s and %s each lack what the other has, so neither came first"
+          ("%s and %s each lack an element that the other contains, so neither can come first")
               .formatted(phrases.operation(first), phrases.operation(second));
       return refuted("long-fork", because, first, second);
     }
@@ -261,7 +262,10 @@ public final class ReadChain implements Algorithm {
         }
       }
 
-      /** Places what adds once more and began before a rank; tells what came too late for that. */
+      /**
+       * Places the repeated adds that began before a rank. Returns one that ended too early to be
+       * placed, or {@code NONE}.
+       */
       private int addAgain(int before) {
         for (int rank = again.first(); rank != RankSet.NONE; rank = again.first()) {
           if (rank >= before) {
@@ -292,13 +296,21 @@ public final class ReadChain implements Algorithm {
         String what =
             "%s ended before %s began".formatted(times.operation(blocked), times.operation(latest));
         if (answer[blocked] != NONE && answer[latest] == NONE) {
-          return refuted("unexpected-element", what + ", yet has what it added", blocked, latest);
+          return refuted(
+              "unexpected-element",
+              what + ", but contains the element that the latter added",
+              blocked,
+              latest);
         }
         if (answer[latest] != NONE) {
-          return refuted("stale-read", what + ", yet is not in it", blocked, latest);
+          return refuted(
+              "stale-read",
+              what + ", but is not reflected in the latter's result",
+              blocked,
+              latest);
         }
         int read = readOf[readBy[element[latest]]];
-        String because = what + ", yet only the latter is in " + phrases.operation(read);
+        String because = what + ", but only the latter is reflected in " + phrases.operation(read);
         return refuted("stale-read", because, blocked, latest, read);
       }
     }

@@ -1,4 +1,7 @@
-/** The algorithms for what only grows: logs, sets and sources of unique ids. */
+/**
+ * Linearizability algorithms for structures that only grow: logs, grow-only sets and unique ID
+ * generators.
+ */
 @NullMarked
 package dev.ordeal.checkers.linearizable.internal.growonly;
 

@@ -17,21 +17,22 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Decides locks that only their holder releases, by when they were certainly held: the zones of
- * Gibbons and Korach ("Testing shared memories", 1997), whose clusters are sessions here.
+ * Decides linearizability of locks that only their holder may release, from the intervals in which
+ * they were certainly held. These are the zones of Gibbons and Korach ("Testing shared memories",
+ * 1997), with sessions as the clusters.
  *
- * <p>A session is an acquire and the next release of the same process; nothing else can release it,
- * so its process acquires once more only after it, and a release without an acquire is refuted. The
- * lock is held for certain from the end of the acquire to the begin of the release, which comes
- * later, for a process does one thing at a time: this is the session's zone. Sessions do not
- * overlap, so their zones do not, and their order is that of their zones. (Where acquire and
- * release touch, the session covers the instant at which they do. Several that touch themselves at
- * one instant can all run in it, in any order.) So there is but one order, and {@code
- * EarliestPoints} tell whether it is one.
+ * <p>A session is an acquire and the next release by the same process. No other operation can end
+ * it, so the process cannot acquire again until then, and a release without an acquire is a
+ * violation. A process runs one operation at a time, so the release begins after the acquire ends.
+ * The lock is certainly held between these two points, which delimit the session's zone. Sessions
+ * cannot overlap, so their zones cannot either, and sessions are ordered by their zones. (If the
+ * acquire ends at the instant at which the release begins, the zone is that instant. Several such
+ * sessions can share an instant, in any order.) There is thus a single candidate order, and {@code
+ * EarliestPoints} checks whether it is a linearization.
  *
- * <p>An acquire that nobody saw end is the last of its process, so nobody could release it: it is
- * left out. A release that nobody saw end belongs to its session if there is one, and else did
- * nothing. A session without a release lasts for ever, and so comes last.
+ * <p>An indeterminate acquire is the last operation of its process and could never be released, so
+ * it is omitted. An indeterminate release ends its process's session if there is one, and otherwise
+ * had no effect. A session without a release never ends, and so comes last.
  */
 public final class HoldingZones implements Algorithm {
   private static final int NONE = -1;
@@ -46,7 +47,7 @@ public final class HoldingZones implements Algorithm {
     return new Run(problem, order, model).decide();
   }
 
-  /** One decision. */
+  /** The state of one run of the algorithm. */
   private static final class Run {
     private final Problem problem;
     private final Intervals order;
@@ -56,7 +57,7 @@ public final class HoldingZones implements Algorithm {
     /** Per acquire its release, or {@link #NONE}. */
     private final int[] release;
 
-    /** Per rank at which a zone begins its acquire, or {@link #NONE}. */
+    /** For each rank, the acquire whose zone begins there, or {@link #NONE}. */
     private final int[] zoneAt;
 
     Run(Problem problem, Intervals order, Model<?> model) {
@@ -79,7 +80,7 @@ public final class HoldingZones implements Algorithm {
         if (role instanceof Role.Acquire) {
           Integer held = order.isOptional(i) ? null : open.put(process, i);
           if (held != null) {
-            // That two hold at once tells more than that one does who was not seen to release.
+            // Two simultaneous holders are more informative than a repeated acquire.
             return inOrderOfZones() instanceof Refuted two ? two : twice(held, i);
           }
         } else if (role instanceof Role.Release) {
@@ -91,12 +92,12 @@ public final class HoldingZones implements Algorithm {
             unheld = unheld(i);
           }
         } else {
-          return new Undecided("a call is no acquire and no release", i);
+          return new Undecided("an operation is neither an acquire nor a release", i);
         }
       }
       open.values().forEach(acquire -> zoneAt[order.end()[acquire]] = acquire);
       Decision others = inOrderOfZones();
-      // That two hold at once tells more than that somebody releases what it does not hold.
+      // Two simultaneous holders are more informative than a release by a non-owner.
       return unheld == null || others instanceof Refuted ? others : unheld;
     }
 
@@ -135,9 +136,10 @@ public final class HoldingZones implements Algorithm {
       boolean isForEver = release[first] == NONE;
       Phrases times =
           isForEver ? phrases.apart(first, second) : phrases.apart(first, second, release[first]);
-      String until = isForEver ? "on and never released it" : "to " + times.begin(release[first]);
+      String until =
+          isForEver ? "onwards and never released it" : "to " + times.begin(release[first]);
       String detail =
-          "%s held it for certain from %s %s, and %s had got it by %s"
+          "%s certainly held it from %s %s, and %s had acquired it by %s"
               .formatted(
                   phrases.process(first),
                   times.end(first),
@@ -148,11 +150,12 @@ public final class HoldingZones implements Algorithm {
     }
 
     private Refuted twice(int first, int second) {
-      return refuted("it did not release in between", first, second, first, second);
+      return refuted("the process did not release it in between", first, second, first, second);
     }
 
     private Refuted unheld(int of) {
-      return refuted(phrases.operation(of) + " ends no acquire of its own process", NONE, of, of);
+      return refuted(
+          phrases.operation(of) + " has no matching acquire by the same process", NONE, of, of);
     }
 
     private Refuted refuted(String detail, int holder, int blocked, int... operations) {
@@ -162,7 +165,8 @@ public final class HoldingZones implements Algorithm {
 
     private <S> Refuted refuted(
         Model<S> of, String detail, int[] before, int blocked, int[] operations) {
-      Illegal<S> otherwise = new Illegal<>("mutual-exclusion", "the lock is held by another");
+      Illegal<S> otherwise =
+          new Illegal<>("mutual-exclusion", "the lock is held by another process");
       var rule = phrases.rule(of, before, blocked, otherwise);
       int[] some = IntStream.of(operations).filter(i -> i != NONE).sorted().toArray();
       return new Refuted(rule.name(), rule.because() + "; " + detail, some, order.size());

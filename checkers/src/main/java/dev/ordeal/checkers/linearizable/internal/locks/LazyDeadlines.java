@@ -17,33 +17,35 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Decides permits without owners: a mutex, a semaphore. Whatever can wait, waits, and what has the
- * earliest deadline goes first (Jackson, "Scheduling a production line", 1955).
+ * Decides linearizability of mutexes and semaphores whose permits have no owner. Every operation is
+ * delayed as long as possible, and the one with the earliest deadline goes first (Jackson,
+ * "Scheduling a production line", 1955).
  *
- * <p>All acquires are interchangeable, and so are all releases. Nothing happens until the end of an
- * operation that did not take effect yet: it must now. If an acquire finds all permits taken, the
- * pending release that ends first goes before it; if a release finds none taken, so does an
- * acquire. If there is none to go before it, there is no order.
+ * <p>All acquires are interchangeable, and so are all releases. Nothing is placed until an
+ * operation ends without having taken effect; it must then take effect. If it is an acquire and all
+ * permits are taken, the pending release that ends first is placed before it. If it is a release
+ * and no permit is taken, a pending acquire is placed likewise. If there is no such operation, the
+ * history is not linearizable.
  *
- * <p><em>Why this is exact.</em> Take any order that is one, as moments in time. (1) Of two
- * operations of one kind that have both begun, the one that ends first may go first: else let them
- * swap moments. (2) Between two ends, moments can be moved to the later end without passing any
- * other, for whatever waits ends no earlier. So all happens at ends, as a sequence there. (3) Let
- * an acquire end at such a moment. By (1) it is the first acquire of the sequence; what stands
- * before it are releases. If a permit is free it may go first: the counts up to its old place grow
- * by one, and those were at most what they were at the start, less what was released. If none is
- * free, the first is a release, by (1) the one that ends first; after it the acquire may go next,
- * as before. The rest of the sequence can wait for the next end by (2). With both kinds exchanged
- * the same holds for releases. So what is done here agrees, step by step, with some order, if there
- * is any.
+ * <p><em>Why this is exact.</em> Consider any linearization as a set of points in time. (1) Of two
+ * operations of the same kind that have both begun, the one that ends first may go first, because
+ * their points can be swapped. (2) Points between two completions can be moved to the later
+ * completion without reordering, because no pending operation ends earlier. So all operations take
+ * effect in sequences at completions. (3) Suppose that an acquire ends at such a point. By (1), it
+ * is the first acquire of the sequence, so only releases come before it. If a permit is free, the
+ * acquire may go first: the counts up to its old position increase by one, and each was at most the
+ * starting count minus the permits released. If no permit is free, the first operation is a
+ * release, by (1) the one that ends first, and the acquire may follow it as before. By (2), the
+ * rest of the sequence can wait for the next completion. The case of a release is symmetric. The
+ * algorithm therefore agrees step by step with some linearization, if one exists.
  *
- * <p>Operations that nobody saw end have no deadline: they go last, and only if they are needed.
+ * <p>Indeterminate operations have no deadline. They go last, and only if they are needed.
  *
- * <p>Of a refuted history, leave out what took effect before a moment at which nothing was taken:
- * each step after it finds what it found, so what is left is refuted as well, by the same argument.
+ * <p>A witness omits everything that took effect before a point at which no permit was taken. Every
+ * later step sees the same state as before, so the same argument refutes the remainder.
  */
 public final class LazyDeadlines implements Algorithm {
-  /** A longer story is cut to those that hold. */
+  /** A longer witness is reduced to the current holders. */
   private static final int FEW = 16;
 
   @Override
@@ -61,13 +63,13 @@ public final class LazyDeadlines implements Algorithm {
       Role role = model.role(problem.call(i));
       isAcquire[i] = role instanceof Role.Acquire;
       if (!isAcquire[i] && !(role instanceof Role.Release)) {
-        return new Undecided("a call is no acquire and no release", i);
+        return new Undecided("an operation is neither an acquire nor a release", i);
       }
     }
     return new Run(problem, order, permits, isAcquire).decide(model);
   }
 
-  /** One decision. */
+  /** The state of one run of the algorithm. */
   private static final class Run {
     private final Problem problem;
     private final Intervals order;
@@ -136,7 +138,7 @@ public final class LazyDeadlines implements Algorithm {
       int from = lastEmpty(size);
       int[] story = size - from < FEW ? Arrays.copyOfRange(found, from, size) : holders(from);
       var rule = new Illegal<>("mutual-exclusion", "all permits are taken");
-      String because = "every release that began before %s ended let an earlier acquire succeed";
+      String because = "every release that began before %s ended was needed by an earlier acquire";
       return refuted(model, story, last, rule, because);
     }
 
@@ -144,11 +146,11 @@ public final class LazyDeadlines implements Algorithm {
       int from = size == 0 ? 0 : lastEmpty(size - 1);
       int[] story = size - from < FEW ? Arrays.copyOfRange(found, from, size) : new int[0];
       var rule = new Illegal<>("release-of-free-lock", "no permit is taken");
-      String because = "every acquire that began before %s ended was released before";
+      String because = "every acquire that began before %s ended had already been released";
       return refuted(model, story, last, rule, because);
     }
 
-    /** The last place before one at which nothing was taken. */
+    /** Returns the last position, up to the given one, at which no permit was taken. */
     private int lastEmpty(int before) {
       int now = 0;
       int last = 0;
@@ -161,7 +163,10 @@ public final class LazyDeadlines implements Algorithm {
       return last;
     }
 
-    /** The acquires after a place that no later release ended, if the last to come goes first. */
+    /**
+     * Returns the acquires after a position that are still unreleased, matching releases last in,
+     * first out.
+     */
     private int[] holders(int from) {
       int[] holders = new int[permits.permits()];
       int now = 0;

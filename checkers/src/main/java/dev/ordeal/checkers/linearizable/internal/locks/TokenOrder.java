@@ -19,19 +19,21 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides locks with fencing tokens (Kleppmann, "How to do distributed locking", 2016) by the order
- * of their tokens.
+ * Decides linearizability of locks with fencing tokens (Kleppmann, "How to do distributed locking",
+ * 2016) from the order of the tokens.
  *
- * <p>Grants stand in the order of their tokens, and a token is returned before the next is granted:
- * one chain. Writes stand in the order of their tokens too, those with one token in the order of
- * the process that holds it; a read stands behind the write it saw: the other chain. All that the
- * two have to do with each other is that a write comes after the grant of its token, or, if nobody
- * saw that, of the next. So let each operation take effect as early as it can: at its begin, or
- * with the latest of those it must follow. There is an order if and only if none ended before that.
+ * <p>The operations form two chains. In the first, grants are ordered by token, and each token is
+ * released before the next is granted. In the second, writes are ordered by token, writes with the
+ * same token follow their holder's program order, and each read follows the write that it observed.
+ * The only link between the chains is that a write comes after the grant of its token or, if that
+ * grant was not observed, of the next token. Let each operation take effect as early as possible:
+ * at its invocation, or together with the latest operation that it must follow. The history is
+ * linearizable if and only if no operation ended before that point.
  *
- * <p>What nobody saw end is left out, except for a write that somebody read. Undecided is left what
- * a sound client never does or a sound lock never answers: tokens granted twice, returned or
- * written by others than their holder, equal writes with one token, reads of what nobody wrote.
+ * <p>Indeterminate operations are omitted, except for writes that were read. The result is
+ * undecided for behaviour that a correct client or lock never shows: a token that is granted twice,
+ * or is released or written by a process other than its holder; equal writes with the same token;
+ * or a read of a value that was never written.
  */
 public final class TokenOrder implements Algorithm {
   private static final int NONE = -1;
@@ -48,20 +50,26 @@ public final class TokenOrder implements Algorithm {
     return new Run(problem, order, roles).decide();
   }
 
-  /** What was written, and with which token. */
+  /** A written value and its token. */
   private record Write(long token, @Nullable Object value) {}
 
-  /** One decision. */
+  /** The state of one run of the algorithm. */
   private static final class Run {
     private final Problem problem;
     private final Intervals order;
     private final Role[] roles;
     private final long[] token;
 
-    /** Per placed operation the one to begin last of all that it follows, itself included. */
+    /**
+     * For each placed operation, the last to begin among itself and the operations that it must
+     * follow.
+     */
     private final int[] latest;
 
-    /** Per return and write the grant of its token, per read the write that it saw. */
+    /**
+     * For each release and write, the grant of its token; for each read, the write that it
+     * observed.
+     */
     private final int[] source;
 
     private final boolean[] wasRead;
@@ -89,7 +97,7 @@ public final class TokenOrder implements Algorithm {
         } else if (roles[i] instanceof Role.TokenRead read) {
           token[i] = read.token();
         } else {
-          return new Undecided("a call is none of a lock with tokens", i);
+          return new Undecided("an operation is not one of a fenced lock", i);
         }
       }
       grants = sorted(i -> roles[i] instanceof Role.Grant && !order.isOptional(i));
@@ -127,7 +135,10 @@ public final class TokenOrder implements Algorithm {
       return from < grants.length ? grants[from] : NONE;
     }
 
-    /** Why this is no history for this algorithm, or nothing; fills in the sources. */
+    /**
+     * Fills in the sources. Returns why this algorithm does not apply to the history, or an empty
+     * string.
+     */
     private String oddity() {
       for (int i = 0; i < grants.length; i++) {
         if (token[grants[i]] <= 0 || i > 0 && token[grants[i]] == token[grants[i - 1]]) {
@@ -145,12 +156,12 @@ public final class TokenOrder implements Algorithm {
         boolean isHeld =
             source[i] != NONE && token[source[i]] == token[i] && process(source[i]) == process(i);
         if (!isHeld) {
-          return "a token is used by others than its holder";
+          return "a token is used by a process other than its holder";
         }
         if (isReturn && returned.put(token[i], i) != null
             || roles[i] instanceof Role.TokenWrite write
                 && writes.put(new Write(token[i], write.value()), i) != null) {
-          return "a token is returned twice, or written twice with one value";
+          return "a token is released twice, or is used for two writes of the same value";
         }
       }
       return oddRead(writes);
@@ -164,7 +175,7 @@ public final class TokenOrder implements Algorithm {
             source[i] = write;
             wasRead[write] = true;
           } else if (token[i] != 0 || read.value() != null) {
-            return "a read answers what nobody wrote";
+            return "a read returns a value that was never written";
           }
         }
       }
@@ -198,7 +209,10 @@ public final class TokenOrder implements Algorithm {
       return roles[operation] instanceof Role.TokenRead ? source[operation] : operation;
     }
 
-    /** Places a chain at its earliest points; tells the first that ended before its own. */
+    /**
+     * Places a chain at its earliest points. Returns the first operation that ended before its
+     * point, or {@code NONE}.
+     */
     private int place(int[] chain) {
       int last = NONE;
       for (int operation : chain) {
@@ -238,7 +252,7 @@ public final class TokenOrder implements Algorithm {
       int last = latest[blocked];
       var phrases = new Phrases(problem).apart(blocked, last);
       String because =
-          "%s ended before %s began, yet by their tokens it comes after it"
+          "%s ended before %s began, but their tokens imply the opposite order"
               .formatted(phrases.operation(blocked), phrases.operation(last));
       int[] some =
           IntStream.of(blocked, last)
@@ -251,7 +265,7 @@ public final class TokenOrder implements Algorithm {
       return new Refuted(broken(blocked, last), because, some, roles.length);
     }
 
-    /** What it is that the later of the two should not have been answered. */
+    /** Returns the name of the anomaly, based on the kind of the later operation. */
     private String broken(int blocked, int late) {
       if (roles[late] instanceof Role.TokenRead) {
         return "stale-read";

@@ -1,4 +1,4 @@
-/** The algorithms for mutexes, semaphores and locks with fencing tokens. */
+/** Linearizability algorithms for mutexes, semaphores and locks with fencing tokens. */
 @NullMarked
 package dev.ordeal.checkers.linearizable.internal.locks;
 

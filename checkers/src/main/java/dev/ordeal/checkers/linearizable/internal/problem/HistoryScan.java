@@ -9,15 +9,20 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reads the operations of a history, and the order of their ends, in one pass; used once. */
+/**
+ * Builds a {@link Problem} by reading a history's operations and the order of their endpoints in
+ * one pass. An instance is used once.
+ */
 final class HistoryScan {
-  /** So many ops at one time are compared with each other; of more, there is a map. */
+  /**
+   * Up to this many ops with the same timestamp are compared pairwise; more are handled with a map.
+   */
   private static final int FEW = 16;
 
   private final History history;
   private final Model<?> model;
 
-  /** Per position of an invocation one more than its operation; 0 where there is none. */
+  /** For each history position, the number of the operation invoked there plus one, or 0. */
   private final int[] operationAt;
 
   private int[] invocation;
@@ -94,7 +99,7 @@ final class HistoryScan {
     return new Call(history.process(at), history.f(at), history.value(at), false, null);
   }
 
-  /** Only where most operations are open at the end. */
+  /** Needed only if most operations never complete. */
   private void grow() {
     invocation = Arrays.copyOf(invocation, 2 * size);
     begin = Arrays.copyOf(begin, 2 * size);
@@ -131,7 +136,10 @@ final class HistoryScan {
     }
   }
 
-  /** Looks for what the process of an operation that begins at a position has ended just before. */
+  /**
+   * Finds the operation that the same process completed at the instant of the invocation at {@code
+   * begins}.
+   */
   private void noteTouching(int from, int begins, int operation) {
     for (int at = begins - 1; at >= from; at--) {
       if (history.process(at) == history.process(begins) && history.type(at) == Type.OK) {

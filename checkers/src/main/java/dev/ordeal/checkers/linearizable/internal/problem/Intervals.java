@@ -3,14 +3,15 @@ package dev.ordeal.checkers.linearizable.internal.problem;
 import java.util.Arrays;
 
 /**
- * Closed intervals on a line of ranks: when operations began and ended. No rank is used twice, and
- * all are below twice the number of operations.
+ * The invocation and completion of each operation, as closed intervals of ranks. A rank is a
+ * position in the sequence of these events. Ranks are unique and less than twice the number of
+ * operations.
  *
  * @param begin the rank at which each operation began
- * @param end the rank at which it ended, or {@link #NEVER}: nobody saw it end
+ * @param end the rank at which each operation ended, or {@link #NEVER} if it is indeterminate
  */
 public record Intervals(int[] begin, int[] end) {
-  /** After everything. */
+  /** A rank after all others. */
   public static final int NEVER = Integer.MAX_VALUE;
 
   /** The number of operations. */
@@ -23,12 +24,18 @@ public record Intervals(int[] begin, int[] end) {
     return end[first] < begin[second];
   }
 
-  /** Whether an operation may have happened at any time after its begin, or never. */
+  /**
+   * Returns whether an operation is indeterminate: it may take effect at any time after its
+   * invocation, or never.
+   */
   public boolean isOptional(int operation) {
     return end[operation] == NEVER;
   }
 
-  /** Per rank twice the operation that begins there, one more where it ends; or -1: nobody. */
+  /**
+   * Returns the event at each rank: {@code 2 * i} if operation i begins, {@code 2 * i + 1} if it
+   * ends, or -1.
+   */
   public int[] events() {
     int[] events = new int[2 * size()];
     Arrays.fill(events, -1);

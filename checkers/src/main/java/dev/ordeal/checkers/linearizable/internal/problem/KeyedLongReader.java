@@ -5,8 +5,8 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.History.Pair;
 
 /**
- * Reads what operations in the words of {@link Words#KEYED} did to which key, where keys and values
- * are longs: without an object for any of them. What it cannot read is the model's to tell.
+ * Decodes register operations in the {@link Words#KEYED} format without allocating objects,
+ * provided that keys and values are longs. Operations that it cannot decode are left to the model.
  */
 final class KeyedLongReader {
   private final Problem problem;
@@ -15,14 +15,14 @@ final class KeyedLongReader {
   private final long[] asked = new long[2];
   private final long[] answered = new long[2];
 
-  /** Notes what it reads. */
+  /** Creates a reader that records the decoded operations in {@code accesses}. */
   KeyedLongReader(Problem problem, RegisterAccesses accesses) {
     this.problem = problem;
     this.history = problem.history();
     this.accesses = accesses;
   }
 
-  /** Whether an operation could be read; if so, what it did is noted. */
+  /** Decodes and records an operation. Returns false if it cannot be decoded. */
   boolean read(int operation) {
     int at = problem.invocation(operation);
     Pair pair = history.pair(at, asked);
@@ -52,7 +52,7 @@ final class KeyedLongReader {
     return true;
   }
 
-  /** The key of what was read last. */
+  /** Returns the key of the most recently decoded operation. */
   long key() {
     return asked[0];
   }

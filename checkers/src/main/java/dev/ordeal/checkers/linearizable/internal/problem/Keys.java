@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The independent objects that the operations of a problem go to: a history is linearizable if and
- * only if the part of each object is (Herlihy and Wing, 1990, theorem 1).
+ * Partitions the operations of a problem by the independent object (key) that they access. A
+ * history is linearizable if and only if the subhistory of each object is (Herlihy and Wing, 1990,
+ * theorem 1).
  *
- * <p>The part of an object is made when it is asked for, from the whole: all of them at once would
- * take as much memory as the whole once more.
+ * <p>Each subproblem is built on demand, because holding all of them would double the memory use.
  */
 public final class Keys {
   private final Problem whole;
@@ -39,7 +39,7 @@ public final class Keys {
     }
   }
 
-  /** The objects of a problem; empty if some operation names none. */
+  /** Partitions a problem by key. The result is empty if some operation has no key. */
   public static Optional<Keys> of(Problem problem, Model<?> model) {
     if (problem.size() == 0 || model.key(problem.call(0)).isEmpty()) {
       return Optional.empty();
@@ -53,19 +53,19 @@ public final class Keys {
     return names;
   }
 
-  /** How many operations all objects have. */
+  /** Returns the total number of operations. */
   public int operations() {
     return operations.length;
   }
 
-  /** The operations of an object, by its position among the names; made anew each time. */
+  /** Builds the subproblem of the object with the given index in {@link #names}. */
   public Problem part(int object) {
     return whole.part(Arrays.copyOfRange(operations, start[object], start[object + 1]), accesses);
   }
 
   /**
-   * Reads what goes to which object, chunk by chunk. The operations of one key lie far apart in a
-   * history, so all that is asked of a call is asked at once.
+   * Assigns operations to keys, chunk by chunk. The operations of one key are scattered across the
+   * history, so each call is fully decoded in a single visit.
    */
   private static final class Reading {
     private static final int CHUNK = 1 << 14;
@@ -74,10 +74,10 @@ public final class Keys {
     private final Model<?> model;
     private final RegisterAccesses accesses;
 
-    /** Whether calls are in words that are read as they lie. */
+    /** Whether calls have the keyed register format, which can be decoded in place. */
     private final boolean isKeyed;
 
-    /** The number of each operation's key, at first among the keys of its chunk. */
+    /** The number of each operation's key; initially local to its chunk. */
     private final int[] group;
 
     private final List<List<Object>> namesOfChunks = new ArrayList<>();
@@ -93,7 +93,7 @@ public final class Keys {
       }
     }
 
-    /** Reads all, and says whether each operation has a key. */
+    /** Reads all operations, and returns whether each has a key. */
     boolean isComplete() {
       return Parallel.range(namesOfChunks.size(), group.length).allMatch(this::read);
     }
@@ -141,7 +141,7 @@ public final class Keys {
     }
   }
 
-  /** Numbers keys in the order in which they first come, and keeps them in that order. */
+  /** Numbers and stores keys in order of first appearance. */
   private static final class Names {
     private final ValueNumbers numbers;
     private final List<Object> names;
@@ -159,7 +159,7 @@ public final class Keys {
       return number;
     }
 
-    /** The same, without an object for a key that is known. */
+    /** Returns the number of a long key, without boxing if the key is already known. */
     int number(long key) {
       int number = numbers.of(key);
       if (number == names.size()) {

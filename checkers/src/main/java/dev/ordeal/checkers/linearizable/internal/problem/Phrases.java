@@ -7,7 +7,7 @@ import dev.ordeal.history.Notation;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
-/** How sentences name the operations of a problem. */
+/** Formats the operations of a problem for messages. */
 public final class Phrases {
   private final Problem problem;
   private final LongFunction<String> clock;
@@ -21,12 +21,18 @@ public final class Phrases {
     this.clock = clock;
   }
 
-  /** The same, where the times of these operations can be told apart. */
+  /**
+   * Returns a formatter that prints times precisely enough to distinguish those of the given
+   * operations.
+   */
   public Phrases apart(int... operations) {
     return new Phrases(problem, Notation.apart(problem.times(IntStream.of(operations))));
   }
 
-  /** The rule that an operation breaks after others, or this one if it breaks none there. */
+  /**
+   * Returns the rule that an operation violates when it runs after {@code before}, or {@code
+   * otherwise} if there is none.
+   */
   public <S> Illegal<S> rule(Model<S> model, int[] before, int operation, Illegal<S> otherwise) {
     S state = model.initial();
     for (int earlier : before) {
@@ -38,7 +44,10 @@ public final class Phrases {
     return model.step(state, problem.call(operation)) instanceof Illegal<S> rule ? rule : otherwise;
   }
 
-  /** That nothing explains the operation that a rule is broken by, which ends at a position. */
+  /**
+   * Returns a message that states the violated rule and names the operation that completes at the
+   * given history position.
+   */
   public String unexplained(Illegal<?> rule, int completion) {
     var history = problem.history();
     return "%s; no order of the operations explains p%d's %s at %s"
@@ -67,6 +76,6 @@ public final class Phrases {
 
   public String end(int operation) {
     int at = problem.completion(operation);
-    return at < 0 ? "nobody knows when" : clock.apply(problem.history().time(at));
+    return at < 0 ? "an unknown time" : clock.apply(problem.history().time(at));
   }
 }

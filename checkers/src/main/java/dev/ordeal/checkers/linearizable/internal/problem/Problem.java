@@ -9,25 +9,28 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of a history that an order is sought for, in arrays, in the order of their
- * invocations.
+ * The input of a linearizability check: the operations of a history, stored in arrays in invocation
+ * order.
  *
- * <p>Operation {@code a} precedes {@code b} if a's completion comes before b's invocation and its
- * time is strictly smaller: endpoints that touch are concurrent, for a clock that shows the same
- * time twice has not told their order. Within one process the order is always known. Fails are left
- * out: they did not happen. So are operations that nobody saw end and that never change a state.
- * Whatever else nobody saw end may take effect at any later time, or never: it is optional.
+ * <p>Operation {@code a} precedes {@code b} if a's completion comes before b's invocation and has a
+ * strictly smaller timestamp. Endpoints with equal timestamps <i>touch</i>, and the operations
+ * count as concurrent, because the clock does not reveal their order. Within one process, the order
+ * is always known.
  *
- * <p>Events are numbered {@code 2 * operation} for the beginning and {@code 2 * operation + 1} for
- * the end; they are kept in the order of time, beginnings first among equals.
+ * <p>Failed operations are omitted because they did not take effect, and so are indeterminate
+ * operations that cannot change the state. Any other indeterminate operation is <i>optional</i>: it
+ * may take effect at any time after its invocation, or never.
+ *
+ * <p>An operation's invocation is event {@code 2 * operation} and its completion is event {@code 2
+ * * operation + 1}. Events are sorted by time, with invocations first among equal timestamps.
  */
 public final class Problem {
-  /** The calls of no more operations than this are kept. */
+  /** Calls are cached only for problems with at most this many operations. */
   private static final int FEW = 10_000;
 
   private final History history;
 
-  /** Those that were asked for. */
+  /** The cached calls, filled on demand. */
   private @Nullable Call @Nullable [] calls;
 
   /** Position in the history of each invocation. */
@@ -36,12 +39,12 @@ public final class Problem {
   private final Intervals intervals;
 
   /**
-   * The operation of the same process that ends at the very time at which this begins, or -1; empty
-   * if there is none at all.
+   * For each operation, the operation of the same process that ends at the instant at which it
+   * begins, or -1. Empty if there are no such pairs.
    */
   private final int[] touching;
 
-  /** What the operations did to a register, if that is known already. */
+  /** The decoded register accesses, if they are already known. */
   private final @Nullable RegisterAccesses accesses;
 
   private volatile int @Nullable [] events;
@@ -59,14 +62,14 @@ public final class Problem {
     this.accesses = accesses;
   }
 
-  /** The problem that a history poses for a model. */
+  /** Returns the problem of checking a history against a model. */
   public static Problem of(History history, Model<?> model) {
     return new HistoryScan(history, model).read();
   }
 
   /**
-   * What was known after the first so many events: what had begun by then, and of what had not
-   * ended nobody knows whether it happens. Once a prefix has no order, no longer one has.
+   * Returns the problem formed by the first {@code count} events. Operations that have begun but
+   * not ended by then are optional. If a prefix is not linearizable, no longer prefix is.
    */
   public Problem until(int count) {
     int[] known = Arrays.copyOf(events(), count);
@@ -85,12 +88,12 @@ public final class Problem {
         null);
   }
 
-  /** The problem of some of these operations alone, given in ascending order. */
+  /** Returns the subproblem of the given operations, which must be in ascending order. */
   public Problem only(int... operations) {
     return part(operations.clone(), null);
   }
 
-  /** The intervals of some operations, given in ascending order, by ranks among their own. */
+  /** Returns the intervals of the given ascending operations, with ranks renumbered among them. */
   private Intervals intervalsOf(int[] some) {
     long[] ends = new long[some.length];
     int filled = 0;
@@ -119,10 +122,10 @@ public final class Problem {
   }
 
   /**
-   * The problem of some of these operations alone.
+   * Returns the subproblem of the given operations.
    *
-   * @param members they, in ascending order
-   * @param all what all operations did to registers, if that is what they did
+   * @param members the operations, in ascending order
+   * @param all the register accesses of all operations, if they are known
    */
   Problem part(int[] members, @Nullable RegisterAccesses all) {
     int[] begins = new int[members.length];
@@ -132,7 +135,7 @@ public final class Problem {
     }
     for (int i = 0; i < touches.length; i++) {
       int before = touching(members[i]);
-      // Whoever stood between two that stay passes the word on.
+      // Skip omitted operations, so that the order between the remaining ones is preserved.
       while (before >= 0 && Arrays.binarySearch(members, before) < 0) {
         before = touching(before);
       }
@@ -148,7 +151,7 @@ public final class Problem {
     return invocation.length;
   }
 
-  /** An operation as a model sees it; of a long history made anew each time. */
+  /** Returns an operation as the model sees it. For a long history, the result is not cached. */
   public Call call(int operation) {
     if (size() > FEW) {
       return read(operation);
@@ -180,12 +183,12 @@ public final class Problem {
     return Parallel.range(size(), size()).mapToObj(this::call).toArray(Call[]::new);
   }
 
-  /** What the operations did to a register. */
+  /** Returns the operations decoded as register reads and writes. */
   public RegisterAccesses accesses(Model<?> model) {
     return accesses == null ? RegisterAccesses.of(this, model) : accesses;
   }
 
-  /** The history that this is about. */
+  /** Returns the underlying history. */
   public History history() {
     return history;
   }
@@ -195,12 +198,14 @@ public final class Problem {
     return invocation[operation];
   }
 
-  /** The position of an operation's completion in the history, or -1: nobody saw it end. */
+  /**
+   * Returns the position of an operation's completion in the history, or -1 if it is indeterminate.
+   */
   public int completion(int operation) {
     return isOptional(operation) ? -1 : history.partner(invocation[operation]);
   }
 
-  /** The events in order; not to be written to. */
+  /** Returns the events in order. The caller must not modify the array. */
   public int[] events() {
     int[] known = events;
     if (known == null) {
@@ -217,7 +222,10 @@ public final class Problem {
     return known;
   }
 
-  /** When some operations began and, as far as anybody saw it, ended. */
+  /**
+   * Returns the invocation times of the given operations and the completion times of those that
+   * have one.
+   */
   public LongStream times(IntStream operations) {
     return operations
         .flatMap(one -> IntStream.of(invocation[one], completion(one)))
@@ -225,27 +233,38 @@ public final class Problem {
         .mapToLong(history::time);
   }
 
-  /** Whether nobody saw an operation end. */
+  /** Returns whether an operation is indeterminate. */
   public boolean isOptional(int operation) {
     return intervals.isOptional(operation);
   }
 
-  /** When the operations happened; endpoints that touch are concurrent, of one process as well. */
+  /**
+   * Returns the operations' intervals, in which touching endpoints are concurrent even within one
+   * process.
+   */
   public Intervals intervals() {
     return intervals;
   }
 
-  /** Whether some process begins at the very time at which it ended what it did before. */
+  /**
+   * Returns whether any process invokes an operation at the instant at which its previous one
+   * completes.
+   */
   public boolean isTied() {
     return touching.length > 0;
   }
 
-  /** The operation of the same process that ends at the very time at which this begins, or -1. */
+  /**
+   * Returns the operation of the same process that ends at the instant at which the given one
+   * begins, or -1.
+   */
   public int touching(int operation) {
     return touching.length == 0 ? -1 : touching[operation];
   }
 
-  /** The intervals if the order of the history's lines were the order of time. */
+  /**
+   * Returns the intervals that result from treating the line order of the history as time order.
+   */
   public Intervals linesAsTimes() {
     long[] lines = new long[2 * size()];
     int filled = 0;
@@ -258,18 +277,18 @@ public final class Problem {
     return Intervals.of(size(), sorted(lines, filled));
   }
 
-  /** The same operations, but the order of the history's lines is the order of time. */
+  /** Returns a copy of this problem that treats the line order of the history as time order. */
   public Problem byLines() {
     return new Problem(history, invocation, linesAsTimes(), new int[0], accesses);
   }
 
-  /** The lower halves of numbers, by the order of the upper ones. */
+  /** Sorts longs by their upper halves and returns their lower halves. */
   private static int[] sorted(long[] keyed, int length) {
     Arrays.sort(keyed, 0, length);
     return Arrays.stream(keyed, 0, length).mapToInt(both -> (int) both).toArray();
   }
 
-  /** Whether an order has each operation after the one of its process that it touches. */
+  /** Returns whether an order respects process order between touching operations. */
   public boolean keepsProcessOrder(int[] order) {
     int[] place = new int[size()];
     Arrays.fill(place, Integer.MAX_VALUE);

@@ -5,17 +5,20 @@ import dev.ordeal.checkers.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the operations of a problem did to a register, in arrays: a value that is a long takes no
- * object. Different operations may be set at once, each once.
+ * The operations of a problem, decoded as register reads and writes and stored in arrays. Long
+ * values are not boxed. Different operations may be set concurrently, each at most once.
  */
 public final class RegisterAccesses {
-  /** As many operations are decoded at a time, and looked at before more are. */
+  /**
+   * The number of operations decoded per chunk. The first chunk is inspected before the others are
+   * decoded.
+   */
   private static final int CHUNK = 4096;
 
   private static final byte WRITES = 1;
   private static final byte READS = 2;
 
-  /** Set beside: the value is a long. */
+  /** Additional flag: the value is a long. */
   private static final byte OF_LONG = 4;
 
   private final byte[] kinds;
@@ -23,13 +26,13 @@ public final class RegisterAccesses {
   private volatile @Nullable Object @Nullable [] others;
   private volatile boolean isForeign;
 
-  /** For so many operations; nothing is known of them yet. */
+  /** Creates empty storage for the given number of operations. */
   RegisterAccesses(int size) {
     kinds = new byte[size];
     longs = new long[size];
   }
 
-  /** What the operations did; look at {@link #isForeign} first. */
+  /** Decodes a problem's operations. Check {@link #isForeign} before using the result. */
   static RegisterAccesses of(Problem problem, Model<?> model) {
     int size = problem.size();
     var accesses = new RegisterAccesses(size);
@@ -46,7 +49,7 @@ public final class RegisterAccesses {
     }
   }
 
-  /** Notes what an operation did. */
+  /** Records an operation's access. */
   void set(int operation, Role role, boolean isOptional) {
     if (role instanceof Role.Write write) {
       set(operation, true, write.value());
@@ -91,7 +94,7 @@ public final class RegisterAccesses {
     return others;
   }
 
-  /** What some of the operations did. */
+  /** Returns the accesses of the given operations. */
   RegisterAccesses part(int[] operations) {
     var part = new RegisterAccesses(operations.length);
     @Nullable Object[] known = others;
@@ -105,7 +108,10 @@ public final class RegisterAccesses {
     return part;
   }
 
-  /** Whether some operation neither reads nor writes: then nothing here counts. */
+  /**
+   * Returns whether any operation is neither a read nor a write, in which case this object is
+   * unusable.
+   */
   public boolean isForeign() {
     return isForeign;
   }
@@ -115,12 +121,14 @@ public final class RegisterAccesses {
     return (kinds[operation] & WRITES) != 0;
   }
 
-  /** Whether an operation neither writes nor has read anything: nobody saw its answer. */
+  /**
+   * Returns whether an operation is an indeterminate read, which has no effect and no known result.
+   */
   public boolean isNothing(int operation) {
     return kinds[operation] == 0;
   }
 
-  /** What an operation wrote or read. */
+  /** Returns the value that an operation wrote or read. */
   public @Nullable Object value(int operation) {
     if (isLong(operation)) {
       return longs[operation];
@@ -133,7 +141,7 @@ public final class RegisterAccesses {
     return (kinds[operation] & OF_LONG) != 0;
   }
 
-  /** The number of what an operation wrote or read. */
+  /** Returns the number that {@code numbers} assigns to the value written or read. */
   public int number(int operation, ValueNumbers numbers) {
     return isLong(operation) ? numbers.of(longs[operation]) : numbers.of(value(operation));
   }

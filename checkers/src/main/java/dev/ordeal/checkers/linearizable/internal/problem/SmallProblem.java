@@ -6,8 +6,8 @@ import dev.ordeal.checkers.Model.Step;
 import java.util.stream.IntStream;
 
 /**
- * A few operations of a problem, at most {@value #MOST}, numbered from 0, and what comes before
- * what, in bits.
+ * A subproblem of at most {@value #MOST} operations, renumbered from 0. Sets of operations and the
+ * precedence relation are stored as bit masks.
  */
 public final class SmallProblem<S> {
   public static final int MOST = 63;
@@ -23,7 +23,8 @@ public final class SmallProblem<S> {
 
   public SmallProblem(Problem problem, Model<S> model, int... operations) {
     if (operations.length > MOST) {
-      throw new IllegalArgumentException(operations.length + " operations are not few");
+      throw new IllegalArgumentException(
+          "operations must have at most " + MOST + " elements, but had " + operations.length);
     }
     this.problem = problem;
     this.model = model;
@@ -51,12 +52,12 @@ public final class SmallProblem<S> {
     return operations.length;
   }
 
-  /** The operation of the problem that has this number. */
+  /** Maps a local number to the operation of the full problem. */
   public int operation(int number) {
     return operations[number];
   }
 
-  /** The operations of the problem in a set of numbers. */
+  /** Maps a mask of local numbers to the operations of the full problem. */
   public int[] operations(long set) {
     int[] some = new int[Long.bitCount(set)];
     long left = set;
@@ -66,7 +67,7 @@ public final class SmallProblem<S> {
     return some;
   }
 
-  /** The numbers of some operations, those of them that are here. */
+  /** Returns the mask of those given operations that belong to this subproblem. */
   public long set(int... some) {
     long set = 0;
     for (int i = 0; i < operations.length; i++) {
@@ -76,27 +77,29 @@ public final class SmallProblem<S> {
     return set;
   }
 
-  /** All of them. */
+  /** Returns the mask of all operations. */
   public long all() {
     return (1L << operations.length) - 1;
   }
 
-  /** The operations that have to be placed: somebody saw them end. */
+  /** Returns the mask of the completed operations, which every linearization must contain. */
   public long required() {
     return required;
   }
 
-  /** What comes before an operation. */
+  /** Returns the mask of the operations that precede the given one. */
   public long before(int number) {
     return before[number];
   }
 
-  /** What comes after an operation. */
+  /** Returns the mask of the operations that the given one precedes. */
   public long after(int number) {
     return after[number];
   }
 
-  /** The operations that time allows to come next after these. */
+  /**
+   * Returns the mask of the operations that precedence allows to come next after {@code placed}.
+   */
   public long next(long placed) {
     long next = 0;
     for (int i = 0; i < before.length; i++) {
@@ -105,7 +108,7 @@ public final class SmallProblem<S> {
     return next;
   }
 
-  /** Whether an operation changes no state, as its model says. */
+  /** Returns whether the model declares that an operation never changes the state. */
   public boolean isPure(int number) {
     return pure[number];
   }
@@ -130,7 +133,9 @@ public final class SmallProblem<S> {
     return problem;
   }
 
-  /** When an operation ended, as a place in its problem; after everything if nobody saw it. */
+  /**
+   * Returns the rank at which an operation ends, or {@link Intervals#NEVER} if it is indeterminate.
+   */
   public int end(int number) {
     return problem.intervals().end()[operations[number]];
   }

@@ -5,10 +5,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers different values from 0, in the order in which they first come; mutable.
+ * Assigns consecutive numbers from 0 to distinct values, in order of first appearance. Instances
+ * are mutable.
  *
- * <p>Longs are in an open table of their own, without an object each. Sixteen neighbours share a
- * cache line there: the values of a test are mostly counted, and so are mostly near each other.
+ * <p>Longs are stored unboxed in a separate open-addressing table. Blocks of 16 consecutive values
+ * are adjacent in that table, which improves cache locality because test values usually come from a
+ * counter.
  */
 public final class ValueNumbers {
   private static final int NEIGHBOURS = 16;
@@ -22,18 +24,18 @@ public final class ValueNumbers {
   private int size;
   private final Map<@Nullable Object, Integer> others = new HashMap<>();
 
-  /** Makes room for some different longs; there may be more. */
+  /** Creates a table sized for the expected number of distinct longs. It grows as needed. */
   public ValueNumbers(int expected) {
     keys = new long[Math.max(NEIGHBOURS, 4 * Integer.highestOneBit(expected))];
     numbers = new int[keys.length];
   }
 
-  /** How many numbers were given. */
+  /** Returns how many numbers have been assigned. */
   public int size() {
     return size;
   }
 
-  /** A number that belongs to no value. */
+  /** Assigns a new number that belongs to no value. */
   public int unnamed() {
     return size++;
   }
@@ -61,7 +63,7 @@ public final class ValueNumbers {
     return numbers[at] - 1;
   }
 
-  /** Where a long is, or would be. */
+  /** Returns the slot that holds a long, or the free slot where it belongs. */
   private int slot(long value) {
     int mask = keys.length - 1;
     long block = (value >> 4) * 0x9E3779B97F4A7C15L;

@@ -1,6 +1,6 @@
 /**
- * What an order is sought for: the operations of a history in arrays, and the parts that go to
- * independent objects.
+ * The input of the linearizability algorithms: a history's operations in array form, and their
+ * partition into independent objects.
  */
 @NullMarked
 package dev.ordeal.checkers.linearizable.internal.problem;

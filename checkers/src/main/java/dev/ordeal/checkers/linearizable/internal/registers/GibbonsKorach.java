@@ -17,31 +17,34 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides registers whose values are each written once, in linear time (Gibbons and Korach,
- * "Testing shared memories", SIAM Journal on Computing 26, 1997, section 3).
+ * Decides linearizability of registers in linear time, provided that each value is written only
+ * once (Gibbons and Korach, "Testing shared memories", SIAM Journal on Computing 26, 1997, section
+ * 3).
  *
- * <p>The write of a value and the reads that saw it are a cluster; the initial value is one that
- * was written before everything. Let {@code f} be the first end in a cluster and {@code s} its last
- * begin.
+ * <p>A <i>cluster</i> consists of the write of a value and the reads that returned it. The initial
+ * value counts as written before everything else. Let {@code f} be the first end in a cluster and
+ * {@code s} its last begin. The interval between them is the cluster's <i>zone</i>, which is
+ * forward if {@code f < s} and backward otherwise.
  *
- * <p>As no value comes back, all of a cluster happens before all of another or after it. So two
- * clusters are in conflict if each has an {@code f} before the other's {@code s}, for something of
- * each then happens before something of the other. (Call the time between {@code f} and {@code s} a
- * zone, forward if {@code f < s}, else backward: the conflicts are the forward zones that overlap,
- * and the backward zones inside a forward one.) As impossible are a read of what nobody wrote, and
- * one that ended before the write of its value began.
+ * <p>Because no value recurs, each cluster takes effect entirely before or entirely after any
+ * other. Two clusters therefore conflict if each has its {@code f} before the other's {@code s},
+ * because each then has an operation that precedes one of the other. The conflicts are exactly the
+ * overlapping forward zones and the backward zones inside a forward zone. A read of a value that
+ * was never written is a violation too, as is a read that ended before the write of its value
+ * began.
  *
- * <p>If nothing of this is the case there is an order. The operations of a forward cluster happen
- * in its zone, each as early as it may: the write at {@code f}, when it has begun, as no read ended
- * before. Those of a backward cluster are all open from {@code s} to {@code f}, and happen together
- * at {@code s} or, if that is inside a forward zone, right after that zone, which is before {@code
- * f}. Clusters do not mix then, and come in the order of the lower ends of their zones. Of those
- * before it, only the last forward zone can be in conflict with the next, as it ends last.
+ * <p>If none of these occurs, a linearization exists. The operations of a forward cluster take
+ * effect in its zone, each as early as possible. The write takes effect at {@code f}; it has begun
+ * by then, because no read ended before it began. The operations of a backward cluster are all in
+ * flight from {@code s} to {@code f}. They take effect together at {@code s} or, if {@code s} is
+ * inside a forward zone, directly after that zone, which ends before {@code f}. Clusters then do
+ * not interleave, and are ordered by the lower ends of their zones. A cluster need only be compared
+ * with the last forward zone before it, because that zone ends last.
  *
- * <p>A write that nobody saw end is left out if its value was not read, and otherwise happened:
- * with an end that never comes all of the above holds for it. What is written twice, or was there
- * from the beginning, but never read, is of no consequence either: such a write is a cluster of its
- * own. Where such a value was read this algorithm does not know by which write.
+ * <p>An indeterminate write is omitted if its value was not read. Otherwise it took effect, and the
+ * argument holds with an end at infinity. A value that is written twice or equals the initial value
+ * is harmless as long as it is never read, because each such write forms its own cluster. If such a
+ * value is read, the algorithm cannot tell which write was observed, and the result is undecided.
  */
 public final class GibbonsKorach implements Algorithm {
 
@@ -53,11 +56,11 @@ public final class GibbonsKorach implements Algorithm {
   @Override
   public Decision decide(Problem problem, Intervals order, Model<?> model) {
     if (!(model.structure() instanceof Structure.Register register)) {
-      return new Undecided("a " + model.name() + " is no register", 0);
+      return new Undecided("a " + model.name() + " is not a register", 0);
     }
     var accesses = problem.accesses(model);
     return accesses.isForeign()
-        ? new Undecided("some operation neither reads nor writes", 0)
+        ? new Undecided("an operation is neither a read nor a write", 0)
         : new Clusters(problem, order, accesses, register.initial()).decide();
   }
 
@@ -76,8 +79,8 @@ public final class GibbonsKorach implements Algorithm {
     private final int[] clusterOf;
 
     /**
-     * Per cluster who wrote its value, how many operations it has, and the ends of its zone. Nobody
-     * sees the write of the initial value, but it counts.
+     * For each cluster, its write, its number of operations and the ends of its zone. The implicit
+     * write of the initial value counts as an operation.
      */
     private final int[] writer;
 
@@ -85,7 +88,7 @@ public final class GibbonsKorach implements Algorithm {
     private final int[] firstEnd;
     private final int[] lastBegin;
 
-    /** The clusters of values that several have written. */
+    /** The clusters of values that were written more than once. */
     private final BitSet writtenAgain = new BitSet();
 
     Clusters(
@@ -94,7 +97,7 @@ public final class GibbonsKorach implements Algorithm {
       this.order = order;
       this.accesses = accesses;
       this.initial = initial;
-      // Mostly, half of the operations write.
+      // Typically, half of the operations are writes.
       numbers = new ValueNumbers(problem.size() / 2);
       int most = problem.size() + 1;
       clusterOf = new int[problem.size()];
@@ -108,7 +111,7 @@ public final class GibbonsKorach implements Algorithm {
       gather();
       int unclear = unclear();
       if (unclear != NOBODY) {
-        String reason = accesses.value(unclear) + " was read, and not written exactly once";
+        String reason = accesses.value(unclear) + " was read, but was not written exactly once";
         return new Undecided(reason, problem.size());
       }
       for (int cluster = 1; cluster < numbers.size(); cluster++) {
@@ -169,7 +172,7 @@ public final class GibbonsKorach implements Algorithm {
       return operation;
     }
 
-    /** Goes through the zones by their lower ends. */
+    /** Visits the zones in the order of their lower ends. */
     private Decision sweep() {
       int[] clusterAt = clustersByLowerEnd();
       int[] found = new int[problem.size()];
@@ -195,7 +198,10 @@ public final class GibbonsKorach implements Algorithm {
       return new Ordered(withReads(found, next, filled), problem.size());
     }
 
-    /** Per rank the cluster whose zone begins there, or 0; of the initial value nothing is said. */
+    /**
+     * Returns, for each rank, the cluster whose zone begins there, or 0. The initial value's
+     * cluster is omitted.
+     */
     private int[] clustersByLowerEnd() {
       int[] clusterAt = new int[2 * problem.size()];
       for (int cluster = 1; cluster < numbers.size(); cluster++) {
@@ -206,7 +212,7 @@ public final class GibbonsKorach implements Algorithm {
       return clusterAt;
     }
 
-    /** The order with the reads filled in, which come by their begins. */
+    /** Returns the order with each cluster's reads filled in, in invocation order. */
     private int[] withReads(int[] found, int[] next, int filled) {
       for (int i = 0; i < clusterOf.length; i++) {
         if (clusterOf[i] >= 0 && !accesses.isWrite(i)) {

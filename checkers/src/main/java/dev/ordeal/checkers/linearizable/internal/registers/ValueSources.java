@@ -21,19 +21,21 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refutes registers whose values come again, or are swapped, where no search is needed: a value was
- * found there that nothing can have brought.
+ * Detects register violations without a search, by finding an observed value that no operation can
+ * have produced. It also applies when values are written repeatedly or by compare-and-set.
  *
- * <p>Whoever reads a value, or swaps it for another, finds it there. So something that brings it,
- * its <em>source</em>, happens before: it began before the finder ended. And if the register was
- * seen to hold another value by an operation that ended before the finder began, the source happens
- * after that one: it did not end before that one began. A swap is no source before the value that
- * it takes is there. One pass over the events keeps, per value, the source that ends last, and of
- * the operations that ended the two that began last and left different values: one of them left
- * another value than the finder's (after the zones of Gibbons and Korach, 1997, section 3, which
- * need values that are written once).
+ * <p>A read or compare-and-set <em>finds</em> a value in the register. Some <em>source</em> must
+ * have stored that value earlier, so the source began before the finder ended. If an operation that
+ * ended before the finder began shows another value in the register, the source must come after
+ * that operation, so it did not end before that operation began. A compare-and-set counts as a
+ * source only once the value that it expects has a source.
  *
- * <p>All this is necessary and does not suffice, so what is not refuted is undecided.
+ * <p>A single pass over the events tracks, for each value, the source that ends last. Among the
+ * completed operations, it tracks the last two to begin that left different values; at least one of
+ * them left a value other than the finder's. This adapts the zones of Gibbons and Korach (1997,
+ * section 3), which require each value to be written only once.
+ *
+ * <p>These conditions are necessary but not sufficient, so a history that passes them is undecided.
  */
 public final class ValueSources implements Algorithm {
   private static final int NOBODY = -1;
@@ -47,12 +49,12 @@ public final class ValueSources implements Algorithm {
   @Override
   public Decision decide(Problem problem, Intervals order, Model<?> model) {
     if (!(model.structure() instanceof Structure.Register register)) {
-      return new Undecided("a " + model.name() + " is no register", 0);
+      return new Undecided("a " + model.name() + " is not a register", 0);
     }
     var pass = new Pass<>(problem, order, model);
     return pass.reads()
         ? pass.decide(register.initial())
-        : new Undecided("some operation neither reads, writes nor swaps", 0);
+        : new Undecided("an operation is not a read, a write or a cas", 0);
   }
 
   private static final class Pass<S> {
@@ -71,10 +73,15 @@ public final class ValueSources implements Algorithm {
     /** Per value the source that ends last. */
     private int[] source = {};
 
-    /** Per value the swaps that have begun and wait for it. */
+    /**
+     * For each value, the invoked compare-and-set operations that expect it and wait for a source.
+     */
     private List<Deque<Integer>> waiting = List.of();
 
-    /** Of those that ended: who began last, and who began last of those that left another value. */
+    /**
+     * Among the completed operations, the last to begin, and the last to begin that left a
+     * different value.
+     */
     private int last = NOBODY;
 
     private int other = NOBODY;
@@ -90,7 +97,7 @@ public final class ValueSources implements Algorithm {
       left = new Object[problem.size()];
     }
 
-    /** Notes what each operation did; whether that is known of all. */
+    /** Decodes all operations, and returns whether all of them are supported. */
     boolean reads() {
       Arrays.fill(finds, NOBODY);
       Arrays.fill(leaves, NOBODY);
@@ -128,7 +135,7 @@ public final class ValueSources implements Algorithm {
       waiting = new ArrayList<>();
       IntStream.range(0, source.length).forEach(value -> waiting.add(new ArrayDeque<>(0)));
       source[atFirst] = INITIALLY;
-      // What had left another value when an operation began.
+      // For each operation, the latest one that had left a different value when it began.
       int[] before = new int[finds.length];
       for (int event : order.events()) {
         int operation = event >> 1;
@@ -141,10 +148,10 @@ public final class ValueSources implements Algorithm {
           end(operation);
         }
       }
-      return new Undecided("every value that was found has a source", finds.length);
+      return new Undecided("every observed value has a source", finds.length);
     }
 
-    /** Who began last of those that left another value than this. */
+    /** Returns the last operation to begin among those that left a different value. */
     private int leftAnother(int value) {
       return value < 0 || last < 0 || leaves[last] != value ? last : other;
     }
@@ -197,13 +204,13 @@ public final class ValueSources implements Algorithm {
       int from = source[finds[finder]];
       int later = from == NOBODY ? firstSource(finder) : NOBODY;
       if (from == NOBODY && later == NOBODY) {
-        String because = found(finder, new Phrases(problem)) + ", which nobody ever wrote";
+        String because = found(finder, new Phrases(problem)) + ", which was never written";
         return refuted("thin-air-read", because, finder);
       }
       if (from == NOBODY) {
         var phrases = new Phrases(problem).apart(finder, later);
         String because =
-            "%s, before %s begins to write it at %s"
+            "%s, before %s began to write it at %s"
                 .formatted(found(finder, phrases), phrases.process(later), phrases.begin(later));
         return refuted("read-before-write", because, finder, later);
       }
@@ -211,7 +218,7 @@ public final class ValueSources implements Algorithm {
       int[] few = IntStream.concat(IntStream.of(finder), IntStream.of(before)).toArray();
       var phrases = new Phrases(problem).apart(few);
       String because =
-          "%s, though it was %s at %s, and nobody wrote %s after that"
+          ("%s, although the register held %s during %s and %s was not written after that")
               .formatted(
                   found(finder, phrases), left[another], phrases.operation(another), found[finder]);
       var rule = phrases.rule(model, before, finder, new Illegal<>("stale-read", because));
@@ -220,7 +227,9 @@ public final class ValueSources implements Algorithm {
       return refuted(rule.name(), told, few);
     }
 
-    /** Who begins first of those that bring what somebody found before. */
+    /**
+     * Returns the first operation that stores the finder's value but begins after the finder ended.
+     */
     private int firstSource(int finder) {
       return IntStream.range(0, finds.length)
           .filter(one -> leaves[one] == finds[finder] && order.precedes(finder, one))
@@ -229,7 +238,7 @@ public final class ValueSources implements Algorithm {
     }
 
     private String found(int finder, Phrases phrases) {
-      return "%s has %s %s at %s"
+      return "%s %s %s at %s"
           .formatted(
               phrases.process(finder),
               leaves[finder] == finds[finder] ? "read" : "swapped",

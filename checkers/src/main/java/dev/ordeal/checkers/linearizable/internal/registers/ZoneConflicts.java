@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** Says in few operations why the clusters of {@link GibbonsKorach} have no order. */
+/**
+ * Builds a small witness and a message for each kind of violation that {@link GibbonsKorach} finds.
+ */
 final class ZoneConflicts {
   private static final int NOBODY = -1;
 
@@ -26,34 +28,36 @@ final class ZoneConflicts {
   }
 
   /**
-   * The zone of a few operations of a cluster, its write among them.
+   * The zone of a subset of a cluster's operations that includes its write.
    *
-   * @param ender the operation that ends first; {@link #NOBODY}: the value was there initially
+   * @param ender the operation that ends first, or {@link #NOBODY} for the initial value
    * @param beginner the operation that begins last
    */
   private record Zone(int[] operations, int ender, int from, int beginner, int to) {
-    /** Whether something of each ended before something of the other began. */
+    /**
+     * Returns whether each zone has an operation that ended before an operation of the other began.
+     */
     boolean conflictsWith(Zone other) {
       return from < other.to && other.from < to;
     }
   }
 
-  /** Somebody read what nobody wrote. */
+  /** Returns the refutation for a read of a value that was never written. */
   Refuted unwritten(int read) {
-    String because = reads(read, new Phrases(problem)) + ", which nobody ever wrote";
+    String because = reads(read, new Phrases(problem)) + ", which was never written";
     return refuted("thin-air-read", because, read);
   }
 
-  /** A read ended before the write of its value began. */
+  /** Returns the refutation for a read that ended before the write of its value began. */
   Refuted tooEarly(int read, int write) {
     var phrases = new Phrases(problem).apart(read, write);
     String because =
-        "%s, before %s begins to write it at %s"
+        "%s, before %s began to write it at %s"
             .formatted(reads(read, phrases), phrases.process(write), phrases.begin(write));
     return refuted("read-before-write", because, read, write);
   }
 
-  /** Something of each of two clusters ended before something of the other began. */
+  /** Returns the refutation for two conflicting clusters. */
   Refuted between(int first, int second) {
     Zone one = null;
     Zone two = null;
@@ -84,7 +88,7 @@ final class ZoneConflicts {
     int read = first.beginner;
     int write = second.ender;
     if (first.ender == NOBODY) {
-      return "%s reads %s, which the register held at first, though %s, before that read began"
+      return "%s reads the initial value %s, although %s, before that read began"
               .formatted(phrases.process(read), accesses.value(read), had(second, phrases))
           + " at "
           + phrases.begin(read);
@@ -109,7 +113,10 @@ final class ZoneConflicts {
     return new Refuted(name, because, IntStream.of(operations).sorted().toArray(), problem.size());
   }
 
-  /** The zones of the write of a cluster and none, one or both of those that bound its zone. */
+  /**
+   * Returns the zones of a cluster's write together with none, one or both of the operations that
+   * bound its zone.
+   */
   private List<Zone> zones(int cluster) {
     int write = NOBODY;
     int ender = NOBODY;
@@ -146,7 +153,7 @@ final class ZoneConflicts {
         beginner < 0 ? -1 : order.begin()[beginner]);
   }
 
-  /** Why all of one cluster must come before all of the other. */
+  /** Explains why all of one cluster must come before all of the other. */
   private String newer(Zone zone, Zone other, Phrases phrases) {
     return "%s, before %s began to %s %s at %s, so %s is newer"
         .formatted(
@@ -168,7 +175,7 @@ final class ZoneConflicts {
   }
 
   private String reads(int read, Phrases phrases) {
-    return "%s has read %s at %s"
+    return "%s read %s at %s"
         .formatted(phrases.process(read), accesses.value(read), phrases.end(read));
   }
 }

@@ -1,4 +1,4 @@
-/** The algorithms for registers, with and without compare-and-set. */
+/** Linearizability algorithms for registers, with and without compare-and-set. */
 @NullMarked
 package dev.ordeal.checkers.linearizable.internal.registers;
 

@@ -9,16 +9,20 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * A model as numbers: states and kinds of calls get numbers as they are met, and each step is taken
- * once. Calls are of one kind if nothing that the model may look at tells them apart.
+ * A model compiled lazily into a transition table. States and kinds of calls are numbered as they
+ * are encountered, and each step is computed once and cached. Two calls are of the same kind if the
+ * model cannot distinguish them.
  *
- * @param <S> the state of the model
+ * @param <S> the type of the model's state
  */
 final class Automaton<S> {
-  /** The number of the initial state, for good. */
+  /** The fixed number of the initial state. */
   static final int INITIAL = 0;
 
-  /** Stands for all states that nobody sees any more; all calls must be pure or blind. */
+  /**
+   * Represents all states that no remaining call can observe. Used only if all calls are pure or
+   * blind.
+   */
   static final int UNSEEN = 1;
 
   /** No step: the call is illegal here. */
@@ -30,16 +34,16 @@ final class Automaton<S> {
   /** No step: illegal here and in every state that can follow before an overwrite is placed. */
   static final int STUCK = -3;
 
-  /** Set beside a step: an unseen call of this kind can be left out from here on. */
+  /** Flag on a step: an indeterminate call of this kind can be omitted from this state on. */
   private static final int NEEDLESS = 1 << 30;
 
-  /** With its places in the tables; of a queue that holds some values, for example. */
+  /** The estimated size of a state with its table entries, based on a queue with a few values. */
   private static final long BYTES_A_STATE = 400;
 
   private static final int ABSENT = Integer.MIN_VALUE;
   private static final int INITIAL_CAPACITY = 1 << 6;
 
-  /** As many steps as stay near the processor. */
+  /** Small enough for the table to stay in the CPU cache. */
   private static final int MAX_CAPACITY = 1 << 15;
 
   private final Model<S> model;
@@ -56,7 +60,7 @@ final class Automaton<S> {
     this(problem, model, SharedWork.until(Deadline.NONE));
   }
 
-  /** Numbers whose making is part of some work. */
+  /** Creates an automaton that charges the model's steps to a shared budget. */
   Automaton(Problem problem, Model<S> model, SharedWork budget) {
     this.model = model;
     this.budget = budget;
@@ -69,7 +73,9 @@ final class Automaton<S> {
     this.states = first(model);
   }
 
-  /** Those that keep their numbers: {@link #INITIAL} and {@link #UNSEEN}. */
+  /**
+   * Returns a numbering that contains only the fixed states {@link #INITIAL} and {@link #UNSEEN}.
+   */
   private static <S> Numbering<S> first(Model<S> model) {
     var states = new Numbering<S>();
     states.of(model.initial());
@@ -86,7 +92,7 @@ final class Automaton<S> {
     return calls.size();
   }
 
-  /** What an operation of this kind calls. */
+  /** Returns the call that represents a kind. */
   Call call(int kind) {
     return calls.at(kind);
   }
@@ -101,7 +107,7 @@ final class Automaton<S> {
     return step < 0 ? step : step & ~NEEDLESS;
   }
 
-  /** Whether an unseen call can be left out from this state on. */
+  /** Returns whether an indeterminate call can be omitted from this state on. */
   boolean isNeedless(int state, int kind) {
     int step = entry(state, kind);
     return step == HOPELESS || step >= 0 && (step & NEEDLESS) != 0;
@@ -141,11 +147,15 @@ final class Automaton<S> {
     return isLost ? next | NEEDLESS : next;
   }
 
-  /** A hint is trusted as far as nobody sees it broken: a wrong one could convict the innocent. */
+  /**
+   * Throws if a step contradicts one of the model's hints, because a wrong hint could cause a false
+   * violation.
+   */
   private void refuteHint(Call call, S state, String hint, boolean isBroken) {
     if (isBroken) {
       throw new IllegalStateException(
-          "the model %s says %s of %s, but its step from %s says otherwise: correct the hint"
+          ("model %s returns true from %s for %s, but its step from state %s contradicts that;"
+                  + " correct that method")
               .formatted(model.name(), hint, call, state));
     }
   }
@@ -159,7 +169,7 @@ final class Automaton<S> {
       if (keys.length < MAX_CAPACITY) {
         grow();
       } else {
-        // The history has moved on; what is asked for again is soon here again.
+        // The search has moved on; entries that are still needed will soon be recomputed.
         Arrays.fill(steps, ABSENT);
         size = 1;
       }
@@ -194,7 +204,7 @@ final class Automaton<S> {
     return states.size();
   }
 
-  /** Forgets the states that none of these configurations is in, and numbers the others anew. */
+  /** Discards the states that none of the given configurations uses, and renumbers the rest. */
   void forgetAllBut(ConfigurationSet living) {
     int[] renumbered = new int[states.size()];
     Arrays.fill(renumbered, ABSENT);
@@ -214,7 +224,7 @@ final class Automaton<S> {
     size = 0;
   }
 
-  /** About how many bytes the tables take, and the states, which are the model's own. */
+  /** Returns the estimated size in bytes of the tables and the model's states. */
   long bytes() {
     return 12L * keys.length + BYTES_A_STATE * (states.size() + calls.size());
   }

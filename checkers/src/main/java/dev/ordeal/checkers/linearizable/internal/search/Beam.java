@@ -3,27 +3,28 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import java.util.Arrays;
 
 /**
- * Keeps the most promising configurations of a moment, where there are too many: of each state the
- * ones with the least burden. An order that is found among them is an order; that none is found
- * proves nothing.
+ * Limits the search to the most promising configurations when there are too many (beam search). For
+ * each state, it keeps the configurations with the least {@code burden}. A linearization found this
+ * way is valid, but failing to find one proves nothing.
  */
 final class Beam {
-  /** For each that is kept so many may be tried. */
+  /** The number of configurations that may be tried for each one that is kept. */
   private static final int TRIED = 16;
 
   private final int widest;
   private final boolean isEager;
   private boolean isTruncated;
 
-  /** How many events were met with an order of what had happened. */
+  /** The length of the longest prefix of events that is known to be linearizable. */
   private int met;
 
   /**
-   * Keeps so many.
+   * Creates a beam that keeps at most {@code widest} configurations.
    *
-   * @param isEager whether those are better that have less to place still: good for swaps, which
-   *     seldom fit, and bad for what is better kept for a later read
-   * @param met how many events another one has met before
+   * @param isEager whether to prefer configurations with fewer unplaced operations; this helps with
+   *     compare-and-set operations, which are rarely legal, and hurts if an operation should be
+   *     saved for a later read
+   * @param met the number of events that an earlier beam processed
    */
   Beam(int widest, boolean isEager, int met) {
     this.widest = widest;
@@ -31,27 +32,27 @@ final class Beam {
     this.met = met;
   }
 
-  /** The most events that any search has met, given that this one met so many. */
+  /** Records how many events this search processed, and returns the maximum over all searches. */
   int met(int events) {
     met = Math.max(met, events);
     return met;
   }
 
-  /** Whether anything was ever left out. */
+  /** Returns whether any configuration was ever discarded. */
   boolean isTruncated() {
     return isTruncated;
   }
 
-  /** Whether there may be one more, of so many that are tried for one end. */
+  /** Returns whether another configuration may be tried for the current completion. */
   boolean mayGrow(int tried) {
     isTruncated |= tried >= (long) TRIED * widest;
     return tried < (long) TRIED * widest;
   }
 
   /**
-   * What makes a configuration worse than another of its state: the optional operations that it has
-   * used up, and for an eager beam those that it has to place still and that are not legal
-   * everywhere.
+   * Returns a configuration's cost relative to others with the same state: the number of optional
+   * operations that it has used up plus, for an eager beam, the unplaced operations that are not
+   * always legal.
    */
   private int burden(long[] words, int at, OpenOperations open) {
     int burden = 0;

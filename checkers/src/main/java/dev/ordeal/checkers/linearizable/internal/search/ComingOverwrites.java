@@ -4,11 +4,11 @@ import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
 
 /**
- * Whether an overwrite can still come that may lead to an answer which a configuration's state
- * alone can no longer lead to.
+ * Determines whether a remaining overwrite could make a result legal that a configuration's current
+ * state can no longer produce.
  *
- * <p>An overwrite leads to one state, whatever was before, so whether an answer may follow it does
- * not depend on the configuration.
+ * <p>An overwrite leads to the same state regardless of the previous one, so whether a result can
+ * follow it does not depend on the configuration.
  */
 final class ComingOverwrites {
   private static final int UNKNOWN = -2;
@@ -19,7 +19,10 @@ final class ComingOverwrites {
   private final int[] end;
   private final int[] events;
 
-  /** Per operation the last begin before its end of an overwrite that may lead to its answer. */
+  /**
+   * For each operation, the last rank before its end at which an overwrite begins that may lead to
+   * its result.
+   */
   private final int[] lastBegin;
 
   ComingOverwrites(Problem problem, OpenOperations open, Automaton<?> automaton) {
@@ -31,7 +34,10 @@ final class ComingOverwrites {
     Arrays.fill(lastBegin, UNKNOWN);
   }
 
-  /** Whether one that a configuration has not placed may lead to the answer of an operation. */
+  /**
+   * Returns whether an overwrite that the configuration has not placed may lead to an operation's
+   * result.
+   */
   boolean mayCome(Configuration configuration, int answered, int rank) {
     if (lastBegin[answered] == UNKNOWN) {
       lastBegin[answered] = lastBegin(answered, rank);
@@ -50,7 +56,9 @@ final class ComingOverwrites {
     return false;
   }
 
-  /** Asked once: ranks only grow, so what has begun by now is never to come again. */
+  /**
+   * Computed once per operation: ranks only increase, so earlier ranks never need to be searched.
+   */
   private int lastBegin(int answered, int rank) {
     for (int at = end[answered] - 1; at > rank; at--) {
       int operation = events[at] >> 1;

@@ -3,23 +3,29 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import java.util.Arrays;
 
 /**
- * One configuration, taken out to be changed: the model's state, and which of the open operations
- * are placed or absorbable.
+ * A mutable working copy of one search configuration: the model's state, and which of the open
+ * operations are placed or absorbable. See {@link LoweJustInTime} for these terms.
  */
 final class Configuration {
-  /** In the word of the state: nothing has made use of what was placed last, and need not. */
+  /**
+   * Flag in the state word: the last operation placed is blind or optional, and no later step
+   * depends on it yet.
+   */
   private static final long UNUSED = 1L << 62;
 
   private final OpenOperations open;
   private final Automaton<?> automaton;
   private final Lineage lineage;
 
-  /** The state, per word of slots what is placed, and per word what is absorbable. */
+  /** The state, followed by the bit sets of the placed slots and of the absorbable slots. */
   private long[] words = new long[1];
 
   private int parent = Lineage.ROOT;
 
-  /** What was placed since it was taken out, in order; as its complement what was absorbed. */
+  /**
+   * The operations placed since the copy was made, in order. Absorbed operations are stored as
+   * their complement.
+   */
   private int[] placed = new int[Long.SIZE];
 
   private int placedCount;
@@ -34,7 +40,10 @@ final class Configuration {
     return (int) words[0];
   }
 
-  /** Whether nothing has made use of what was placed last, and need not. */
+  /**
+   * Returns whether the last operation placed is blind or optional, and no later step depends on it
+   * yet.
+   */
   boolean isUnused() {
     return (words[0] & UNUSED) != 0;
   }
@@ -43,7 +52,10 @@ final class Configuration {
     return (words[1 + (slot >> 6)] >>> slot & 1) != 0;
   }
 
-  /** Whether it may count as placed or as not placed, as is needed. */
+  /**
+   * Returns whether the operation in a slot may count as placed or as unplaced, whichever is
+   * needed.
+   */
   boolean isAbsorbable(int slot) {
     return (words[1 + open.width() + (slot >> 6)] >>> slot & 1) != 0;
   }
@@ -58,7 +70,7 @@ final class Configuration {
     return false;
   }
 
-  /** The open operations of a word's slots that are not placed. */
+  /** Returns the unplaced open operations in one word of slots. */
   long unplaced(int word) {
     return open.open(word) & ~words[1 + word];
   }
@@ -72,7 +84,7 @@ final class Configuration {
     placedCount = 0;
   }
 
-  /** Takes it out of a set whose words of slots were fewer. */
+  /** Copies a configuration from a set with fewer slots. */
   void takeFromNarrower(ConfigurationSet from, int index, int width) {
     words = new long[1 + 2 * width];
     int before = from.width();
@@ -82,7 +94,7 @@ final class Configuration {
     placedCount = 0;
   }
 
-  /** Adds it to a set, unless one that can do as much is there. */
+  /** Adds this configuration to a set, unless one in the set dominates it. */
   void addTo(ConfigurationSet set) {
     int index = set.add(words, open.optional());
     if (index >= 0) {
@@ -90,7 +102,9 @@ final class Configuration {
     }
   }
 
-  /** Puts it back; what has changed in it tells it from the others no less. */
+  /**
+   * Writes this configuration back in place. It must remain distinct from the others in the set.
+   */
   void putBack(ConfigurationSet set, int index) {
     System.arraycopy(words, 0, set.words(), set.at(index), words.length);
     set.lineage(index, descend());
@@ -104,12 +118,12 @@ final class Configuration {
     return node;
   }
 
-  /** Forgets what the state is, for nobody sees it any more. */
+  /** Replaces the state with {@link Automaton#UNSEEN}, because no remaining call can observe it. */
   void forgetState() {
     words[0] = words[0] & UNUSED | Automaton.UNSEEN;
   }
 
-  /** Forgets an operation that ends. */
+  /** Clears the slot of an operation that ends. */
   void close(int slot) {
     mark(slot, false);
     words[0] &= ~UNUSED;
@@ -135,7 +149,9 @@ final class Configuration {
     placed[placedCount++] = operation;
   }
 
-  /** Places an operation that leads to a state, and what follows at once. */
+  /**
+   * Places an operation that leads to the given state, and then the pure calls that become legal.
+   */
   void place(int slot, int after, boolean isOptional) {
     int operation = open.operation(slot);
     words[0] = after;
@@ -154,7 +170,7 @@ final class Configuration {
     }
   }
 
-  /** Places the pure calls that are legal now, and gives up the optional ones that are needless. */
+  /** Places the pure calls that are legal now, and drops the optional calls that are needless. */
   void settle() {
     for (boolean again = true; again; ) {
       again = false;
@@ -172,7 +188,7 @@ final class Configuration {
     int operation = open.operation(slot);
     int kind = automaton.kind(operation);
     int touched = open.touchedSlot(operation);
-    // What its process does before it may still make it needed.
+    // The previous operation of its process may still make it necessary.
     boolean waits = touched >= 0 && !isPlaced(touched);
     if ((open.optional()[slot >> 6] >>> slot & 1) != 0) {
       if (!waits && automaton.isNeedless(state(), kind)) {

@@ -3,11 +3,12 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import java.util.Arrays;
 
 /**
- * Configurations, each once, in the order in which they came: packed longs in one array, found by
- * open addressing.
+ * An insertion-ordered set of search configurations, packed into one long array and indexed by an
+ * open-addressing hash table.
  *
- * <p>A configuration is the model's state and, per open operation, whether it is placed and whether
- * it is absorbable: {@code 1 + 2 * width} words. Beside it stands how it came about.
+ * <p>A configuration consists of the model's state and, for each open operation, whether it is
+ * placed and whether it is absorbable. It takes {@code 1 + 2 * width} words. Its {@link Lineage}
+ * node is stored alongside.
  */
 final class ConfigurationSet {
   private static final int INITIAL_CAPACITY = 8;
@@ -18,7 +19,7 @@ final class ConfigurationSet {
   private int[] lineage = new int[INITIAL_CAPACITY];
   private int[] table = new int[4 * INITIAL_CAPACITY];
 
-  /** Where in the table each configuration stands. */
+  /** The hash table slot of each configuration. */
   private int[] slots = new int[INITIAL_CAPACITY];
 
   private int[] hashes = new int[INITIAL_CAPACITY];
@@ -47,8 +48,9 @@ final class ConfigurationSet {
   }
 
   /**
-   * The words of all configurations; may be replaced when one is added. Who writes to them adds no
-   * more before the set is cleared, and keeps them different from each other.
+   * Returns the words of all configurations. Adding a configuration may replace the array. A caller
+   * that modifies it must keep the configurations distinct, and must not add any until the set is
+   * cleared.
    */
   long[] words() {
     return words;
@@ -75,10 +77,10 @@ final class ConfigurationSet {
   }
 
   /**
-   * Adds a configuration; its index, or -1 if it was there, or one that differs only in that it has
-   * placed fewer of the optional operations, and so can do all that this one can.
+   * Adds a configuration and returns its index. Returns -1 if the set already has an equal one, or
+   * one that differs only by having placed fewer optional operations and therefore dominates it.
    *
-   * @param optional per word the slots that hold optional operations
+   * @param optional the bit set of the slots that hold optional operations
    */
   int add(long[] configuration, long[] optional) {
     if (4 * (size + 1) > table.length) {
@@ -106,7 +108,7 @@ final class ConfigurationSet {
     return size++;
   }
 
-  /** Keeps only those marked, and their order; nothing is added before the set is cleared. */
+  /** Keeps only the marked configurations, in order. None may be added until the set is cleared. */
   void retain(boolean[] kept) {
     clearTable();
     int left = 0;
@@ -132,7 +134,7 @@ final class ConfigurationSet {
     }
   }
 
-  /** Of all but the optional operations. */
+  /** Hashes a configuration, ignoring its optional operations. */
   private int hash(long[] of, long[] optional) {
     long mixed = of[0] * 0x9E3779B97F4A7C15L;
     for (int i = 0; i < width; i++) {

@@ -3,17 +3,20 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import java.util.Arrays;
 
 /**
- * Drops configurations that can do nothing that another one of the same state cannot do as well:
- * one that has placed more optional operations, or cannot absorb where the other can.
+ * Prunes dominated configurations. A configuration is dominated if another with the same state
+ * allows every continuation that it allows, because the other has placed fewer optional operations
+ * or can absorb more.
  */
 final class Dominance {
-  /** With more of one state than this, each is compared with so many neighbours only. */
+  /** Each configuration is compared with at most this many others with the same state. */
   private static final int NEIGHBOURS = 64;
 
   private long[] byState = {};
   private boolean[] kept = {};
 
-  /** Drops them from a set, given which slots hold optional operations. */
+  /**
+   * Removes the dominated configurations from a set, given the slots that hold optional operations.
+   */
   void prune(ConfigurationSet configurations, long[] optional) {
     int size = configurations.size();
     if (size < 2) {

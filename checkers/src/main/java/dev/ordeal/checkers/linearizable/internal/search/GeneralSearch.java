@@ -8,28 +8,29 @@ import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 
 /**
- * The search that decides every history of every model, given time: see {@link LoweJustInTime}.
+ * The general linearizability search, which can decide any history of any model given enough time.
+ * See {@link LoweJustInTime} for the algorithm.
  *
- * @param budgetSteps after how many steps it gives up
- * @param deadline when it gives up at the latest
+ * @param budgetSteps the number of steps after which the search gives up
+ * @param deadline the time at which the search gives up at the latest
  */
 public record GeneralSearch(long budgetSteps, Deadline deadline) {
   /** The name of the algorithm, as verdicts show it. */
   public static final String NAME = LoweJustInTime.NAME;
 
-  /** What the configurations of one moment and their past may take. */
+  /** The memory limit for the current configurations and their lineage. */
   private static final long BUDGET_BYTES = 160L << 20;
 
-  /** So many configurations at a time: mostly an order is found among few, and soon. */
+  /** The beam widths to try in turn. A narrow beam usually finds a linearization quickly. */
   private static final int[] WIDTHS = {16, 256, 256, Integer.MAX_VALUE};
 
-  /** So many beams are eager; then others are tried. */
+  /** The number of initial beams that are eager. */
   private static final int EAGER = 2;
 
-  /** The same for what is asked many times: large answers are not worth it. */
+  /** The memory limit for searches that run many times, where large ones are not worthwhile. */
   private static final long FEWER_BYTES = 32L << 20;
 
-  /** A search that gives up after so many steps, however long they take. */
+  /** Creates a search with a step budget and no deadline. */
   public GeneralSearch(long budgetSteps) {
     this(budgetSteps, Deadline.NONE);
   }
@@ -39,7 +40,9 @@ public record GeneralSearch(long budgetSteps, Deadline deadline) {
     return decide(problem, model, SharedWork.until(deadline), BUDGET_BYTES);
   }
 
-  /** Searches as one of many that share a budget. */
+  /**
+   * Searches for an order of the operations, charging a budget that is shared with other searches.
+   */
   public <S> Decision decide(Problem problem, Model<S> model, SharedWork budget) {
     return decide(problem, model, budget, FEWER_BYTES);
   }

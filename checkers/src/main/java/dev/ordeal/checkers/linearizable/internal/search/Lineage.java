@@ -5,9 +5,10 @@ import java.util.BitSet;
 import java.util.function.IntPredicate;
 
 /**
- * How configurations came about: a forest in which each node adds one operation to the order of its
- * parent. What leads to no living configuration is forgotten now and then, and since those of one
- * moment mostly share all but their last few steps, little remains.
+ * Records the partial linearizations that led to the current configurations, as a forest in which
+ * each node appends one operation to its parent's order. Unreachable nodes are discarded
+ * periodically. Little remains, because the current configurations usually share all but their last
+ * few steps.
  */
 final class Lineage {
   /** The parent of the first operation of an order. */
@@ -23,12 +24,15 @@ final class Lineage {
   private int size;
   private int sizeAfterForgetting = FEW;
 
-  /** The node of an order that goes on with an operation. */
+  /** Returns a new node that appends an operation to the parent's order. */
   int place(int parent, int operation) {
     return add(parent, operation);
   }
 
-  /** The node of an order that has an operation just before its last overwrite. */
+  /**
+   * Returns a new node that inserts an operation just before the last overwrite in the parent's
+   * order.
+   */
   int absorb(int parent, int operation) {
     return add(parent, ~operation);
   }
@@ -47,7 +51,7 @@ final class Lineage {
     return size > 4L * sizeAfterForgetting;
   }
 
-  /** Forgets what leads to none of these configurations. */
+  /** Discards the nodes that lead to none of the given configurations. */
   void forgetAllBut(ConfigurationSet living) {
     var reached = new BitSet(size);
     for (int i = 0; i < living.size(); i++) {

@@ -4,22 +4,22 @@ import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
 
 /**
- * What is to be answered soon: a configuration whose state can no longer lead to the next answer
- * that somebody saw has no future, so it need not be followed until that answer comes.
+ * Prunes the search by looking at upcoming results. A configuration whose state can no longer lead
+ * to the next observed result is discarded at once, instead of when that result arrives.
  *
- * <p>Asked are pure calls only, in the order of their ends; of those the first that the
- * configuration has not placed. Where only an overwrite could still lead to the answer, it must be
- * one that can, that the configuration has not placed, and that begins before the answer comes.
+ * <p>Only pure calls are considered: the first one, in completion order, that the configuration has
+ * not placed. If only an overwrite could still lead to its result, there must be a suitable
+ * unplaced overwrite that begins before the call ends.
  */
 final class Lookahead {
-  /** So many are passed over at most, because they are placed. */
+  /** The maximum number of upcoming calls that are examined. */
   private static final int PASSED = 8;
 
   private final OpenOperations open;
   private final Automaton<?> automaton;
   private final int[] end;
 
-  /** The pure calls whose answers were seen, in the order of their ends. */
+  /** The completed pure calls, in completion order. */
   private final int[] answered;
 
   private final ComingOverwrites overwrites;
@@ -43,7 +43,7 @@ final class Lookahead {
     overwrites = new ComingOverwrites(problem, open, automaton);
   }
 
-  /** Goes on to an event. */
+  /** Advances to the event with the given rank. */
   void advance(int toRank) {
     rank = toRank;
     unanswerable = -1;
@@ -52,7 +52,7 @@ final class Lookahead {
     }
   }
 
-  /** Whether a configuration can never give the next answer. */
+  /** Returns whether a configuration can never produce the next result. */
   boolean isLost(Configuration configuration) {
     int last = Math.min(answered.length, next + PASSED);
     for (int i = next; i < last; i++) {
@@ -77,17 +77,19 @@ final class Lookahead {
     return false;
   }
 
-  /** What began before this rank suffices to prove that whatever was lost is. */
+  /** Returns a rank such that the operations that began before it justify all pruning so far. */
   int provenAt() {
     return provenAt;
   }
 
-  /** The operation whose answer a configuration that was lost at this event cannot give, or -1. */
+  /**
+   * Returns the operation whose result caused a configuration to be pruned at this event, or -1.
+   */
   int unanswerable() {
     return unanswerable;
   }
 
-  /** The state of that configuration. */
+  /** Returns the state of the configuration that was last pruned. */
   int lostState() {
     return lostState;
   }

@@ -13,49 +13,52 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides every history of every model: just-in-time linearization (Lowe, "Testing for
- * linearizability", 2017, section 4), all configurations of one moment at a time.
+ * Decides linearizability for any model by just-in-time linearization (Lowe, "Testing for
+ * linearizability", 2017, section 4), advancing all configurations together from event to event.
  *
- * <p>The events are met in their order. A configuration says which of the operations that are open
- * now have been placed in an order already, and the state that this order leads to. An operation is
- * placed only when some operation ends: then all sequences of open operations that have that one
- * placed are tried; where there is none, the configuration dies, and where all die, there is no
- * linearization. A configuration is as large as the window of what is open, and only those of one
- * moment are kept. What a model declares makes them fewer, without losing an answer:
+ * <p>A <i>configuration</i> records which of the currently open operations have already been placed
+ * in the order, and the state that this order leads to. Operations are placed only when some
+ * operation ends. The search then tries all sequences of open operations that place the ending one.
+ * A configuration with no such sequence is discarded, and if none remains, the history is not
+ * linearizable. The size of a configuration depends only on the number of open operations, and only
+ * the current configurations are kept. The model's declarations reduce their number without
+ * affecting the result:
  *
  * <ul>
- *   <li><b>Pure calls</b> are placed as soon as they are legal: they change nothing, so whatever
- *       order goes on from here can have them here as well.
- *   <li><b>Blind calls</b> (overwrites, appends) that are open when an overwrite is placed become
- *       absorbable: each of them could stand just before it, and nobody could tell. An absorbable
- *       operation is one that may count as placed or as not placed, as is needed. So no sequence
- *       has an overwrite right after a blind call that nothing made use of: the overwrite alone,
- *       which absorbs the other, is better. Nor right after an optional operation that nothing made
- *       use of.
- *   <li><b>States that nobody sees any more</b> are one state: see {@link UnobservedStates}. An
- *       operation that leads there waits for its end: if an overwrite comes before, that absorbs
- *       it, and if not, nobody can tell when it was placed.
- *   <li><b>Calls of one kind</b> are interchangeable: the one that ends first is placed first; if
- *       another order places them the other way round, swapping the two leaves an order.
- *   <li><b>Optional operations</b> have no need to be placed: of two configurations that differ in
- *       nothing else the one that has placed fewer of them can do all that the other can. The
- *       needless ones ({@link Model#isNeedless}) count as done with.
+ *   <li><b>Pure calls</b> are placed as soon as they are legal. They do not change the state, so
+ *       any order that continues from here can have them here.
+ *   <li><b>Blind calls</b> (overwrites and appends) that are open when an overwrite is placed
+ *       become <i>absorbable</i>: each could be placed just before the overwrite with no observable
+ *       effect, so it may count as placed or as unplaced, whichever is needed. No sequence
+ *       therefore has an overwrite directly after an unobserved blind call, because the overwrite
+ *       alone can absorb that call. The same holds after an unobserved optional operation.
+ *   <li><b>States that can no longer be observed</b> are merged into one; see {@link
+ *       UnobservedStates}. An operation that leads to such a state is delayed until it ends. If an
+ *       overwrite comes first, it absorbs the operation; otherwise the operation's position is
+ *       unobservable.
+ *   <li><b>Calls of the same kind</b> are interchangeable, so the one that ends first is placed
+ *       first. If a linearization has them the other way round, swapping them yields another
+ *       linearization.
+ *   <li><b>Optional operations</b> need not be placed. Of two otherwise equal configurations, the
+ *       one that has placed fewer of them dominates the other. Needless ones ({@link
+ *       Model#isNeedless}) count as finished.
  * </ul>
  *
- * <p>What has no future is not followed: see {@link Lookahead}.
+ * <p>{@link Lookahead} discards configurations that cannot produce an upcoming result.
  *
- * <p>An operation that touches the one before it in its process waits for that one. Neither of the
- * two is interchangeable, or absorbable: what waits must know whether it is placed.
+ * <p>An operation that begins at the instant at which the previous one of its process ends must
+ * wait for that one. Neither of the two is interchangeable or absorbable, because the later one
+ * must know whether the earlier one is placed.
  *
- * @param <S> the state of the model
+ * @param <S> the type of the model's state
  */
 final class LoweJustInTime<S> {
   static final String NAME = "lowe-just-in-time";
 
-  /** Enough of what was met is forgotten for a while. */
+  /** Unused states are discarded only once there are more states than this. */
   private static final int STATES_KEPT = 1 << 12;
 
-  /** So many configurations are looked at in the time of one step. */
+  /** Visiting this many configurations costs about one step. */
   private static final int AT_ONCE = 16;
 
   private final Problem problem;
@@ -72,7 +75,7 @@ final class LoweJustInTime<S> {
   private final Lookahead lookahead;
   private final UnobservedStates unobserved;
 
-  /** The configuration that another one is made from, and the one that is made. */
+  /** The configuration being expanded, and the successor being built. */
   private final Configuration from;
 
   private final Configuration child;
@@ -106,7 +109,7 @@ final class LoweJustInTime<S> {
     child.addTo(now);
   }
 
-  /** Meets all events. */
+  /** Processes all events in order. */
   Decision decide() {
     int[] events = problem.events();
     for (int rank = 0; rank < events.length; rank++) {
@@ -140,7 +143,7 @@ final class LoweJustInTime<S> {
     }
   }
 
-  /** A word more for each set of slots. */
+  /** Adds one word to each bit set of slots. */
   private void widen() {
     var wider = new ConfigurationSet(open.width());
     for (int i = 0; i < now.size(); i++) {
@@ -158,7 +161,10 @@ final class LoweJustInTime<S> {
     next = old;
   }
 
-  /** What must have been placed by now is; whether a configuration is left, within the budget. */
+  /**
+   * Places an ending operation in all configurations. Returns false if none remains or the budget
+   * runs out.
+   */
   private boolean end(int operation) {
     int slot = open.slot(operation);
     if (!isPlacedInAll(1 + (slot >> 6), 1L << slot)) {
@@ -175,7 +181,9 @@ final class LoweJustInTime<S> {
     return true;
   }
 
-  /** Whether every configuration has it placed already; if so, they forget it. */
+  /**
+   * Returns whether every configuration has already placed an operation, and if so clears its slot.
+   */
   private boolean isPlacedInAll(int word, long bit) {
     for (int i = 0; i < now.size(); i++) {
       if ((now.words()[now.at(i) + word] & bit) == 0) {
@@ -224,7 +232,10 @@ final class LoweJustInTime<S> {
         > budgetBytes;
   }
 
-  /** Places one more open operation, each in turn; where the ending one is placed, it is done. */
+  /**
+   * Tries each open operation as the next one. A successor that places the ending operation is
+   * complete.
+   */
   private void expand(int index, int ending) {
     from.take(budget, index);
     for (int word = 0; word < open.width(); word++) {
@@ -261,12 +272,12 @@ final class LoweJustInTime<S> {
     }
   }
 
-  /** Whether an operation leads where nobody looks, though it could wait. */
+  /** Returns whether an operation leads to an unobservable state although it could be delayed. */
   private boolean isForgotten(int slot, int ending) {
     return unobserved.forget(child) && slot != ending && child.isUnused();
   }
 
-  /** Whether another operation is the better one to be placed, or it is not its turn. */
+  /** Returns whether an operation must wait, or placing another one is at least as good. */
   private boolean isNeverBest(int slot, int operation) {
     if (from.isUnused() && open.isOverwrite(operation)) {
       return true;
@@ -275,7 +286,7 @@ final class LoweJustInTime<S> {
     return touched >= 0 && !from.isPlaced(touched) || hasTwinBefore(slot);
   }
 
-  /** Whether one of the same kind, as open as this one, has to end before it. */
+  /** Returns whether an interchangeable unplaced operation ends earlier. */
   private boolean hasTwinBefore(int slot) {
     for (int twin = open.twinBefore(slot); twin >= 0; twin = open.twinBefore(twin)) {
       if (!from.isPlaced(twin) && from.isAbsorbable(twin) == from.isAbsorbable(slot)) {
@@ -286,8 +297,8 @@ final class LoweJustInTime<S> {
   }
 
   /**
-   * Whether placing an optional operation changes nothing, can be left out for good, or is done as
-   * well by an overwrite that must come.
+   * Returns whether an optional operation changes nothing, is needless, or has the same effect as a
+   * required overwrite.
    */
   private boolean isUseless(int operation, int kind, int after) {
     if (after == from.state() && !(open.isOverwrite(operation) && from.hasToAbsorb())) {
@@ -311,7 +322,7 @@ final class LoweJustInTime<S> {
     return false;
   }
 
-  /** Optional operations that all configurations are done with need no slot any more. */
+  /** Frees the slots of the optional operations that all configurations have finished with. */
   private void closeOptional() {
     for (int word = 0; word < open.width(); word++) {
       long done = open.open(word) & open.optional()[word];
@@ -330,7 +341,7 @@ final class LoweJustInTime<S> {
     }
   }
 
-  /** Forgets orders and states that lead to no configuration of now, if there are many. */
+  /** Discards unreachable orders and states once there are many. */
   private void forget() {
     if (lineage.isWorthForgetting()) {
       lineage.forgetAllBut(now);
@@ -350,11 +361,12 @@ final class LoweJustInTime<S> {
     }
     int operation = problem.events()[rank] >> 1;
     String moment = Notation.moment(problem.history().time(problem.completion(operation)));
-    String tooMuch = sharedWork.isSpent() ? sharedWork + "" : budgetBytes / (1 << 20) + " MiB";
+    String tooMuch =
+        sharedWork.isSpent() ? sharedWork + "" : "using " + budgetBytes / (1 << 20) + " MiB";
     String spent = steps > budgetSteps ? steps + " steps" : tooMuch;
     return new Undecided(
-        ("the first %d of %d operations have an order, but none was found or excluded for what"
-                + " ends at %s after %s")
+        ("the first %d of %d operations are linearizable, but the search gave up at the operation"
+                + " that ends at %s after %s")
             .formatted(ended, problem.size(), moment, spent),
         steps);
   }
@@ -367,7 +379,7 @@ final class LoweJustInTime<S> {
       rule = broken(blamed, lookahead.lostState());
     }
     if (rule == null) {
-      rule = new Illegal<>("no order of what began before it explains its answer");
+      rule = new Illegal<>("no order of the earlier operations produces this result");
     }
     int[] begin = problem.intervals().begin();
     int proven = Math.max(rank, lookahead.provenAt());
@@ -378,7 +390,7 @@ final class LoweJustInTime<S> {
         steps);
   }
 
-  /** The rule that an operation breaks in one of the last configurations, if it breaks any. */
+  /** Returns the rule that an operation violates in one of the last configurations, or null. */
   private @Nullable Illegal<S> broken(int operation) {
     for (int i = 0; i < budget.size(); i++) {
       Illegal<S> rule = broken(operation, (int) budget.words()[budget.at(i)]);

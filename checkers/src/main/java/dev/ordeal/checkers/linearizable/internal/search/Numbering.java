@@ -7,12 +7,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Things numbered from 0 in the order that they are met; equal things have one number. */
+/**
+ * Assigns consecutive numbers from 0 to objects in order of first appearance. Equal objects share a
+ * number.
+ */
 public final class Numbering<T> {
   private final Map<T, Integer> numbers = new HashMap<>();
   private final List<T> things = new ArrayList<>();
 
-  /** The number of a thing, a new one if it was not met before. */
+  /** Returns the number of an object, assigning a new one if necessary. */
   public int of(T thing) {
     Integer known = numbers.putIfAbsent(thing, things.size());
     if (known != null) {
@@ -22,7 +25,10 @@ public final class Numbering<T> {
     return things.size() - 1;
   }
 
-  /** Uses up the next number for nothing that could be met; asked for, it shows this thing. */
+  /**
+   * Reserves the next number. {@link #of} never returns it, and {@link #at} maps it to {@code
+   * shown}.
+   */
   void skip(T shown) {
     things.add(shown);
   }
@@ -35,7 +41,10 @@ public final class Numbering<T> {
     return things.size();
   }
 
-  /** A call without what the model does not look at, so that calls that are alike are equal. */
+  /**
+   * Returns the call without its process if the model ignores processes, so that equivalent calls
+   * are equal.
+   */
   public static Call asToldBy(Model<?> model, Call call) {
     return model.isAnonymous()
         ? new Call(0, call.f(), call.input(), call.seen(), call.output())

@@ -8,8 +8,9 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The operations that have begun and not ended, each in a slot: a set of them is a few words, as
- * wide as the window of what is open and not as long as the history.
+ * The operations that have begun but not ended, each assigned to a slot. A set of them is a bit set
+ * of a few words, whose size depends on the number of concurrent operations rather than on the
+ * length of the history.
  */
 final class OpenOperations {
   private static final int NONE = -1;
@@ -21,7 +22,7 @@ final class OpenOperations {
   private final Intervals order;
   private final Automaton<?> automaton;
 
-  /** Per kind of call what its model says of it. */
+  /** For each kind of call, whether the model declares it pure, an overwrite or blind. */
   private final byte[] traits;
 
   private final boolean isOneObject;
@@ -33,12 +34,15 @@ final class OpenOperations {
   private int[] operationIn = {};
   private final int[] slotOf;
 
-  /** Per slot the slot of the same kind of call that has to end next before it, or none. */
+  /**
+   * For each slot, the slot of the call of the same kind that ends most closely before it, or
+   * {@code NONE}.
+   */
   private int[] twinBefore = {};
 
   private long[] open = {};
 
-  /** Those that no other may stand in for. */
+  /** The slots of the operations that are not interchangeable with any other. */
   private long[] alone = {};
 
   private long[] pure = {};
@@ -54,7 +58,7 @@ final class OpenOperations {
     this.slotOf = new int[order.size()];
     Arrays.fill(slotOf, NONE);
     traits = new byte[automaton.kinds()];
-    // What overwrites one key leaves the others.
+    // With several keys, an overwrite replaces only part of the state.
     var keys = IntStream.range(0, traits.length).mapToObj(i -> model.key(automaton.call(i)));
     isOneObject = keys.distinct().count() <= 1;
     boolean isForgetful = isOneObject;
@@ -88,37 +92,47 @@ final class OpenOperations {
     return open[word];
   }
 
-  /** Those of them whose calls are pure. */
+  /** Returns the open pure operations in one word of slots. */
   long pure(int word) {
     return open[word] & pure[word];
   }
 
-  /** Those of them that overwrite. */
+  /** Returns the open overwrites in one word of slots. */
   long overwrites(int word) {
     return open[word] & overwrites[word];
   }
 
-  /** Those of them that overwrite, must happen, and touch nothing in their process. */
+  /**
+   * Returns the open overwrites that are required and touch no other operation of their process.
+   */
   long overwriting(int word) {
     return open[word] & overwriting[word];
   }
 
-  /** Those of them that are legal everywhere, must happen, and touch nothing in their process. */
+  /**
+   * Returns the open blind operations that are required and touch no other operation of their
+   * process.
+   */
   long blind(int word) {
     return open[word] & blind[word];
   }
 
-  /** Per word the slots of the operations that need not happen. */
+  /** Returns the bit set of the slots that hold optional operations. */
   long[] optional() {
     return optional;
   }
 
-  /** Whether all operations go to one object, so that an overwrite leaves nothing of it. */
+  /**
+   * Returns whether all operations access the same object, so that an overwrite replaces the whole
+   * state.
+   */
   boolean isOneObject() {
     return isOneObject;
   }
 
-  /** Whether all calls are pure or legal everywhere: what is never seen then does not matter. */
+  /**
+   * Returns whether all calls are pure or always legal, so that unobserved states do not matter.
+   */
   boolean isForgetful() {
     return isForgetful;
   }
@@ -156,7 +170,9 @@ final class OpenOperations {
     return slotOf[operation];
   }
 
-  /** The slot of the operation of the same kind that ends next before the one here, or -1. */
+  /**
+   * Returns the slot of the call of the same kind that ends most closely before this slot's, or -1.
+   */
   int twinBefore(int slot) {
     return twinBefore[slot];
   }
@@ -236,7 +252,7 @@ final class OpenOperations {
     return end != otherEnd ? end < otherEnd : order.begin()[one] < order.begin()[other];
   }
 
-  /** Closes an operation: it has ended, or is not asked for any more. */
+  /** Closes an operation that has ended or is no longer needed. */
   void end(int operation) {
     int slot = slotOf[operation];
     slotOf[operation] = NONE;

@@ -3,31 +3,30 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import dev.ordeal.checkers.Deadline;
 
 /**
- * What is left of a budget that several searches share.
+ * The remainder of a budget that several searches share.
  *
- * <p>Work, not seconds, so that the same history always gets the same answer, unless the caller
- * sets a deadline. A unit is about what a step of the search takes; what else takes time is counted
- * beside, as so many steps.
+ * <p>The budget measures work rather than time, so that results are deterministic unless the caller
+ * sets a deadline. One unit is roughly one search step, and other costs are converted to that unit.
  */
 public final class SharedWork {
-  /** A step that the model takes, in units. */
+  /** The cost of one step of the model, in units. */
   static final int STEP_OF_MODEL = 4;
 
-  /** After so many units the deadline is looked at: within a few milliseconds. */
+  /** The deadline is checked after this many units, which take at most a few milliseconds. */
   private static final int UNITS_A_LOOK = 1 << 10;
 
   private final Deadline deadline;
   private long left;
   private long nextLook;
 
-  /** So many units, and no more once the deadline has passed. */
+  /** Creates a budget of the given number of units that also ends at the deadline. */
   public SharedWork(long units, Deadline deadline) {
     this.deadline = deadline;
     left = units;
     nextLook = deadline == Deadline.NONE ? Long.MIN_VALUE : units;
   }
 
-  /** As much as is asked for until then. */
+  /** Returns a budget that is limited only by the deadline. */
   static SharedWork until(Deadline deadline) {
     return new SharedWork(Long.MAX_VALUE, deadline);
   }
@@ -44,9 +43,9 @@ public final class SharedWork {
     return left <= 0;
   }
 
-  /** What was spent, once it is. */
+  /** Describes the limit that was reached. */
   @Override
   public String toString() {
-    return deadline.isOver() ? deadline.toString() : "the budget that it shares";
+    return deadline.isOver() ? deadline.toString() : "exhausting the shared budget";
   }
 }

@@ -5,16 +5,16 @@ import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
 
 /**
- * Tells which states nobody sees any more: no pure call that is still to be placed can be legal in
- * them, or in what follows from them before an overwrite is placed.
+ * Identifies the states that can no longer be observed: no unplaced pure call can be legal in such
+ * a state, or in any state that follows it before an overwrite is placed.
  *
- * <p>Where all other calls are legal everywhere, such states do not differ, so one stands for all
- * of them: nobody can tell in which order something was appended that was never read. An operation
- * that leads there waits for its end; if an overwrite is placed by then, it could stand just before
- * that.
+ * <p>If all other calls are always legal, such states are equivalent and one represents them all.
+ * For example, the order of appends that are never read does not matter. An operation that leads to
+ * such a state is delayed until it ends; if an overwrite is placed by then, the operation can go
+ * just before it.
  *
- * <p>Only calls that begin before the horizon are asked: where an overwrite ends that has not begun
- * yet. What begins after that sees what that one left.
+ * <p>Only calls that begin before the <i>horizon</i> are considered. The horizon is the first end
+ * of an overwrite that has not begun yet, because any later call sees that overwrite's effect.
  */
 final class UnobservedStates {
   private static final int UNKNOWN = -1;
@@ -23,13 +23,13 @@ final class UnobservedStates {
   private final Automaton<?> automaton;
   private final int[] begin;
 
-  /** The pure calls whose answers were seen, in the order of their begins. */
+  /** The completed pure calls, in invocation order. */
   private final int[] answered;
 
   /** Per rank the first end of an overwrite that begins there or later. */
   private final int[] horizon;
 
-  /** Per state the first of the answered that may see it, of those that begin later than now. */
+  /** For each state, the index in {@code answered} of the first future call that may observe it. */
   private int[] seenBy = new int[0];
 
   private int next;
@@ -58,7 +58,7 @@ final class UnobservedStates {
     }
   }
 
-  /** Goes on to an event. */
+  /** Advances to the event with the given rank. */
   void advance(int toRank) {
     rank = toRank;
     while (next < answered.length && begin[answered[next]] < toRank) {
@@ -66,12 +66,12 @@ final class UnobservedStates {
     }
   }
 
-  /** States have other numbers from now on. */
+  /** Clears the cache after the states have been renumbered. */
   void forgetStates() {
     Arrays.fill(seenBy, UNKNOWN);
   }
 
-  /** Lets a configuration forget its state if nobody sees it; whether nobody does. */
+  /** Makes a configuration forget its state if that is unobservable, and returns whether it is. */
   boolean forget(Configuration configuration) {
     if (!open.isForgetful()) {
       return false;

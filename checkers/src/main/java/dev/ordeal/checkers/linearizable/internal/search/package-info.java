@@ -1,4 +1,6 @@
-/** The general search, which decides every history of every model, given time. */
+/**
+ * The general linearizability search, which can decide any history of any model given enough time.
+ */
 @NullMarked
 package dev.ordeal.checkers.linearizable.internal.search;
 

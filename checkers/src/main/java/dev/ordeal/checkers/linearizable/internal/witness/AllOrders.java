@@ -5,34 +5,36 @@ import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries every order of a few operations, and remembers what the furthest attempts could not place.
+ * Tries every order of a few operations, and records which operation blocked the attempts that got
+ * furthest.
  *
- * <p>Wing and Gong's search (1993) with Lowe's memo (2017), on bits and without the hints that hold
- * only for operations that nobody saw end. Some operations are in their own time, some have to
- * happen at whatever time, some are let go: they may happen at any time, or never.
+ * <p>This is Wing and Gong's search (1993) with Lowe's memoisation (2017), on bit masks and without
+ * the hints that apply only to indeterminate operations. Each operation is either <i>timed</i> (it
+ * keeps its interval), <i>timeless</i> (it must take effect, but at any time) or <i>relaxed</i> (it
+ * may take effect at any time, or never).
  *
  * <ul>
- *   <li>What is legal now and changes nothing is placed at once: whatever order there is, that
- *       operation can be moved to here.
- *   <li>Of two calls of one kind the one that more has to wait for goes first: swap them in any
- *       order, and it still is one.
- *   <li>What need not happen is tried last, and of two attempts that differ in nothing else the one
- *       that has placed less of it can do all that the other can: see {@link Visited}.
+ *   <li>An operation that is legal now and changes nothing is placed immediately, because it can be
+ *       moved here in any linearization.
+ *   <li>Of two calls of the same kind, the one that precedes more operations goes first. Swapping
+ *       them in a linearization yields another linearization.
+ *   <li>Optional operations are tried last. Of two otherwise equal attempts, the one that has
+ *       placed fewer of them dominates the other; see {@link Visited}.
  * </ul>
  *
- * <p>Where that takes long, it is tried again with what the model declares: see {@link Pruning}.
+ * <p>If the search takes long, it is repeated with the model's hints; see {@link Pruning}.
  */
 final class AllOrders<S> {
-  /** A step that the model takes costs as much as so many that are known already. */
+  /** An uncached step of the model costs as much as this many cached steps. */
   private static final int STEPS_OF_MODEL = 10;
 
-  /** So many steps are tried without any hint. */
+  /** The number of steps to try without hints. */
   private static final int PLAIN_STEPS = 2_000;
 
-  /** So many where that was too few once. */
+  /** The number of steps to try without hints once {@code PLAIN_STEPS} has proved too few. */
   private static final int FEWER_PLAIN_STEPS = 50;
 
-  /** What was found out. */
+  /** The result of a search. */
   enum Outcome {
     ORDERED,
     IMPOSSIBLE,
@@ -40,14 +42,19 @@ final class AllOrders<S> {
     UNKNOWN
   }
 
-  /** What one of the furthest attempts could not place, and the rule that it would break. */
+  /**
+   * The operation that blocked one of the furthest attempts, and the rule that it would violate.
+   */
   record Blocked<S>(int number, Illegal<S> rule) {}
 
-  /** How many steps are left for all questions, and how many one of them may cost. */
+  /** The steps that remain for all searches, and the limit for a single search. */
   static final class Budget {
     private final long each;
 
-    /** How many steps a question gets without hints: once that was too few, it mostly is again. */
+    /**
+     * The steps that a search gets without hints. If they were too few once, they usually are
+     * again.
+     */
     private int plainSteps = PLAIN_STEPS;
 
     long left;
@@ -71,12 +78,12 @@ final class AllOrders<S> {
   private final long pure;
   private final Visited visited = new Visited();
 
-  /** Per operation the others of its kind, and those of them that go first now. */
+  /** For each operation, the others of its kind, and those among them that currently go first. */
   private final long[] alike;
 
   private final long[] twins;
 
-  /** The operations in their own time, all, and those that have to be placed. */
+  /** The timed operations, all operations, and those that must be placed. */
   private long timed;
 
   private long all;
@@ -88,7 +95,10 @@ final class AllOrders<S> {
   private int blockedNumber;
   private @Nullable Illegal<S> blockedRule;
 
-  /** A search that tells, among equals, of the rule whose anomaly has the preferred name. */
+  /**
+   * Creates a search that, among equally deep failures, reports the one with the preferred anomaly
+   * name.
+   */
   AllOrders(SmallProblem<S> few, Transitions<S> transitions, Budget budget, String preferred) {
     this.few = few;
     this.transitions = transitions;
@@ -114,17 +124,20 @@ final class AllOrders<S> {
     return few;
   }
 
-  /** The kind of call that an operation is; see {@link Transitions}. */
+  /** Returns an operation's kind of call; see {@link Transitions}. */
   int kind(int number) {
     return kinds[number];
   }
 
-  /** Whether there is an order of operations in their own time, while others are let go. */
+  /**
+   * Searches for a linearization of the timed operations {@code inTime} and the relaxed operations
+   * {@code letGo}.
+   */
   Outcome of(long inTime, long letGo) {
     return of(inTime, 0, letGo);
   }
 
-  /** The same, where some more have to happen, but at whatever time. */
+  /** Searches for a linearization of the given timed, timeless and relaxed operations. */
   Outcome of(long inTime, long timeless, long letGo) {
     timed = inTime;
     all = inTime | timeless | letGo;
@@ -139,7 +152,7 @@ final class AllOrders<S> {
     return search(true, budget.each);
   }
 
-  /** The same without any hint. */
+  /** Searches for a linearization without using the model's hints. */
   Outcome ofPlain(long inTime, long letGo) {
     timed = inTime;
     all = inTime | letGo;
@@ -246,7 +259,7 @@ final class AllOrders<S> {
     return false;
   }
 
-  /** Those of which none of the same kind goes first. */
+  /** Returns the candidates that do not have to wait for another candidate of the same kind. */
   private long first(long next) {
     long first = next;
     for (long left = next; left != 0; left &= left - 1) {
@@ -256,7 +269,7 @@ final class AllOrders<S> {
     return first;
   }
 
-  /** What may come next as far as time goes. */
+  /** Returns the operations that precedence allows to come next. */
   private long next(long placed) {
     long next = 0;
     long waiting = timed & ~placed;
@@ -292,14 +305,19 @@ final class AllOrders<S> {
     }
   }
 
-  /** Whether it is the story asked for; among such, what has to be placed first tells more. */
+  /**
+   * Returns whether a failure is more informative: it has the preferred name or, failing that, its
+   * operation ends earlier.
+   */
   private boolean tellsMore(int number, Illegal<S> rule) {
     boolean isPreferred = rule.name().equals(preferred);
     boolean wasPreferred = blockedRule != null && blockedRule.name().equals(preferred);
     return isPreferred == wasPreferred ? few.end(number) < few.end(blockedNumber) : isPreferred;
   }
 
-  /** What one of the furthest attempts could not place; null if every attempt placed all. */
+  /**
+   * Returns the operation that blocked one of the furthest attempts, or null if none was blocked.
+   */
   @Nullable Blocked<S> blocked() {
     return blockedRule == null ? null : new Blocked<>(blockedNumber, blockedRule);
   }

@@ -8,16 +8,19 @@ import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
 import java.util.OptionalInt;
 
 /**
- * Where a witness breaks the promise: at the first completion after which its operations have no
- * order, whatever becomes of those still open. What ends later shows that these were under way, and
- * breaks nothing.
+ * Finds the moment at which a witness violates linearizability: the first completion after which
+ * its operations have no linearization, whatever the outcome of those still in flight. Operations
+ * that complete later are in the witness only to show that they were in flight.
  */
 public final class BreakingPoint {
   private static final long BUDGET_STEPS = 10_000;
 
   private BreakingPoint() {}
 
-  /** The position in the history; empty if the witness is too large to tell. */
+  /**
+   * Returns the history position of that completion, or an empty optional if the witness is too
+   * large.
+   */
   public static <S> OptionalInt of(Problem problem, Model<S> model, int[] witness) {
     if (witness.length > SmallProblem.MOST) {
       return OptionalInt.empty();
@@ -25,7 +28,7 @@ public final class BreakingPoint {
     Problem few = problem.only(witness);
     int[] events = few.events();
     OptionalInt last = OptionalInt.empty();
-    // Little comes after it, as a rule, so it is sought from the end.
+    // The breaking point is usually near the end, so search backwards.
     for (int at = events.length - 1; at >= 0; at--) {
       boolean isEnd = (events[at] & 1) == 1;
       if (isEnd && last.isPresent() && !isRefuted(few.until(at + 1), model)) {

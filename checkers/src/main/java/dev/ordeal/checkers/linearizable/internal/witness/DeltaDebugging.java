@@ -5,15 +5,18 @@ import dev.ordeal.checkers.linearizable.internal.witness.AllOrders.Blocked;
 import dev.ordeal.checkers.linearizable.internal.witness.AllOrders.Outcome;
 
 /**
- * Drops operations of a small witness as long as what is left is one, with the dropped let go; see
- * {@link MinimalWitness} for the words.
+ * Shrinks a small witness by dropping operations for as long as the rest remains a witness with the
+ * dropped ones relaxed. See {@link MinimalWitness} for the terms.
  *
- * <p>Delta debugging (Zeller and Hildebrandt, 2002) with {@link AllOrders} as the oracle: parts
- * first, then one by one until none can be dropped. The more is let go the more orders there are,
- * so the last pass shows that none of those left can be let go.
+ * <p>This is delta debugging (Zeller and Hildebrandt, 2002) with {@link AllOrders} as the oracle.
+ * It drops chunks first, and then single operations until none can be dropped. Relaxing more
+ * operations only adds linearizations, so the last pass proves that none of the remaining ones can
+ * be relaxed.
  */
 final class DeltaDebugging<S> {
-  /** So many of those let go are kept in mind: each may double the orders to be tried. */
+  /**
+   * The maximum number of relaxed operations to track. Each may double the number of orders to try.
+   */
   private static final int MOST_GONE = 24;
 
   private final SmallProblem<S> few;
@@ -21,10 +24,10 @@ final class DeltaDebugging<S> {
   private final String name;
   private final Care care;
 
-  /** Operations that stay let go once they are dropped. */
+  /** Operations that remain relaxed, rather than being forgotten, once they are dropped. */
   private final long needed;
 
-  /** The operations in their own time, and the last of those let go. */
+  /** The timed operations, and the most recently relaxed ones. */
   private long held;
 
   private long gone;
@@ -33,16 +36,16 @@ final class DeltaDebugging<S> {
   private long kept;
 
   /**
-   * What is kept in mind.
+   * The properties that shrinking must preserve.
    *
    * @param ofName whether the anomaly must keep its name
-   * @param ofTime whether time alone must be to blame: there has to be an order if a certain one of
-   *     the operations happened at another time
-   * @param ofGone whether what was dropped before stays let go
+   * @param ofTime whether timing alone must be the cause, so that a linearization exists if one
+   *     particular operation may take effect at another time
+   * @param ofGone whether previously dropped operations remain relaxed
    */
   record Care(boolean ofName, boolean ofTime, boolean ofGone) {}
 
-  /** A witness to be made smaller. */
+  /** Prepares to shrink the witness that {@code orders} searches. */
   DeltaDebugging(AllOrders<S> orders, String name, Care care, int... needed) {
     this.few = orders.few();
     this.orders = orders;
@@ -52,20 +55,20 @@ final class DeltaDebugging<S> {
     this.held = few.all();
   }
 
-  /** The operations that are not let go. */
+  /** Returns the operations that are not relaxed. */
   long held() {
     return held;
   }
 
-  /** The operations of the problem in a set. */
+  /** Maps a mask to the operations of the full problem. */
   int[] operations(long set) {
     return few.operations(set);
   }
 
   /**
-   * Drops what can be let go, the earliest first, in parts and then one by one.
+   * Drops the operations that can be relaxed, earliest first, in chunks and then one by one.
    *
-   * @param first what is tried before all else
+   * @param first the operations to try before all others
    */
   void drop(int... first) {
     dropEach(few.set(first), 1);
@@ -100,7 +103,7 @@ final class DeltaDebugging<S> {
     long rest = held & ~part;
     long letGo = remembered(gone | part);
     if (!isWitness(rest, letGo)) {
-      // The more is let go the more orders there are, so one that is needed stays so.
+      // Relaxing more operations only adds linearizations, so a needed operation stays needed.
       kept |= Long.bitCount(part) == 1 ? part : 0;
     } else if (isFitting(rest)) {
       held = rest;
@@ -108,7 +111,7 @@ final class DeltaDebugging<S> {
     }
   }
 
-  /** Of those let go the last that make a difference. */
+  /** Returns the latest relaxed operations that can change the state. */
   private long remembered(long all) {
     long kept = 0;
     for (long left = all; left != 0; left &= left - 1) {
@@ -125,14 +128,17 @@ final class DeltaDebugging<S> {
     return orders.of(inTime, letGo) == Outcome.IMPOSSIBLE;
   }
 
-  /** Whether a witness is what is cared for. */
+  /** Returns whether a witness has the properties that {@link Care} requires. */
   boolean isFitting(long witness) {
     return (!care.ofName() || isNamed(witness)) && (!care.ofTime() || isMatterOfTime(witness));
   }
 
-  /** Whether there is an order if one of them may happen at another time. */
+  /**
+   * Returns whether a linearization exists if one of the operations may take effect at another
+   * time.
+   */
   private boolean isMatterOfTime(long witness) {
-    // Mostly it is the last one's.
+    // This is usually the last operation.
     for (long left = witness; left != 0; left &= ~Long.highestOneBit(left)) {
       long one = Long.highestOneBit(left);
       if (orders.of(witness & ~one, one, 0) == Outcome.ORDERED) {
@@ -149,8 +155,8 @@ final class DeltaDebugging<S> {
   }
 
   /**
-   * The operations left, with as few as possible of those dropped as their support: so many that
-   * there is an order as soon as any other is let go, too.
+   * Returns the remaining operations plus a minimal support from the dropped ones: just enough that
+   * relaxing any remaining operation permits a linearization.
    */
   long supported() {
     if (suffices(0) || !suffices(gone)) {
@@ -164,7 +170,7 @@ final class DeltaDebugging<S> {
     return held | support;
   }
 
-  /** Those left that need not be there in their own time if all support is in its own. */
+  /** Returns the remaining operations that need not be timed if all support is timed. */
   long unneeded(long witness) {
     long unneeded = 0;
     for (long left = held; left != 0; left &= left - 1) {
@@ -186,8 +192,9 @@ final class DeltaDebugging<S> {
   }
 
   /**
-   * Whether there is no order with all support let go, and each part of the support is needed. The
-   * support are those that can be let go without there being an order.
+   * Returns whether the witness is minimal: it has no linearization with all its support relaxed,
+   * and all of the support is needed. The support consists of the operations that can be relaxed
+   * without permitting a linearization.
    */
   boolean isTight(long witness) {
     long support = 0;
@@ -208,7 +215,7 @@ final class DeltaDebugging<S> {
     return true;
   }
 
-  /** Whether without one part of the support something else could be let go as well. */
+  /** Returns whether, without one support operation, another operation could be relaxed as well. */
   private boolean isNeeded(long one, long inTime, long support) {
     for (long left = inTime & ~one; left != 0; left &= left - 1) {
       long other = Long.lowestOneBit(left);

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Asks the operations outside of a witness whether one of them would explain it: whether there is
- * an order if it is let go.
+ * Searches the operations outside a witness for one that would explain it, meaning that a
+ * linearization exists if that operation is added and relaxed.
  *
- * <p>If there is one with it in its own time as well, the witness proves nothing without it. If
- * there is one at another time only, the witness may tell more with it: a read of 1 says less than
- * a read of 1 before the write of 1.
+ * <p>If a linearization also exists when the operation keeps its interval, the witness proves
+ * nothing without it. If one exists only at another time, the operation may make the witness more
+ * informative: a read of 1 on its own shows less than a read of 1 that precedes the write of 1.
  */
 final class ExplainingOperations<S> {
-  /** So many operations before and after a witness are asked. */
+  /** The number of operations to examine before and after a witness. */
   private static final int NEAR = 10_000;
 
   private static final int NONE = -1;
@@ -31,12 +31,15 @@ final class ExplainingOperations<S> {
   private final Transitions<S> transitions;
   private final Budget budget;
 
-  /** The operations in their own time, and all with those that are let go. */
+  /** The timed operations of the witness, and all its operations including the relaxed ones. */
   private final int[] held;
 
   private final int[] witness;
 
-  /** The kinds of calls that were asked for, and those of them that help at some time. */
+  /**
+   * The kinds of calls that have been tried, and those among them that permit a linearization when
+   * relaxed.
+   */
   private final BitSet asked = new BitSet();
 
   private final BitSet helping = new BitSet();
@@ -57,7 +60,10 @@ final class ExplainingOperations<S> {
     this.witness = IntStream.concat(IntStream.of(held), IntStream.of(support)).toArray();
   }
 
-  /** An operation for want of which alone the witness has no order, or -1. */
+  /**
+   * Returns an operation whose omission is the only reason why the witness has no linearization, or
+   * -1.
+   */
   int explaining() {
     for (int one : byDistance()) {
       if (budget.isSpent()) {
@@ -79,12 +85,14 @@ final class ExplainingOperations<S> {
     return NONE;
   }
 
-  /** Of each kind that helps at another time than its own, the nearest. */
+  /** Returns the nearest operation of each kind that permits a linearization when relaxed. */
   List<Integer> helping() {
     return nearest;
   }
 
-  /** Whether there is an order with this one, too, in its own time or let go. */
+  /**
+   * Returns whether a linearization exists with the given operation added, either timed or relaxed.
+   */
   private boolean hasOrder(int one, boolean isInTime) {
     int[] all = Arrays.copyOf(witness, witness.length + 1);
     all[witness.length] = one;
@@ -96,7 +104,7 @@ final class ExplainingOperations<S> {
     return outcome == Outcome.ORDERED;
   }
 
-  /** All operations but those of the witness, the nearest to its last first. */
+  /** Returns the operations outside the witness, sorted by distance from its last operation. */
   private int[] byDistance() {
     int[] begin = problem.intervals().begin();
     int last = IntStream.of(held).max().orElse(0);

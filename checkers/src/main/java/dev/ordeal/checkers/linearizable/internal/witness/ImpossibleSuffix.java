@@ -11,13 +11,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The end of a long impossible history that is impossible by itself, so that the whole need not be
- * searched again and again.
+ * Finds a suffix of a long non-linearizable history that is not linearizable on its own, so that
+ * the whole history need not be searched repeatedly.
  *
- * <p>What came before the last operation began mostly has an order. Of that order the end is taken,
- * twice as much each time, less what does not replay without the rest; and all that was open then,
- * one of which is to blame; and for each of these what made it legal last, however long ago. If one
- * of them was legal somewhere in the order, it has to be so in what is taken.
+ * <p>The prefix up to the last invocation is usually linearizable. The suffix consists of three
+ * parts: the end of that linearization, doubled in length on each attempt and without the steps
+ * that are illegal in isolation; all operations that were open at that point, one of which causes
+ * the violation; and, for each of those, the operation that last made it legal, however long ago.
+ * An open operation that was legal somewhere in the linearization must also be legal somewhere in
+ * the suffix.
  */
 final class ImpossibleSuffix<S> {
   private static final int SMALLEST = 16;
@@ -55,7 +57,10 @@ final class ImpossibleSuffix<S> {
     legal = legalSomewhere(order, reasons);
   }
 
-  /** Operations that have no order by themselves, the needed ones among them; maybe all. */
+  /**
+   * Returns operations that include {@code needed} and are not linearizable on their own; possibly
+   * all operations.
+   */
   int[] with(int[] needed) {
     var kept = (BitSet) reasons.clone();
     IntStream.of(needed).forEach(kept::set);
@@ -72,7 +77,10 @@ final class ImpossibleSuffix<S> {
     return IntStream.range(0, problem.size()).toArray();
   }
 
-  /** What is left of an order from a place on, and of some operations, without what is illegal. */
+  /**
+   * Replays the {@code kept} operations and the order from a position on, and returns the steps
+   * that are legal.
+   */
   private int[] replayed(int[] whole, BitSet kept, int from) {
     oracle.replayed(whole.length - from + kept.cardinality());
     int[] left = new int[whole.length];
@@ -88,7 +96,10 @@ final class ImpossibleSuffix<S> {
     return Arrays.copyOf(left, size);
   }
 
-  /** The open operations that are legal somewhere, and the last that made each of them so. */
+  /**
+   * Returns the open operations that are legal somewhere in a sequence, and records the operation
+   * that last made each legal.
+   */
   private BitSet legalSomewhere(int[] sequence, BitSet makers) {
     var found = new BitSet();
     for (int one : open) {

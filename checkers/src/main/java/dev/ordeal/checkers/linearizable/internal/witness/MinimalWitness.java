@@ -18,37 +18,40 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a minimal witness of an impossible history.
+ * Computes a minimal witness of a non-linearizable history.
  *
- * <p>A witness is a set of operations that has no order by itself. To <em>let an operation go</em>
- * means that it may happen at any time, or never: its interval reaches from before everything to
- * infinity, and it is optional. A witness is <em>minimal</em> if, whichever operation of it is let
- * go, the others have an order together with it. To leave operations out would not do: a read of 1
- * without the write of 1 has no order, but that proves nothing about a history where 1 was written.
- * (Where the others have an order without the operation, they have one with it let go, too.)
+ * <p>A <em>witness</em> is a set of operations that is not linearizable on its own. To
+ * <em>relax</em> an operation ("let it go" in identifiers) is to make it optional and give it an
+ * unbounded interval, so that it may take effect at any time, or never. A witness is
+ * <em>minimal</em> if relaxing any one of its operations makes it linearizable. Simply omitting
+ * operations would not work: a read of 1 without the write of 1 is not linearizable, but that
+ * proves nothing about a history in which 1 was written. (If the other operations are linearizable
+ * without an operation, they also are with it relaxed.)
  *
- * <p>So an operation is dropped only if what is left still has no order with it let go, and with
- * what was dropped before. Then there is one case more: an operation whose time does not matter,
- * yet without which others could not happen at any time, like the write of what two reads saw. It
- * is dropped as far as its time goes, but belongs to the witness as its <em>support</em>: with all
- * support let go there is no order, and there is one as soon as any other operation is let go, too.
+ * <p>An operation is therefore dropped only if the rest remains non-linearizable with it and all
+ * previously dropped operations relaxed. Some operations have irrelevant timing but are needed for
+ * others to be legal at any time, such as the write of a value that two reads returned. They remain
+ * in the witness as its <em>support</em>: the witness is not linearizable with all its support
+ * relaxed, but becomes linearizable if any other operation is relaxed too.
  *
- * <p>What an algorithm chose, a few operations out of many, is kept as it is if it is minimal and
- * no other operation explains it: the algorithm knows the story best. Else what is far away is
- * dropped first, in bulk, by {@link ImpossibleSuffix} and {@link Narrowing}, then one by one by
- * {@link DeltaDebugging}, and at the end {@link ExplainingOperations} are asked. That time alone is
- * to blame, and that the anomaly keeps the name that was found, is given up only where there is no
- * such witness; and what an algorithm chose does not grow for another story, unless it has none of
- * its own.
+ * <p>If a specialised algorithm selected a few operations, they are kept unchanged provided that
+ * they are minimal and no other operation explains them, because that algorithm gives the best
+ * explanation. Otherwise {@link ImpossibleSuffix} and {@link Narrowing} drop distant operations in
+ * bulk, {@link DeltaDebugging} drops operations one by one, and {@link ExplainingOperations} checks
+ * the result. Where possible, the witness keeps the original anomaly name and has timing as its
+ * only cause. An algorithm's selection is not enlarged to show a different anomaly unless it shows
+ * none itself.
  *
- * <p>All budgets are in steps, so a history always gets the same witness. When they are spent, or
- * the deadline has passed, it may be larger than it need be, but it is a witness still.
+ * <p>All budgets count steps, so the witness of a history is deterministic. If a budget runs out or
+ * the deadline passes, the result is still a witness, but may not be minimal.
  */
 public final class MinimalWitness<S> {
-  /** So often a witness is made anew with one operation more that explains it. */
+  /**
+   * The maximum number of times that a witness is rebuilt with an additional explaining operation.
+   */
   private static final int MOST_ROUNDS = 8;
 
-  /** More operations in their own time leave no room for others that are let go. */
+  /** More timed operations than this would leave no room in a bit mask for relaxed ones. */
   private static final int MOST_HELD = 48;
 
   private static final Care BEST = new Care(true, true, true);
@@ -72,7 +75,7 @@ public final class MinimalWitness<S> {
 
   private @Nullable ImpossibleSuffix<S> suffix;
 
-  /** The smallest witness that was met on the way. */
+  /** The smallest witness found so far. */
   private int[] smallest = NONE;
 
   private MinimalWitness(
@@ -88,10 +91,11 @@ public final class MinimalWitness<S> {
   }
 
   /**
-   * What was refuted, by a minimal witness; undecided, if what was said to have no order has one.
+   * Returns the refutation with a minimal witness, or an undecided result if its operations turn
+   * out to be linearizable.
    *
-   * @param isChosen whether the operations that were found tell the story, and are not just all
-   *     that had begun
+   * @param isChosen whether an algorithm selected the operations as a witness, rather than listing
+   *     all that had begun
    */
   public static <S> Decision of(
       Problem problem, Model<S> model, Refuted found, boolean isChosen, Deadline deadline) {
@@ -147,13 +151,13 @@ public final class MinimalWitness<S> {
     return dropping.isTight(dropping.held()) && outside(few, NONE).explaining() < 0;
   }
 
-  /** Whether these are already what is to be cared for. */
+  /** Returns whether the operations already have the properties that {@code care} requires. */
   private boolean fits(int[] operations, Care care) {
     var dropping = dropping(operations, care, NONE);
     return dropping.isFitting(dropping.held());
   }
 
-  /** A minimal witness out of a larger one; empty if with this care there is none. */
+  /** Shrinks a witness to a minimal one. The result is empty if none satisfies {@code care}. */
   private int[] minimal(int[] start, Care care) {
     int[] needed = NONE;
     int[] from = start;
@@ -164,7 +168,7 @@ public final class MinimalWitness<S> {
       long witness = dropping.supported();
       note(dropping.operations(witness));
       if (!dropping.isTight(witness)) {
-        // In its own time the support makes others needless, so they are to be dropped first.
+        // When timed, the support makes other operations unnecessary, so drop those first.
         int[] less = sorted(dropping.operations(witness), needed);
         int[] unneeded = dropping.operations(dropping.unneeded(witness));
         if (less.length == from.length && Arrays.equals(unneeded, first)) {
@@ -190,7 +194,7 @@ public final class MinimalWitness<S> {
     return NONE;
   }
 
-  /** Keeps the smallest in mind that was looked at to the end. */
+  /** Records the smallest witness that was fully examined. */
   private void note(int[] witness) {
     if (!budget.isSpent() && (smallest.length == 0 || witness.length < smallest.length)) {
       smallest = witness;
@@ -202,7 +206,8 @@ public final class MinimalWitness<S> {
   }
 
   /**
-   * A witness, and if it has no order at whatever time, with one operation more that tells when.
+   * Returns the witness, adding one operation that shows the timing error if the witness is illegal
+   * under any timing.
    */
   private int[] told(int[] minimal, ExplainingOperations<S> outside) {
     if (fits(minimal, OF_TIME)) {
@@ -232,13 +237,13 @@ public final class MinimalWitness<S> {
   }
 
   /**
-   * The operations that were found, fewer if they are many, and those that are needed, too; empty
-   * if they have an order.
+   * Returns the refuted operations, reduced if there are many, plus the needed ones. The result is
+   * empty if they are linearizable.
    */
   private int[] narrowed(int[] needed) {
     boolean isOutside = IntStream.of(needed).anyMatch(one -> Arrays.binarySearch(all, one) < 0);
     if (isOutside && problem.size() <= WitnessBudgets.LONGEST) {
-      // What was chosen was not enough.
+      // The algorithm's selection was insufficient.
       all = more();
       suffix = null;
     }
@@ -260,8 +265,9 @@ public final class MinimalWitness<S> {
   }
 
   /**
-   * All that had begun when the last of those found ended, if that has no order; else all. What
-   * came later explains nothing, but could not be let go.
+   * Returns the operations that began before the last refuted one ended if they are not
+   * linearizable, and otherwise all operations. Later operations explain nothing, but could not be
+   * relaxed.
    */
   private int[] more() {
     int end =
@@ -272,7 +278,10 @@ public final class MinimalWitness<S> {
     return isEnough ? begun : IntStream.range(0, begin.length).toArray();
   }
 
-  /** Once more with all that is needed; what was narrowed is known to be impossible. */
+  /**
+   * Rechecks the operations after the needed ones were added. The narrowed set alone is known to be
+   * non-linearizable.
+   */
   private boolean isStillImpossible(int[] operations) {
     return oracle.isSpent() || oracle.isImpossible(problem, operations);
   }
@@ -300,18 +309,19 @@ public final class MinimalWitness<S> {
     var orders = new AllOrders<>(few, transitions, WitnessBudgets.ofProof(), found.name());
     Outcome outcome = orders.ofPlain(few.all(), 0);
     if (outcome == Outcome.ORDERED) {
-      // What was found need not stay impossible together with what was taken in addition.
+      // Adding operations may have made the original witness linearizable.
       if (!Arrays.equals(witness, found.operations())) {
         return told(found.operations());
       }
       return new Undecided(
-          "%d operations were said to have no order (%s), but have one; correct what the model"
+          ("%d operations were reported as non-linearizable (%s), but have a legal order; correct"
+                      + " the model's")
                   .formatted(witness.length, found.because())
-              + " declares, or report this",
+              + " declarations, or report this as a bug",
           found.steps());
     }
     Blocked<S> blocked = orders.blocked();
-    // An algorithm tells the story of its own witness better than the rule that breaks in the end.
+    // An algorithm explains its own witness better than the last violated rule does.
     boolean isItsOwn = Arrays.equals(witness, found.operations());
     if (isItsOwn || outcome == Outcome.UNKNOWN || blocked == null) {
       return new Refuted(found.name(), found.because(), witness, found.steps());

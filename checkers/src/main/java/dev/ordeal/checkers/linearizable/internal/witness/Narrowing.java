@@ -10,17 +10,18 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Narrows an impossible history down to some operations around the one that makes it impossible.
+ * Reduces a non-linearizable history to a few operations around the one that causes the violation.
  *
- * <p>First the shortest impossible prefix, by bisection: it ends where an operation, the
- * <em>culprit</em>, ends, and all before has an order. Of that order parts are dropped, halves,
- * quarters and so on (Zeller and Hildebrandt's delta debugging, 2002), together with what cannot
- * follow without them: what is left always replays, so nothing in it is impossible for want of what
- * was dropped. If the culprit was legal somewhere in the order, it stays so: a read of 1 is never
- * shown without a write of 1. So only time can be to blame, as in the whole.
+ * <p>Bisection first finds the shortest non-linearizable prefix. It ends with the completion of an
+ * operation, the <em>culprit</em>, and everything before that has a linearization. Delta debugging
+ * (Zeller and Hildebrandt, 2002) then drops halves, quarters and so on of that linearization,
+ * together with the steps that become illegal without them. The remainder always replays, so
+ * dropping operations never introduces a violation. If the culprit was legal somewhere in the
+ * linearization, it remains so: a read of 1 is never shown without a write of 1. Timing is thus the
+ * only cause, as in the whole history.
  */
 final class Narrowing<S> {
-  /** So many operations can be looked at more closely. */
+  /** The number of operations that is small enough for exact minimisation. */
   static final int ENOUGH = 20;
 
   private final Problem problem;
@@ -40,10 +41,10 @@ final class Narrowing<S> {
   }
 
   /**
-   * A few operations of an impossible problem that are impossible by themselves, in ascending
-   * order; more than a few if the budget does not suffice.
+   * Returns a few operations of a non-linearizable problem that are not linearizable on their own,
+   * in ascending order. The result is larger if the budget runs out.
    *
-   * @param needed operations that are not to be dropped
+   * @param needed operations that must not be dropped
    */
   static <S> int[] of(Problem problem, Model<S> model, Oracle<S> oracle, int[] needed) {
     return new Narrowing<>(problem, model, oracle, needed).narrow();
@@ -70,14 +71,17 @@ final class Narrowing<S> {
     return withCulprit(shorter(order));
   }
 
-  /** How many events it takes until no order is left; 0 if that is not known. */
+  /**
+   * Returns the number of events in the shortest non-linearizable prefix, or 0 if it is unknown.
+   */
   private int shortestImpossiblePrefix() {
     int[] events = problem.events();
     int lastBegin = events.length;
     while (lastBegin > 0 && (events[lastBegin - 1] & 1) == 1) {
       lastBegin--;
     }
-    // A search that gave up tells what had begun by then, so mostly one of the last ends is it.
+    // A failed search reports the operations that had begun, so the culprit is usually among the
+    // last to end.
     boolean isNearEnd = hasOrder(lastBegin);
     int possible = isNearEnd ? lastBegin : 0;
     int impossible = isNearEnd ? events.length : lastBegin;
@@ -97,7 +101,10 @@ final class Narrowing<S> {
     return oracle.decide(problem.until(count)) instanceof Ordered;
   }
 
-  /** What is left of an order without the places between, and without what then is illegal. */
+  /**
+   * Returns an order without the positions in {@code [from, to)} and without the steps that then
+   * become illegal.
+   */
   private int[] replayable(int[] order, int from, int to) {
     oracle.replayed(order.length);
     int[] kept = new int[order.length];
@@ -160,7 +167,10 @@ final class Narrowing<S> {
     return IntStream.concat(IntStream.of(order), IntStream.of(culprit)).sorted().toArray();
   }
 
-  /** By leaving parts out, the earliest first, with no regard for what follows from them. */
+  /**
+   * Shrinks the set by omitting chunks, earliest first, without preserving the legality of later
+   * operations.
+   */
   private int[] fewer(int[] operations) {
     int[] kept = operations;
     for (int chunk = Integer.highestOneBit(Math.max(1, kept.length)); chunk > 0; chunk /= 2) {

@@ -8,9 +8,9 @@ import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
 import dev.ordeal.checkers.linearizable.internal.search.SharedWork;
 
-/** The general search, asked again and again about parts of a problem within one budget. */
+/** Runs the general search repeatedly on parts of a problem, within one shared budget. */
 final class Oracle<S> {
-  /** To set up a search takes about as long as so many steps for each operation. */
+  /** The cost of setting up a search, in steps per operation. */
   private static final int SETUP = 4;
 
   private final Model<S> model;
@@ -27,21 +27,27 @@ final class Oracle<S> {
     return budget.isSpent();
   }
 
-  /** Counts steps of the model that were taken beside; they are cheap, for nothing is kept. */
+  /**
+   * Charges steps of the model that were taken outside a search. They are cheap, because nothing is
+   * cached.
+   */
   void replayed(long steps) {
     budget.spend(2 * steps);
   }
 
-  /** Whether some operations, in ascending order, have no order by themselves; no if unknown. */
+  /**
+   * Returns whether the given ascending operations are not linearizable on their own; false if that
+   * is unknown.
+   */
   boolean isImpossible(Problem problem, int[] operations) {
-    // To take a part of a problem takes about as long as some steps per operation of the whole.
+    // Extracting a subproblem costs time in proportion to the size of the whole problem.
     budget.spend(problem.size() / 8);
     return operations.length > 0 && decide(problem.only(operations)) instanceof Refuted;
   }
 
   Decision decide(Problem part) {
     if (isSpent()) {
-      return new Undecided("the budget is spent", 0);
+      return new Undecided("the budget is exhausted", 0);
     }
     budget.spend((long) SETUP * part.size());
     return new GeneralSearch(stepsEach).decide(part, model, budget);

@@ -4,17 +4,18 @@ import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
 import dev.ordeal.checkers.linearizable.internal.witness.Transitions.Outlook;
 
 /**
- * What a model declares, put to use where the orders of a few operations are tried.
+ * Uses the model's hints to prune the search of {@link AllOrders}.
  *
  * <ul>
- *   <li>An attempt is lost if one of those that have to be placed is illegal and stays so; or stays
- *       so until an overwrite, and none can come before it.
- *   <li>If all others are blind, and no answer can be given until an overwrite comes, nobody sees
- *       the state: one stands for all such, as in the general search.
+ *   <li>An attempt is abandoned if a required operation is illegal and can never become legal, or
+ *       can become legal only after an overwrite and no overwrite can come before it.
+ *   <li>If all calls that are not pure are blind, and no pure call can be legal before an
+ *       overwrite, the state is unobservable. One state represents all such states, as in the
+ *       general search.
  * </ul>
  */
 final class Pruning<S> {
-  /** Stands for all states that nobody sees; everything but an overwrite stays there. */
+  /** Represents all unobservable states. Only an overwrite leaves it. */
   static final int UNSEEN = Integer.MAX_VALUE - 1;
 
   private static final int NO_STEP = 0;
@@ -43,14 +44,16 @@ final class Pruning<S> {
     }
   }
 
-  /** What is asked about: see {@link AllOrders}. */
+  /** Sets the timed, included and required operations of the next search; see {@link AllOrders}. */
   void ask(long inTime, long some, long toBePlaced) {
     timed = inTime;
     all = some;
     required = toBePlaced;
   }
 
-  /** Looks at what is left to be placed from a state on; how many steps were looked at. */
+  /**
+   * Examines the unplaced required operations in a state, and returns the number of steps examined.
+   */
   int look(long placed, int state) {
     lost = -1;
     isSeen = false;
@@ -77,22 +80,25 @@ final class Pruning<S> {
     return (left & ~(isTimed ? few.after(number) & timed : 0)) != 0;
   }
 
-  /** What can never be placed, as far as was seen; or -1. */
+  /** Returns an operation that the last {@link #look} found can never be placed, or -1. */
   int lost() {
     return lost;
   }
 
-  /** The step of what is lost. */
+  /** Returns the illegal step of the {@link #lost} operation. */
   int lostStep() {
     return lostStep;
   }
 
-  /** Whether nobody sees the state that was looked at. */
+  /** Returns whether the state of the last {@link #look} is unobservable. */
   boolean isUnseen() {
     return !isSeen && (others & all) == 0;
   }
 
-  /** Whether all that is left to be placed can be, wherever. */
+  /**
+   * Returns whether no required pure call is unplaced, so that the remaining operations are legal
+   * anywhere.
+   */
   boolean isDone(long placed) {
     for (long left = required & ~placed; left != 0; left &= left - 1) {
       if (few.isPure(Long.numberOfTrailingZeros(left))) {
@@ -102,7 +108,7 @@ final class Pruning<S> {
     return true;
   }
 
-  /** The step of an operation from the state that nobody sees; see {@link Transitions#step}. */
+  /** Returns the step of an operation from the unobservable state; see {@link Transitions#step}. */
   int stepUnseen(int number) {
     return (overwrites >>> number & 1) == 0
         ? UNSEEN

@@ -11,20 +11,24 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Where calls lead, in numbers: calls and states are numbered as they are met, and each step is
- * taken once, however often parts of a witness are searched.
+ * A cached transition table of a model. Calls and states are numbered as they are encountered, and
+ * each step is computed once, however often parts of a witness are searched.
  *
- * <p>No hint of the model is used but {@link Model#isPure}, and that only where the state stays.
- * Who asks for more gets more: what is blind, what overwrites, and which answers are lost.
+ * <p>The plain search uses no hint of the model except {@link Model#isPure}, and that only where
+ * the state stays the same. Callers can also query which calls are blind, which overwrite, and
+ * which results have become impossible.
  */
 final class Transitions<S> {
   /** The number of the initial state. */
   static final int INITIAL = 0;
 
-  /** What has not been asked yet; so that rows need not be filled, states are kept plus one. */
+  /**
+   * Marks a step that is not yet computed. States are stored plus one, so that new rows need no
+   * initialisation.
+   */
   private static final int UNKNOWN = 0;
 
-  /** What is illegal may be legal later; only after an overwrite; never. */
+  /** Whether an illegal call may become legal later, only after an overwrite, or never. */
   enum Outlook {
     OPEN,
     STUCK,
@@ -46,7 +50,7 @@ final class Transitions<S> {
     states.of(model.initial());
   }
 
-  /** The number of a call; calls have the same one if the model cannot tell them apart. */
+  /** Returns the kind of a call. Calls that the model cannot distinguish have the same kind. */
   int kind(Call call) {
     int kind = calls.of(Numbering.asToldBy(model, call));
     if (kind == steps.length) {
@@ -70,12 +74,15 @@ final class Transitions<S> {
     return known == UNKNOWN ? compute(state, kind) : known > 0 ? known - 1 : known;
   }
 
-  /** The rule that a call breaks where its step is negative. */
+  /** Returns the violated rule for a negative step. */
   Illegal<S> rule(int step) {
     return rules.get(-1 - step);
   }
 
-  /** Whether a call of this kind is legal everywhere, and what it leads to is told by nobody. */
+  /**
+   * Returns whether a call of this kind is legal in every state and reveals nothing about the
+   * state.
+   */
   boolean isBlind(int kind) {
     return model.isBlind(calls.at(kind)) || isOverwrite(kind);
   }
@@ -84,12 +91,12 @@ final class Transitions<S> {
     return model.isOverwrite(calls.at(kind));
   }
 
-  /** What the model says of a call that is illegal, where its step is negative. */
+  /** Returns the outlook for a negative step. */
   Outlook outlook(int step) {
     return outlooks.get(-1 - step);
   }
 
-  /** How many steps were taken, each once. */
+  /** Returns the number of distinct steps computed so far. */
   int size() {
     return size;
   }

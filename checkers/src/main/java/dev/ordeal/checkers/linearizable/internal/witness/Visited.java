@@ -3,9 +3,9 @@ package dev.ordeal.checkers.linearizable.internal.witness;
 import java.util.Arrays;
 
 /**
- * The configurations that a search of a few operations has met, but for those that can do nothing
- * that another one cannot do as well: of the same state, with the same of those placed that have to
- * be, and with more of those that need not.
+ * The configurations that a search of a few operations has visited, omitting dominated ones. A
+ * configuration is dominated by another with the same state and the same placed required operations
+ * that has placed only a subset of its optional operations.
  */
 final class Visited {
   private static final int INITIAL_CAPACITY = 1 << 7;
@@ -14,7 +14,7 @@ final class Visited {
   private long[] required = new long[INITIAL_CAPACITY];
   private long[] optional = new long[INITIAL_CAPACITY];
 
-  /** The states plus one; where nothing is kept, 0. */
+  /** The state of each entry plus one; 0 marks an empty slot. */
   private int[] states = new int[INITIAL_CAPACITY];
 
   private int size;
@@ -34,7 +34,7 @@ final class Visited {
     states = new int[capacity];
   }
 
-  /** Whether no other one can do as much; if so, it is kept. */
+  /** Adds a configuration unless it is dominated, and returns whether it was added. */
   boolean add(long placed, long more, int state) {
     int at = slot(placed, state);
     while (states[at] != 0) {

@@ -8,37 +8,41 @@ import dev.ordeal.checkers.linearizable.internal.search.SharedWork;
 import dev.ordeal.checkers.linearizable.internal.witness.AllOrders.Budget;
 
 /**
- * What a minimal witness may cost, in steps, so that a history always gets the same one.
+ * The budgets for minimising a witness. They count steps, so that the witness of a history is
+ * deterministic.
  *
- * <p>Two searches are asked. The general one is asked about long parts of a history: what that may
- * cost grows with the history, and with what it took to refute it. The other tries all orders of a
- * few operations: those are many small questions, and no more of them for a long history.
+ * <p>Minimisation uses two searches. The general search runs on long parts of a history, so its
+ * budget grows with the length of the history and with the cost of refuting it. {@link AllOrders}
+ * runs many small searches, and its budget does not depend on the length of the history.
  */
 final class WitnessBudgets {
-  /** In a longer history nothing is sought but what was found, so it costs no more. */
+  /** In a longer history only the refuted operations are examined, so the budget stops growing. */
   static final int LONGEST = 10_000;
 
-  /** The least that one question to the general search gets. */
+  /** The minimum budget of one general search. */
   private static final long SEARCH_STEPS = 100_000;
 
-  /** What all questions to the general search get, and how much more for each operation. */
+  /** The total budget of all general searches, and the additional budget per operation. */
   private static final long SEARCHES = 4_000_000;
 
   private static final long SEARCHES_AN_OPERATION = 1_200;
 
-  /** What was found by a long search is narrowed by some more of the same length. */
+  /**
+   * A refutation that needed a long search gets the budget for this many more searches of that
+   * length.
+   */
   private static final int MORE_SEARCHES = 5;
 
   private static final long MOST_MORE_STEPS = 10_000_000;
 
-  /** What one question about all orders gets, and what all of them get. */
+  /** The budget of one {@link AllOrders} search, and the total for all of them. */
   private static final long ORDER_STEPS = 50_000;
 
   private static final long ORDERS = 500_000;
 
   private WitnessBudgets() {}
 
-  /** The general search, to be asked about parts of a problem that was refuted. */
+  /** Returns an oracle for searching parts of a refuted problem. */
   static <S> Oracle<S> ofSearches(
       Problem problem, Model<S> model, Refuted found, Deadline deadline) {
     long each = Math.max(SEARCH_STEPS, found.steps());
@@ -47,12 +51,15 @@ final class WitnessBudgets {
     return new Oracle<>(model, each, new SharedWork(SEARCHES + length + more, deadline));
   }
 
-  /** For all questions about orders of a few operations. */
+  /** Returns the budget for all {@link AllOrders} searches. */
   static Budget ofOrders(Deadline deadline) {
     return new Budget(ORDER_STEPS, deadline.isOver() ? 0 : ORDERS);
   }
 
-  /** For one last question, whatever was spent before: why the witness has no order. */
+  /**
+   * Returns a separate budget for the final search, which determines why the witness is not
+   * linearizable.
+   */
   static Budget ofProof() {
     return new Budget(ORDER_STEPS, 2 * ORDER_STEPS);
   }

@@ -1,4 +1,7 @@
-/** Makes a minimal witness of an impossible history, and finds the moment at which it breaks. */
+/**
+ * Computes a minimal witness of a non-linearizable history, and finds the moment at which the
+ * violation occurs.
+ */
 @NullMarked
 package dev.ordeal.checkers.linearizable.internal.witness;
 

@@ -7,9 +7,10 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * Makes {@link Transactions} of the steps of a history. What is ok happened, what failed did not,
- * and of the others those that somebody saw the effect of; nobody can tell whether the rest did, so
- * it may as well not have.
+ * Builds the committed {@dependency Transactions} from the {@dependency Steps} of a history. A
+ * transaction is committed if it completed with ok, or if it is indeterminate and one of its writes
+ * was read. Other indeterminate transactions have no observable effect, so they are treated like
+ * failed ones.
  */
 final class Assembly {
   private static final int NONE = -2;
@@ -17,13 +18,13 @@ final class Assembly {
   private final History history;
   private final Steps steps;
 
-  /** Those that happened, by their numbers in the steps. */
+  /** The committed transactions, by their numbers in the steps. */
   private final int[] happened;
 
-  /** Per version of the steps the one that its writer left, by its new number. */
+  /** For each version in the steps, the new number of its writer's final version of that key. */
   private final int[] left;
 
-  /** The versions that their own writers replaced. */
+  /** The versions that were overwritten within their own transaction. */
   private final BitSet replaced = new BitSet();
 
   private final int[] writes;
@@ -54,7 +55,7 @@ final class Assembly {
                 .anyMatch(at -> steps.seen.get(steps.written.get(at)));
   }
 
-  /** Numbers what a transaction left at each key: the last that it wrote there. */
+  /** Numbers a transaction's final write to each key. */
   private void leave(int txn) {
     int first = writeKeys.size();
     for (int at = steps.writes.get(txn); at < steps.writes.get(txn + 1); at++) {
@@ -119,7 +120,10 @@ final class Assembly {
         : Long.MAX_VALUE;
   }
 
-  /** The version that a transaction read, if it could; what is wrong with it is noted. */
+  /**
+   * Returns the committed version that a read observed, or {@code NONE}, and records any anomaly of
+   * the read.
+   */
   private int version(int reader, int version) {
     if (version == Transactions.INITIAL) {
       return version;
@@ -141,7 +145,7 @@ final class Assembly {
     return NONE;
   }
 
-  /** Per key the order in which readers saw versions of it. */
+  /** Returns, for each key, the version order that list reads revealed. */
   private int[][] known() {
     int[][] known = new int[steps.keyCount()][];
     Arrays.fill(known, new int[0]);

@@ -5,7 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The transactions of each client, in their order; each is by itself where clients do not count.
+ * Groups transactions by client, in session order. If the level ignores sessions, each transaction
+ * forms its own group.
  */
 final class Clients {
   private Clients() {}

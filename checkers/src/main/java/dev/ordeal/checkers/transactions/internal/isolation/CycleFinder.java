@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Finds short cycles in a graph, through many different vertices: a shortest one through each that
- * is not in one already.
+ * Finds short cycles that cover many different vertices of a graph: a shortest cycle through each
+ * vertex that is not already on a reported cycle.
  */
 final class CycleFinder {
   private static final int UNSEEN = -1;
@@ -17,7 +17,7 @@ final class CycleFinder {
   private final int kinds;
   private final int[] component;
 
-  /** Per vertex from where it was reached, in this search. */
+  /** The predecessor of each vertex in the current search. */
   private final int[] before;
 
   private final int[] queue;
@@ -33,7 +33,7 @@ final class CycleFinder {
     Arrays.fill(before, UNSEEN);
   }
 
-  /** The vertices of cycles, each with an edge to the next, and the last with one to the first. */
+  /** Returns at most {@code most} cycles, each as its vertices in edge order. */
   List<int[]> find(int most) {
     int[] sizes = new int[component.length];
     for (int one : component) {
@@ -52,7 +52,7 @@ final class CycleFinder {
     return cycles;
   }
 
-  /** A shortest cycle through a vertex: there is one, for its component has others. */
+  /** Returns a shortest cycle through a vertex whose component has more than one member. */
   private int[] through(int begin) {
     int end = 1;
     queue[0] = begin;

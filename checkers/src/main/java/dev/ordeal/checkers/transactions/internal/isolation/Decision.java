@@ -1,44 +1,45 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Whether transactions keep a rule.
+ * The result of deciding whether transactions satisfy an isolation rule.
  *
- * @param answer whether they do
- * @param proofs if they do not: some that alone break it already, each in ascending order
- * @param circuits what cannot be, if that is all there is to it; of those that rest on choices each
- *     rules out one
- * @param isReplayed whether an order of all was found, one after the other, that replays
+ * @param result whether they do
+ * @param proofs for a violation, sets of transactions that each violate the rule on their own, in
+ *     ascending order
+ * @param cycles the dependency cycles that prove a violation, if available; a cycle that depends on
+ *     a guessed version order rules out only that guess
+ * @param isReplayed whether a serial order of all transactions was found and replayed
  */
 record Decision(
-    Answer answer, List<int[]> proofs, List<DependencyCycle> circuits, boolean isReplayed) {
+    Result result, List<int[]> proofs, List<DependencyCycle> cycles, boolean isReplayed) {
 
   static Decision kept() {
-    return new Decision(Answer.YES, List.of(), List.of(), false);
+    return new Decision(Result.SAT, List.of(), List.of(), false);
   }
 
-  /** It holds, for the transactions were done again one after the other. */
+  /** Returns the decision that the rule holds, as verified by a serial replay. */
   static Decision replayed() {
-    return new Decision(Answer.YES, List.of(), List.of(), true);
+    return new Decision(Result.SAT, List.of(), List.of(), true);
   }
 
   static Decision open() {
-    return new Decision(Answer.OPEN, List.of(), List.of(), false);
+    return new Decision(Result.UNKNOWN, List.of(), List.of(), false);
   }
 
-  /** Each of these groups alone breaks it. */
-  static Decision broken(List<IntStream> proofs, List<DependencyCycle> circuits) {
+  /** Returns the decision that each of the given groups violates the rule on its own. */
+  static Decision broken(List<IntStream> proofs, List<DependencyCycle> cycles) {
     return new Decision(
-        Answer.NO,
+        Result.UNSAT,
         proofs.stream().map(proof -> proof.distinct().sorted().toArray()).toList(),
-        circuits,
+        cycles,
         false);
   }
 
   boolean isBroken() {
-    return answer == Answer.NO;
+    return result == Result.UNSAT;
   }
 }

@@ -9,16 +9,16 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * What must come before what for a rule to hold, if versions were written in a given order: a graph
- * that has a cycle if and only if it does not.
+ * The dependency graph of transactions under a given version order. It is built so that it has a
+ * cycle if and only if an isolation rule is violated.
  *
- * <p>Where a rule speaks of snapshots, a transaction is two events, its snapshot and its commit,
- * and who sees whom says that one's commit came before the other's snapshot. So a cycle has no two
- * anti-dependencies in a row, as Cerone and Gotsman demand (<i>Analysing Snapshot Isolation</i>,
- * 2018). All others are one event each.
+ * <p>For rules with snapshots, each transaction is split into two events, its snapshot and its
+ * commit, and a transaction sees another if the other's commit precedes its snapshot. A cycle then
+ * cannot have two consecutive anti-dependencies, as Cerone and Gotsman require (<i>Analysing
+ * Snapshot Isolation</i>, 2018). For all other rules, each transaction is one event.
  *
- * <p>The events come first among the vertices, then the moments in which transactions ended: with
- * them a few edges say who ended before whom.
+ * <p>The first vertices are the events. They are followed by one vertex per completion time, which
+ * allows real-time order to be encoded with few edges.
  */
 final class Dependencies {
   private final Transactions txns;
@@ -42,7 +42,7 @@ final class Dependencies {
     graph = new Digraph(events + ends, edges);
   }
 
-  /** The graph of all of them, or of writes and reads alone. */
+  /** Builds the graph with the kinds of dependencies that the rule and the order require. */
   static Dependencies of(Transactions txns, VersionOrder order, Rule rule, Order known) {
     var dependencies = new Dependencies(txns, order, rule, known);
     if (rule.isPlain()) {
@@ -66,7 +66,7 @@ final class Dependencies {
     return graph;
   }
 
-  /** The transaction of which a vertex is an event, or -1 if it is a moment. */
+  /** Returns the transaction that a vertex belongs to, or -1 if the vertex is a completion time. */
   int txn(int vertex) {
     int events = isSplit ? 2 * txns.count() : txns.count();
     return vertex >= events ? -1 : isSplit ? vertex >> 1 : vertex;
@@ -80,18 +80,21 @@ final class Dependencies {
     return isSplit ? 2 * txn + 1 : txn;
   }
 
-  private void add(int from, int to, Link link) {
+  private void add(int from, int to, Dependency dependency) {
     if (from != to) {
-      graph.add(from, to, link.ordinal());
+      graph.add(from, to, dependency.ordinal());
     }
   }
 
-  /** Whatever the order of the others was: they can always have one that goes with all reads. */
+  /**
+   * Adds only the observed version order. The other versions can always be ordered consistently
+   * with all reads.
+   */
   private void addKnownWrites() {
     int[] before = txns.knownBefore();
     for (int version = 0; version < before.length; version++) {
       if (before[version] != Transactions.INITIAL) {
-        add(writers[before[version]], writers[version], Link.OVERWROTE);
+        add(writers[before[version]], writers[version], Dependency.WW);
       }
     }
   }
@@ -101,13 +104,14 @@ final class Dependencies {
       int next = order.after(txns.writeKeys()[version], version);
       if (next != VersionOrder.NONE) {
         int later = writers[next];
-        // To be first says nothing of what the second saw, unless one of both has to see the other.
+        // Version order implies visibility only if the rule requires conflicting writers to see
+        // each other.
         int event = rule == Rule.PREFIX ? commit(later) : snapshot(later);
-        add(commit(writers[version]), event, Link.OVERWROTE);
+        add(commit(writers[version]), event, Dependency.WW);
       }
     }
     for (int txn = 0; isSplit && txn < txns.count(); txn++) {
-      add(snapshot(txn), commit(txn), Link.ITSELF);
+      add(snapshot(txn), commit(txn), Dependency.ITSELF);
     }
   }
 
@@ -117,11 +121,11 @@ final class Dependencies {
       for (int read = txns.reads()[txn]; read < txns.reads()[txn + 1]; read++) {
         int version = txns.readVersions()[read];
         if (version != Transactions.INITIAL) {
-          add(commit(writers[version]), snapshot(txn), Link.SAW);
+          add(commit(writers[version]), snapshot(txn), Dependency.WR);
         }
         int next = order.after(txns.readKeys()[read], version);
         if (isMissingBad && next != VersionOrder.NONE && writers[next] != txn) {
-          add(snapshot(txn), commit(writers[next]), Link.MISSED);
+          add(snapshot(txn), commit(writers[next]), Dependency.RW);
         }
       }
     }
@@ -132,12 +136,12 @@ final class Dependencies {
     for (int txn = 0; txn < txns.count(); txn++) {
       Integer before = last.put(txns.sessions()[txn], txn);
       if (before != null) {
-        add(commit(before), snapshot(txn), Link.SAME_CLIENT);
+        add(commit(before), snapshot(txn), Dependency.SAME_CLIENT);
       }
     }
   }
 
-  /** Each end is a moment, and whoever begins later comes after it. */
+  /** Adds real-time order: each completion time precedes every transaction that begins later. */
   private void addTime() {
     int[] ended =
         sorted(IntStream.range(0, txns.count()).filter(this::isEnded).toArray(), txns.end());
@@ -148,13 +152,13 @@ final class Dependencies {
       for (; next < ended.length && txns.end()[ended[next]] < txns.begin()[txn]; next++) {
         int later = moments++;
         if (moment != VersionOrder.NONE) {
-          add(moment, later, Link.ENDED_BEFORE);
+          add(moment, later, Dependency.ENDED_BEFORE);
         }
-        add(commit(ended[next]), later, Link.ENDED_BEFORE);
+        add(commit(ended[next]), later, Dependency.ENDED_BEFORE);
         moment = later;
       }
       if (moment != VersionOrder.NONE) {
-        add(moment, snapshot(txn), Link.ENDED_BEFORE);
+        add(moment, snapshot(txn), Dependency.ENDED_BEFORE);
       }
     }
   }
@@ -177,15 +181,15 @@ final class Dependencies {
   }
 
   /**
-   * The transactions in an order that goes with the graph, if each is one event: where that says
-   * nothing, those with the lower figure come first. Who is in a circle is left out.
+   * Returns the transactions in topological order, preferring lower values of {@code figure}. Each
+   * transaction must be a single event. Transactions on or after a cycle are omitted.
    */
   int[] inOrder(IntToLongFunction figure) {
     int[] waits = new int[graph.vertices()];
     for (int edge = 0; edge < graph.edges(); edge++) {
       waits[graph.to(edge)]++;
     }
-    // A moment is no transaction, and passed as soon as may be.
+    // Completion times are not transactions, so they are processed as early as possible.
     var free =
         new PriorityQueue<Integer>(
             Comparator.comparingLong(
@@ -206,8 +210,8 @@ final class Dependencies {
     return order.toArray();
   }
 
-  /** The steps of a cycle of the graph, from transaction to transaction. */
-  DependencyCycle circuit(int[] vertices) {
+  /** Converts a cycle of vertices to a cycle of dependencies between transactions. */
+  DependencyCycle cycle(int[] vertices) {
     var steps = new DependencyCycle.Builder(txns, order, writers);
     int begin =
         IntStream.range(0, vertices.length)
@@ -219,22 +223,22 @@ final class Dependencies {
       int to = vertices[(begin + i) % vertices.length];
       int before = vertices[(begin + i - 1) % vertices.length];
       if (txn(to) >= 0 && txn(to) != from) {
-        steps.add(from, txn(to), link(before, to));
+        steps.add(from, txn(to), dependency(before, to));
         from = txn(to);
       }
     }
     return steps.build();
   }
 
-  private Link link(int from, int to) {
+  private Dependency dependency(int from, int to) {
     int kind = Digraph.NONE;
     for (int edge = graph.first(from); edge != Digraph.NONE; edge = graph.next(edge)) {
-      // What was read is sure; an order of versions may be a guess.
-      boolean isBetter = kind == Digraph.NONE || graph.kind(edge) == Link.SAW.ordinal();
+      // Prefer a read dependency, which is certain; the version order may be a guess.
+      boolean isBetter = kind == Digraph.NONE || graph.kind(edge) == Dependency.WR.ordinal();
       if (graph.to(edge) == to && isBetter) {
         kind = graph.kind(edge);
       }
     }
-    return Link.values()[kind];
+    return Dependency.values()[kind];
   }
 }

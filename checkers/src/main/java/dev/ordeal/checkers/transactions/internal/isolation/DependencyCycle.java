@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Transactions of which each comes before the next, and the last before the first.
+ * A cycle of dependencies: each transaction must come before the next, and the last before the
+ * first.
  *
- * @param steps from one to the next
+ * @param steps the dependencies, in cycle order
  */
 record DependencyCycle(List<Step> steps) {
 
@@ -15,24 +16,25 @@ record DependencyCycle(List<Step> steps) {
   static final int NONE = -2;
 
   /**
-   * Why one comes before the next.
+   * A dependency that orders one transaction before the next.
    *
-   * @param key where; {@link #NONE} if that does not matter
-   * @param earlier the version that was replaced, or read; {@link Transactions#INITIAL} or {@link
-   *     #NONE}
-   * @param later the version that replaced it, or {@link #NONE}
+   * @param key the key that causes it, or {@dependency #NONE}
+   * @param earlier the version that was overwritten or read, {@dependency Transactions#INITIAL}, or
+   *     {@dependency #NONE}
+   * @param later the version that overwrote it, or {@dependency #NONE}
    */
-  record Step(int from, int to, Link link, int key, int earlier, int later) {}
+  record Step(int from, int to, Dependency dependency, int key, int earlier, int later) {}
 
-  /** How many of its steps are of a kind. */
-  long count(Link link) {
-    return steps.stream().filter(step -> step.link() == link).count();
+  /** Returns the number of steps of the given kind. */
+  long count(Dependency dependency) {
+    return steps.stream().filter(step -> step.dependency() == dependency).count();
   }
 
   /**
-   * The transactions that prove it: those of the cycle, and who wrote what they read there.
+   * Returns the transactions that prove this cycle: its members and the writers of the versions
+   * that they read.
    *
-   * @param writers per version who wrote it
+   * @param writers the writer of each version
    */
   IntStream proof(int[] writers) {
     return steps.stream()
@@ -44,7 +46,7 @@ record DependencyCycle(List<Step> steps) {
         .distinct();
   }
 
-  /** Finds out on which versions the steps rest. */
+  /** Builds a cycle, looking up the key and versions that cause each dependency. */
   static final class Builder {
     private final Transactions txns;
     private final VersionOrder order;
@@ -57,13 +59,13 @@ record DependencyCycle(List<Step> steps) {
       this.writers = writers;
     }
 
-    void add(int from, int to, Link link) {
+    void add(int from, int to, Dependency dependency) {
       steps.add(
-          switch (link) {
-            case OVERWROTE -> overwrote(from, to);
-            case MISSED -> missed(from, to);
-            case SAW -> saw(from, to);
-            default -> new Step(from, to, link, NONE, NONE, NONE);
+          switch (dependency) {
+            case WW -> overwrote(from, to);
+            case RW -> missed(from, to);
+            case WR -> saw(from, to);
+            default -> new Step(from, to, dependency, NONE, NONE, NONE);
           });
     }
 
@@ -73,10 +75,11 @@ record DependencyCycle(List<Step> steps) {
         int earlier = txns.versionOf(from, key);
         if (earlier != Transactions.INITIAL
             && (order.after(key, earlier) == later || order.isSure(earlier, later))) {
-          return new Step(from, to, Link.OVERWROTE, key, earlier, later);
+          return new Step(from, to, Dependency.WW, key, earlier, later);
         }
       }
-      throw new IllegalStateException("nothing of " + from + " was replaced by " + to);
+      throw new IllegalStateException(
+          "no write of transaction " + from + " was overwritten by transaction " + to);
     }
 
     private Step missed(int from, int to) {
@@ -84,20 +87,22 @@ record DependencyCycle(List<Step> steps) {
         int key = txns.readKeys()[read];
         int later = order.after(key, txns.readVersions()[read]);
         if (later != VersionOrder.NONE && writers[later] == to) {
-          return new Step(from, to, Link.MISSED, key, txns.readVersions()[read], later);
+          return new Step(from, to, Dependency.RW, key, txns.readVersions()[read], later);
         }
       }
-      throw new IllegalStateException("nothing that " + from + " read was replaced by " + to);
+      throw new IllegalStateException(
+          "no version that transaction " + from + " read was overwritten by transaction " + to);
     }
 
     private Step saw(int from, int to) {
       for (int read = txns.reads()[to]; read < txns.reads()[to + 1]; read++) {
         int version = txns.readVersions()[read];
         if (version != Transactions.INITIAL && writers[version] == from) {
-          return new Step(from, to, Link.SAW, txns.readKeys()[read], version, NONE);
+          return new Step(from, to, Dependency.WR, txns.readKeys()[read], version, NONE);
         }
       }
-      throw new IllegalStateException("nothing of " + from + " was read by " + to);
+      throw new IllegalStateException(
+          "no write of transaction " + from + " was read by transaction " + to);
     }
 
     DependencyCycle build() {

@@ -1,6 +1,9 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-/** How much work a question is worth; the same history always gets the same answer. */
+/**
+ * The work budget of one isolation check. It counts work rather than time, so that results are
+ * deterministic.
+ */
 final class Effort {
   private static final long MOST_CONFLICTS = 200_000;
   private static final long FEW_CONFLICTS = 2_000;
@@ -14,26 +17,29 @@ final class Effort {
     this.conflicts = conflicts;
   }
 
-  /** So many transactions may be looked at. */
+  /** Creates a budget that allows the given total number of transaction visits. */
   Effort(long transactions) {
     this(transactions, MOST_CONFLICTS);
   }
 
   /**
-   * That of one question among hundreds, which may stay open: it is about so many transactions. Of
-   * a dozen nothing stays open.
+   * Returns a small budget for one of many checks of the given number of transactions, which may
+   * remain undecided. It always suffices for a dozen transactions.
    */
   static Effort small(int transactions) {
     return new Effort(FEW_LOOKS * (transactions + 100L), FEW_CONFLICTS);
   }
 
-  /** Whether it is worth looking at so many once more. */
+  /**
+   * Charges one pass over the given number of transactions, and returns whether the budget allows
+   * it.
+   */
   boolean spend(int transactions) {
     left -= Math.max(1, transactions);
     return left >= 0;
   }
 
-  /** How many dead ends a search for choices may run into. */
+  /** Returns the number of conflicts after which the SAT solver gives up. */
   long conflicts() {
     return conflicts;
   }

@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells an anomaly in sentences, with the operations that show it. */
+/**
+ * Renders a {@dependency Finding} as an anomaly, with an explanation and the operations that show
+ * it.
+ */
 final class Explanation {
   private static final int MOST_TOLD = 20;
   private static final int TOLD_AT_ONCE = 4;
@@ -52,19 +55,22 @@ final class Explanation {
     return new Anomaly(plain.name(), plain.because(), plain.witness(), argument(), plain.breaks());
   }
 
-  /** The one reason, or the first of several that rule out one order of writes each. */
+  /**
+   * Returns the explanation of the only cycle, or of the first of several that each rule out one
+   * version order.
+   */
   private String because() {
     if (isLostUpdate()) {
       return lostUpdate(Finding.rivals(txns));
     }
-    if (finding.circuits().isEmpty()) {
-      return "no order of these transactions explains what they read";
+    if (finding.cycles().isEmpty()) {
+      return "no order of these transactions explains the values that they read";
     }
-    DependencyCycle first = finding.circuits().get(0);
+    DependencyCycle first = finding.cycles().get(0);
     String told = sentences(first, TOLD_AT_ONCE).collect(Collectors.joining("; "));
-    return finding.circuits().size() == 1
+    return finding.cycles().size() == 1
         ? told
-        : "in whatever order it was written, somebody missed something: if "
+        : "every order of the writes leads to a dependency cycle: if "
             + assumption(first)
             + ", "
             + told;
@@ -76,7 +82,7 @@ final class Explanation {
 
   private String lostUpdate(int[] rivals) {
     int read = txns.updated()[rivals[0]];
-    return "%s and %s both read %s of %s and overwrote it: neither saw the other's write"
+    return ("%s and %s both read %s from key %s and overwrote it: neither saw the other's write")
         .formatted(
             who(writers[rivals[0]]),
             who(writers[rivals[1]]),
@@ -84,65 +90,65 @@ final class Explanation {
             key(txns.writeKeys()[rivals[0]]));
   }
 
-  /** Step by step; if there are several ways in which it may have been, each by itself. */
+  /** Returns the argument step by step, with a separate case for each possible version order. */
   private List<String> argument() {
     if (isLostUpdate()) {
       return List.of();
     }
-    if (finding.circuits().size() == 1) {
-      DependencyCycle only = finding.circuits().get(0);
+    if (finding.cycles().size() == 1) {
+      DependencyCycle only = finding.cycles().get(0);
       return only.steps().size() > TOLD_AT_ONCE ? sentences(only, MOST_TOLD).toList() : List.of();
     }
     var argument = new ArrayList<String>();
-    for (DependencyCycle circuit : finding.circuits()) {
-      argument.add("if " + assumption(circuit) + ":");
-      sentences(circuit, MOST_TOLD).forEach(sentence -> argument.add("  " + sentence));
+    for (DependencyCycle cycle : finding.cycles()) {
+      argument.add("if " + assumption(cycle) + ":");
+      sentences(cycle, MOST_TOLD).forEach(sentence -> argument.add("  " + sentence));
     }
     return argument.stream().limit(MOST_TOLD).toList();
   }
 
-  /** Which writes came first, where that is no more than supposed. */
-  private String assumption(DependencyCycle circuit) {
+  /** Describes the version order that a cycle assumes. */
+  private String assumption(DependencyCycle cycle) {
     String assumed =
-        circuit.steps().stream()
+        cycle.steps().stream()
             .filter(step -> step.earlier() >= 0 && step.later() >= 0)
             .map(
                 step ->
-                    "%s of %s came before %s"
+                    "%s on key %s came before %s"
                         .formatted(value(step.earlier()), key(step.key()), value(step.later())))
             .distinct()
             .collect(Collectors.joining(" and "));
-    return assumed.isEmpty() ? "nothing more is supposed" : assumed;
+    return assumed.isEmpty() ? "nothing more is assumed" : assumed;
   }
 
-  private Stream<String> sentences(DependencyCycle circuit, int most) {
-    return circuit.steps().stream().limit(most).map(this::sentence);
+  private Stream<String> sentences(DependencyCycle cycle, int most) {
+    return cycle.steps().stream().limit(most).map(this::sentence);
   }
 
   private String sentence(Step step) {
     String one = who(step.from());
     String other = who(step.to());
-    return switch (step.link()) {
-      case SAW ->
-          "%s read %s of %s, which %s had written"
+    return switch (step.dependency()) {
+      case WR ->
+          "%s read %s from key %s, written by %s"
               .formatted(other, value(step.earlier()), key(step.key()), one);
-      case OVERWROTE ->
-          "%s wrote %s to %s after %s, by %s"
+      case WW ->
+          "%s wrote %s to key %s after %s, written by %s"
               .formatted(other, value(step.later()), key(step.key()), value(step.earlier()), one);
-      case MISSED ->
-          "%s read %s of %s and missed %s, by %s"
+      case RW ->
+          "%s read %s from key %s and missed %s, written by %s"
               .formatted(
                   one,
                   step.earlier() >= 0 ? value(step.earlier()) : "nothing",
                   key(step.key()),
                   value(step.later()),
                   other);
-      case SAME_CLIENT -> "%s came before %s, and both are of one client".formatted(one, other);
-      default -> "%s had ended when %s began".formatted(one, other);
+      case SAME_CLIENT -> "%s came before %s in the same session".formatted(one, other);
+      default -> "%s ended before %s began".formatted(one, other);
     };
   }
 
-  /** The process, and when it began if there are two of it. */
+  /** Names a transaction by its process, adding its start time if the process has several. */
   private String who(int txn) {
     String process = "p" + txns.sessions()[txn];
     return repeated.contains(txns.sessions()[txn])
@@ -154,7 +160,7 @@ final class Explanation {
     return steps.keyName(txns.names()[key]);
   }
 
-  /** What its writer left there. */
+  /** Returns the last value that a version's writer wrote to its key. */
   private @Nullable Object value(int version) {
     Op invocation = history.get(txns.places()[writers[version]]);
     Object key = key(txns.writeKeys()[version]);
@@ -168,22 +174,23 @@ final class Explanation {
     return value;
   }
 
-  /** The same for a page that draws it. */
+  /** Returns the first cycle in the form that the HTML report draws. */
   Cycle cycle() {
-    var circuit = finding.circuits().get(0);
+    var cycle = finding.cycles().get(0);
     return new Cycle(
-        circuit.steps().stream()
+        cycle.steps().stream()
             .map(
                 step ->
-                    new Cycle.Step(txns.places()[step.from()], reason(step.link()), sentence(step)))
+                    new Cycle.Step(
+                        txns.places()[step.from()], reason(step.dependency()), sentence(step)))
             .toList());
   }
 
-  private static Reason reason(Link link) {
-    return switch (link) {
-      case SAW -> Reason.SAW;
-      case OVERWROTE -> Reason.OVERWROTE;
-      case MISSED -> Reason.MISSED;
+  private static Reason reason(Dependency dependency) {
+    return switch (dependency) {
+      case WR -> Reason.SAW;
+      case WW -> Reason.OVERWROTE;
+      case RW -> Reason.MISSED;
       default -> Reason.ENDED_BEFORE;
     };
   }

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * An anomaly in the fewest transactions that show it.
+ * An isolation anomaly with a minimal set of transactions that shows it.
  *
- * @param name as its kind is called
- * @param order without this one they show nothing
- * @param txns these alone
- * @param circuits why they have no order; of several each rules out one that the writes may have
- *     had, and together all
+ * @param name the name of the anomaly
+ * @param order the weakest order under which the transactions are a violation
+ * @param txns the transactions that show the anomaly
+ * @param cycles why they cannot be ordered; if there are several, each rules out some version
+ *     orders and together they rule out all
  */
-record Finding(String name, Order order, Transactions txns, List<DependencyCycle> circuits) {
-  /** What these show, of which a rule is known to be broken. */
+record Finding(String name, Order order, Transactions txns, List<DependencyCycle> cycles) {
+  /** Minimises and classifies transactions that are known to violate a rule. */
   static Finding of(Transactions proof, Rule rule, Order order) {
     Transactions fewest =
         proof.only(
@@ -33,24 +33,27 @@ record Finding(String name, Order order, Transactions txns, List<DependencyCycle
             .orElse(rule);
     Rule telling = weakest.isSimple() ? Rule.PARALLEL : weakest;
     var effort = Effort.small(fewest.count());
-    List<DependencyCycle> circuits = Levels.explain(fewest, telling, least, effort).circuits();
-    return new Finding(name(fewest, weakest, least, circuits), least, fewest, circuits);
+    List<DependencyCycle> cycles = Levels.explain(fewest, telling, least, effort).cycles();
+    return new Finding(name(fewest, weakest, least, cycles), least, fewest, cycles);
   }
 
   private static boolean isBroken(Transactions txns, Rule rule, Order order) {
     return Levels.decide(txns, rule, order, Effort.small(txns.count())).isBroken();
   }
 
-  /** Whether these alone break a level. */
+  /** Returns whether these transactions violate a level on their own. */
   boolean breaks(Rule rule, Order order) {
     return isBroken(txns, rule, order);
   }
 
-  /** What Adya's phenomena are called; time and clients make milder ones of them. */
+  /**
+   * Names the anomaly after Adya's phenomena. Anomalies that depend on session or real-time order
+   * get separate names.
+   */
   private static String name(
-      Transactions txns, Rule rule, Order order, List<DependencyCycle> circuits) {
+      Transactions txns, Rule rule, Order order, List<DependencyCycle> cycles) {
     if (order != Order.NONE) {
-      return timed(rule, circuits);
+      return timed(rule, cycles);
     }
     return switch (rule) {
       case WRITES -> "dirty-write";
@@ -64,38 +67,43 @@ record Finding(String name, Order order, Transactions txns, List<DependencyCycle
     };
   }
 
-  private static String timed(Rule rule, List<DependencyCycle> circuits) {
-    long missed =
-        circuits.stream().mapToLong(circuit -> circuit.count(Link.MISSED)).min().orElse(0);
-    if (missed == 1 && circuits.size() == 1 && isLate(circuits.get(0))) {
+  private static String timed(Rule rule, List<DependencyCycle> cycles) {
+    long missed = cycles.stream().mapToLong(cycle -> cycle.count(Dependency.RW)).min().orElse(0);
+    if (missed == 1 && cycles.size() == 1 && isLate(cycles.get(0))) {
       return "stale-read";
     }
     if (missed > 0) {
       return missed > 1 ? "realtime-write-skew" : "realtime-read-skew";
     }
-    // Of registers, time tells which write was the last.
-    boolean isOfWrites = rule == Rule.WRITES || circuits.stream().anyMatch(Finding::isOfWrites);
+    // For registers, real time determines which write was last.
+    boolean isOfWrites = rule == Rule.WRITES || cycles.stream().anyMatch(Finding::isOfWrites);
     return isOfWrites ? "realtime-dirty-write" : "realtime-circular-information-flow";
   }
 
-  private static boolean isOfWrites(DependencyCycle circuit) {
-    return circuit.count(Link.OVERWROTE) == circuit.steps().size();
+  private static boolean isOfWrites(DependencyCycle cycle) {
+    return cycle.count(Dependency.WW) == cycle.steps().size();
   }
 
-  /** Who missed something began only when it was there. */
-  private static boolean isLate(DependencyCycle circuit) {
-    var steps = circuit.steps();
+  /**
+   * Returns whether each transaction that missed a write follows its predecessor in the cycle by
+   * session or real-time order.
+   */
+  private static boolean isLate(DependencyCycle cycle) {
+    var steps = cycle.steps();
     return IntStream.range(0, steps.size())
-        .filter(i -> steps.get(i).link() == Link.MISSED)
-        .mapToObj(i -> steps.get((i + steps.size() - 1) % steps.size()).link())
-        .allMatch(before -> before == Link.ENDED_BEFORE || before == Link.SAME_CLIENT);
+        .filter(i -> steps.get(i).dependency() == Dependency.RW)
+        .mapToObj(i -> steps.get((i + steps.size() - 1) % steps.size()).dependency())
+        .allMatch(before -> before == Dependency.ENDED_BEFORE || before == Dependency.SAME_CLIENT);
   }
 
   private static boolean isLostUpdate(Transactions txns) {
     return rivals(txns).length > 0;
   }
 
-  /** Two versions that replaced the same one, whose writers had both read it; or none. */
+  /**
+   * Returns two versions whose writers both read the same earlier version of the key, or an empty
+   * array.
+   */
   static int[] rivals(Transactions txns) {
     int[] read = txns.updated();
     for (int one = 0; one < read.length; one++) {

@@ -8,16 +8,20 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The anomalies that break a rule, of each kind the one that the fewest transactions show. Whoever
- * is part of one is left out while others are looked for, so that one does not hide another.
+ * Collects the anomalies that violate a rule, keeping the smallest example of each kind. The
+ * transactions of each anomaly are removed before the search continues, so that one anomaly does
+ * not hide another.
  */
 final class Findings {
   private static final int MOST_ROUNDS = 8;
 
-  /** Where there are hundreds, a few of the plainest show the kinds. */
+  /**
+   * The maximum number of proofs examined per round; the shortest few suffice to show the kinds of
+   * anomalies.
+   */
   private static final int MOST_AT_ONCE = 8;
 
-  /** Where so much is wrong, so many transactions have an example of each kind. */
+  /** If violations are frequent, this many transactions contain an example of each kind. */
   private static final int ENOUGH = 1_000;
 
   private final Rule rule;
@@ -30,9 +34,10 @@ final class Findings {
   }
 
   /**
-   * What no order of time would mend comes first, and then what fewer transactions show.
+   * Returns the anomalies, sorted by the weakest order that they need and then by their number of
+   * transactions.
    *
-   * @param decision on all of them
+   * @param decision the decision for all of {@code txns}
    */
   static List<Finding> of(Transactions txns, Rule rule, Order order, Decision decision) {
     var findings = new Findings(rule, order);
@@ -52,14 +57,17 @@ final class Findings {
         .toList();
   }
 
-  /** Notes what a decision found, and leaves those out who show it. */
+  /**
+   * Records the anomalies of a decision, and returns the transactions that are not involved in
+   * them.
+   */
   private Transactions without(Transactions txns, Decision decision) {
     var found = new BitSet();
     List<int[]> shortestFirst =
         decision.proofs().stream().sorted(Comparator.comparingInt(proof -> proof.length)).toList();
     int looked = 0;
     for (int[] proof : shortestFirst) {
-      // Those that all show something already show mostly the same once more.
+      // A proof whose transactions all appear in earlier ones usually shows the same anomaly.
       if (looked < MOST_AT_ONCE && !IntStream.of(proof).allMatch(found::get)) {
         looked++;
         var finding = Finding.of(txns.only(proof), rule, order);

@@ -3,11 +3,11 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 import java.util.List;
 
 /**
- * What one or two transactions show by themselves, whatever the others did.
+ * An anomaly that one or two transactions show on their own, without a dependency cycle.
  *
- * @param name of the anomaly
- * @param because a sentence
- * @param places where those that show it begin in the history
- * @param isCorrupt whether no level allows it; else read uncommitted does
+ * @param name the name of the anomaly
+ * @param because a one-sentence explanation
+ * @param places the history positions of the transactions' invocations
+ * @param isCorrupt whether every level forbids it; otherwise, only read uncommitted allows it
  */
 record Flaw(String name, String because, List<Integer> places, boolean isCorrupt) {}

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The flaws of a history: the first of each name. */
+/** Collects the {@dependency Flaw}s of a history, keeping the first of each name. */
 final class Flaws {
   private final History history;
   private final Map<String, Flaw> found = new LinkedHashMap<>();
@@ -29,45 +29,48 @@ final class Flaws {
     return "p" + history.process(place);
   }
 
-  /** A transaction does not see what it wrote itself. */
+  /** Records a transaction that does not see its own write. */
   void internal(int place, @Nullable Object key) {
-    String because = "%s reads of %s what neither stood there nor was written by itself";
+    String because =
+        "%s reads a value from key %s that does not reflect the transaction's own earlier write";
     add("internal", because.formatted(who(place), key), false, place);
   }
 
-  /** Two read lists of which neither begins with the other. */
+  /** Records two reads of a list of which neither is a prefix of the other. */
   void differ(int place, int other, @Nullable Object key) {
     String because =
-        "%s and %s read the list of %s in orders of which neither begins with the other";
+        "%s and %s read different lists from key %s, and neither is a prefix of the other";
     add("incompatible-order", because.formatted(who(place), who(other), key), true, other, place);
   }
 
-  /** Somebody read what nobody wrote. */
+  /** Records a read of a value that was never written. */
   void unwritten(int place) {
-    add("thin-air-read", who(place) + " reads what nobody wrote", true, place);
+    add("thin-air-read", who(place) + " reads a value that was never written", true, place);
   }
 
-  /** Somebody read what a failed transaction wrote. */
+  /** Records a read of a failed transaction's write. */
   void aborted(int place, int writer) {
-    String because = "%s reads what %s wrote in a transaction that had failed";
+    String because = "%s reads a value that %s wrote in a failed transaction";
     add("aborted-read", because.formatted(who(place), who(writer)), false, writer, place);
   }
 
-  /** A transaction read what it wrote only later. */
+  /** Records a transaction that reads a value before writing it itself. */
   void premature(int place) {
-    String because = "%s reads what the same transaction wrote only after that";
+    String because = "%s reads a value that the same transaction only writes later";
     add("future-read", because.formatted(who(place)), false, place);
   }
 
-  /** Somebody read what its writer replaced in the same transaction. */
+  /** Records a read of a value that its writer overwrote in the same transaction. */
   void intermediate(int place, int writer) {
-    String because = "%s reads what %s wrote and replaced in one transaction";
+    String because = "%s reads a value that %s wrote and then overwrote in the same transaction";
     add("intermediate-read", because.formatted(who(place), who(writer)), false, writer, place);
   }
 
-  /** What one transaction appended has something of another in its midst. */
+  /** Records that one transaction's appends are interleaved with another's. */
   void interleaved(int writer, int reader) {
-    String because = "%s finds what %s appended in one transaction with something else in between";
+    String because =
+        "%s reads a list in which the appends of one transaction by %s are interleaved with other"
+            + " appends";
     add("dirty-write", because.formatted(who(reader), who(writer)), true, writer, reader);
   }
 }

@@ -2,7 +2,7 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 
 import java.util.Arrays;
 
-/** IntArrayList, of which more come. */
+/** A growable {@code int} array. */
 final class IntArrayList {
   private int[] values = new int[16];
   private int size;
@@ -26,19 +26,19 @@ final class IntArrayList {
     return size;
   }
 
-  /** Fills up with a value until there are so many. */
+  /** Appends copies of a value until the list has at least the given size. */
   void fill(int newSize, int value) {
     while (size < newSize) {
       add(value);
     }
   }
 
-  /** Leaves only so many of the first ones. */
+  /** Truncates the list to the given size. */
   void cut(int newSize) {
     size = newSize;
   }
 
-  /** They, the last one first. */
+  /** Returns the values in reverse order. */
   int[] backwards() {
     int[] backwards = new int[size];
     for (int i = 0; i < size; i++) {

@@ -3,7 +3,7 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.transactions.internal.Witness;
-import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,14 +13,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What can be said of the isolation of the transactions in one history. */
+/**
+ * Determines which isolation levels the transactions of one history satisfy, and finds their
+ * anomalies.
+ */
 public final class IsolationJudge {
-  /** Each transaction may be looked at so often, for each level that is asked for. */
+  /** The budget for each level, in visits per transaction. */
   private static final long LOOKS = 500;
 
   private static final int FEW = 300;
 
-  /** A longer cycle is no picture. */
+  /** Longer cycles are not drawn. */
   private static final int MOST_DRAWN = 100;
 
   private final History history;
@@ -48,8 +51,8 @@ public final class IsolationJudge {
   }
 
   /**
-   * Returns the judge for a rule. At read uncommitted a list may show appends that are rolled back
-   * later, so only the order of the acknowledged ones counts.
+   * Returns the instance that checks a rule. At read uncommitted, a list may show appends that are
+   * rolled back later, so only the order of the acknowledged ones counts.
    */
   private IsolationJudge judgeOf(Rule rule) {
     if (rule != Rule.WRITES || skipsDirtyReads || !steps.hasUnacknowledgedAppends()) {
@@ -61,12 +64,12 @@ public final class IsolationJudge {
     return withoutDirtyReads;
   }
 
-  /** Whether an order of all transactions was found, one after the other, that replays. */
+  /** Returns whether a strictly serializable order of all transactions was found and replayed. */
   public boolean isReplayed() {
     return decide(Rule.SERIAL, Order.TIME).isReplayed();
   }
 
-  /** How many transactions happened. */
+  /** Returns the number of committed transactions. */
   public int transactions() {
     return txns.count();
   }
@@ -76,7 +79,10 @@ public final class IsolationJudge {
     return steps.ambiguity();
   }
 
-  /** Whether a level is kept; empty if nobody can tell. */
+  /**
+   * Returns whether a level is satisfied, or an empty optional if the budget does not suffice to
+   * decide.
+   */
   public Optional<Boolean> keeps(Rule rule, Order order) {
     if (judgeOf(rule) != this) {
       return judgeOf(rule).keeps(rule, order);
@@ -87,11 +93,11 @@ public final class IsolationJudge {
     if (isKnownBroken || txns.count() > FEW && decideFew(rule, order).isBroken()) {
       return Optional.of(false);
     }
-    Answer answer = decide(rule, order).answer();
-    return answer == Answer.OPEN ? Optional.empty() : Optional.of(answer == Answer.YES);
+    Result result = decide(rule, order).result();
+    return result == Result.UNKNOWN ? Optional.empty() : Optional.of(result == Result.SAT);
   }
 
-  /** What is broken everywhere is broken by the first who come. */
+  /** Checks only the first few transactions, which suffice if violations are frequent. */
   private Decision decideFew(Rule rule, Order order) {
     return Levels.decide(few(), rule, order, Effort.small(FEW));
   }
@@ -109,7 +115,7 @@ public final class IsolationJudge {
     return isHurried ? Effort.small(txns.count()) : new Effort(LOOKS * (txns.count() + 1));
   }
 
-  /** From now on, what takes long to tell is not worth it. */
+  /** Makes all later checks use a small budget. */
   public void hurry() {
     isHurried = true;
   }
@@ -118,7 +124,10 @@ public final class IsolationJudge {
     return flaw.isCorrupt() || rule != Rule.WRITES;
   }
 
-  /** All kinds of anomalies that a level forbids, the plainest first; it is broken, as is known. */
+  /**
+   * Returns each kind of anomaly that a level forbids, simplest first. The level must be known to
+   * be violated.
+   */
   public List<Anomaly> anomalies(Rule rule, Order order) {
     if (judgeOf(rule) != this) {
       return judgeOf(rule).anomalies(rule, order);
@@ -140,13 +149,13 @@ public final class IsolationJudge {
     return anomalies;
   }
 
-  /** Why the transactions of the anomalies found have no order, as plain data. */
+  /** Returns the dependency cycles of the anomalies found so far, as plain data. */
   public List<@Nullable Object> cycles() {
     var cycles =
         new ArrayList<@Nullable Object>(
             withoutDirtyReads == null ? List.of() : withoutDirtyReads.cycles());
     for (Finding finding : findings) {
-      if (!finding.circuits().isEmpty() && finding.circuits().get(0).steps().size() <= MOST_DRAWN) {
+      if (!finding.cycles().isEmpty() && finding.cycles().get(0).steps().size() <= MOST_DRAWN) {
         Cycle cycle = new Explanation(history, steps, finding).cycle();
         cycles.add(cycle.plain());
       }

@@ -5,16 +5,16 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/** The longest list that was read of a key, which tells the order of its elements. */
+/** The longest list that was read from a key, which determines the order of the key's appends. */
 final class KnownList {
 
-  /** How a list goes with what is known. */
+  /** How a newly read list relates to the longest known one. */
   enum Fit {
-    /** One begins with the other. */
+    /** One is a prefix of the other. */
     ALIKE,
-    /** Neither begins with the other. */
+    /** Neither is a prefix of the other. */
     OTHER,
-    /** An element is in it twice. */
+    /** The new list contains an element twice. */
     REPEATING
   }
 
@@ -26,9 +26,9 @@ final class KnownList {
   private int longestReader = -1;
 
   /**
-   * A list that nobody read yet.
+   * Creates the list of a key that has not been read yet.
    *
-   * @param listed the versions that are in any list
+   * @param listed the versions that appear in any list
    */
   KnownList(VersionTable table, int key, BitSet listed) {
     this.table = table;
@@ -36,7 +36,7 @@ final class KnownList {
     this.listed = listed;
   }
 
-  /** Somebody read this list. */
+  /** Records a read of the list by the transaction at the given history position. */
   Fit read(List<?> list, int place) {
     if (list.size() <= longest.size()) {
       return PlainData.behind(longest, list).isPresent() ? Fit.ALIKE : Fit.OTHER;
@@ -59,7 +59,7 @@ final class KnownList {
     return Fit.ALIKE;
   }
 
-  /** The version that the element at a place made. */
+  /** Returns the version created by the element at the given index. */
   int version(int at) {
     return versions.get(at);
   }
@@ -68,7 +68,10 @@ final class KnownList {
     return versions.toArray();
   }
 
-  /** Where the one who read it begins in the history; -1 if it is empty. */
+  /**
+   * Returns the history position of the transaction that read the longest list, or -1 if that list
+   * is empty.
+   */
   int longestReader() {
     return longestReader;
   }

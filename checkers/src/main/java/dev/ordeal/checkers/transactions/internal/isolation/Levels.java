@@ -1,11 +1,13 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.List;
 
-/** Decides whether transactions keep a rule, and which few of them break it already. */
+/**
+ * Decides whether transactions satisfy an isolation rule, and finds small subsets that violate it.
+ */
 final class Levels {
-  /** So many proofs are collected at once: there may be several anomalies. */
+  /** The maximum number of proofs collected at once, which may show several anomalies. */
   static final int PROOFS = 50;
 
   private static final int FEW = 2_000;
@@ -20,37 +22,38 @@ final class Levels {
     if (rule.isPlain()) {
       return explain(txns, rule, known, effort);
     }
-    // Most histories are valid, and a few looks tell it.
+    // Most histories are valid, and a few passes suffice to show that.
     Decision soon = explain(txns, rule, known, new Effort(FEW_LOOKS * (txns.count() + 1L)));
-    if (soon.answer() == Answer.YES) {
+    if (soon.result() == Result.SAT) {
       return soon;
     }
     Decision less = lesser(txns, known);
     return less.isBroken() ? less : soon.isBroken() ? soon : explain(txns, rule, known, effort);
   }
 
-  /** The same of a rule that is not simple, with the circuits that tell why it is broken. */
+  /** Decides a rule that is not simple, and includes the cycles that explain a violation. */
   static Decision explain(Transactions txns, Rule rule, Order known, Effort effort) {
     if (!rule.isPlain()) {
       return Search.decide(txns, rule, known, effort);
     }
     var dependencies = Dependencies.of(txns, new VersionOrder(txns), rule, known);
-    List<DependencyCycle> circuits =
+    List<DependencyCycle> cycles =
         new CycleFinder(dependencies.graph(), ~0)
-            .find(PROOFS).stream().map(dependencies::circuit).toList();
+            .find(PROOFS).stream().map(dependencies::cycle).toList();
     int[] writers = txns.writers();
-    return circuits.isEmpty()
+    return cycles.isEmpty()
         ? Decision.kept()
-        : Decision.broken(circuits.stream().map(one -> one.proof(writers)).toList(), circuits);
+        : Decision.broken(cycles.stream().map(one -> one.proof(writers)).toList(), cycles);
   }
 
-  /** Whatever asks for more is broken, too, where not even that is kept, and that is soon told. */
+  /** Checks a weaker rule that is quick to decide. If it is violated, so is every stronger rule. */
   private static Decision lesser(Transactions txns, Order known) {
     Decision causal = Saturation.decide(txns, Rule.CAUSAL, Order.CLIENTS);
     if (known != Order.NONE || !causal.isBroken()) {
       return causal;
     }
-    // Without clients each transaction is looked at by itself, which takes the square of the time.
+    // Without sessions, each transaction is its own client, and the causal check takes quadratic
+    // time.
     Rule rule = txns.count() > FEW ? Rule.ATOMIC : Rule.CAUSAL;
     return Saturation.decide(txns, rule, Order.NONE);
   }

@@ -1,12 +1,12 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
 /**
- * Guesses in which order transactions were committed, so that versions of different keys are
- * guessed alike: whoever was read comes before who read it, who ended before who began later, and
- * who read a version before who replaced it, as far as that is known.
+ * Guesses the commit order of transactions, so that the version orders guessed for different keys
+ * agree. As far as is known, a writer comes before its readers, a transaction before those that
+ * began after it ended, and a reader of a version before the transaction that overwrote it.
  */
 final class LikelyCommits {
-  /** Of more versions that nobody read, not each is compared with each reader. */
+  /** If a key has more unread versions than this, they are not ordered against its readers. */
   private static final int FEW = 8;
 
   private final Transactions txns;
@@ -14,10 +14,11 @@ final class LikelyCommits {
   private final Dependencies dependencies;
 
   /**
-   * Of some transactions.
+   * Prepares a guess for the given transactions.
    *
-   * @param rule that they are supposed to keep: {@link Rule#SERIAL}, or {@link Rule#COMMITTED},
-   *     where who missed a write may have come after it
+   * @param rule the rule that they are assumed to satisfy: {@dependency Rule#SERIAL}, or
+   *     {@dependency Rule#COMMITTED}, under which a transaction may commit after a write that it
+   *     missed
    */
   LikelyCommits(Transactions txns, Rule rule) {
     this.txns = txns;
@@ -29,17 +30,18 @@ final class LikelyCommits {
     dependencies = Dependencies.of(txns, order, rule, Order.TIME);
   }
 
-  /** One transaction came before another, most likely. */
+  /** Records that one transaction probably committed before another. */
   void before(int one, int other) {
     if (one != other) {
-      dependencies.graph().add(one, other, Link.MISSED.ordinal());
+      dependencies.graph().add(one, other, Dependency.RW.ordinal());
     }
   }
 
   /**
-   * Who read the newest of the known versions missed all others.
+   * Orders the readers of each key's newest known version before the writers of its unobserved
+   * versions.
    *
-   * @param versions those of each key
+   * @param versions the versions of each key
    */
   void missed(int[][] versions) {
     int[][] known = txns.known();
@@ -62,7 +64,10 @@ final class LikelyCommits {
     return known.length == 0 ? Transactions.INITIAL : known[known.length - 1];
   }
 
-  /** The known ones come first among all. */
+  /**
+   * Orders a transaction before the writers of the unobserved versions, which follow the known ones
+   * in {@code all}.
+   */
   private void beforeRest(int txn, int[] known, int[] all) {
     for (int i = known.length; i < all.length && all.length - known.length <= FEW; i++) {
       before(txn, writers[all[i]]);
@@ -70,9 +75,9 @@ final class LikelyCommits {
   }
 
   /**
-   * The transactions in their order; who is in a circle is missing.
+   * Returns the transactions in the guessed order, omitting those on or after a cycle.
    *
-   * @param middles per transaction when it was committed, by its own times alone
+   * @param middles each transaction's estimated commit time, from timestamps alone
    */
   int[] order(long[] middles) {
     return dependencies.inOrder(txn -> middles[txn]);

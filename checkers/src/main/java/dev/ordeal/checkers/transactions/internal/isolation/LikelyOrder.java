@@ -6,13 +6,14 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Guesses in which order versions were written; nothing rests on the guess but the time that a
- * search takes.
+ * Guesses the order in which versions were written. The guess affects only how long the search
+ * takes, not its result.
  *
- * <p>A version was there when its writer, or any who read it, had ended, and it was still there
- * when the last of them began. So one came before another if it was there before the other was last
- * needed; and if that holds in one direction only, the sums of both times are in that order, too.
- * Whoever read a version and replaced it came next.
+ * <p>A version existed once its writer or any of its readers had ended, and was still current when
+ * the last of them began. One version therefore came before another if it existed before the other
+ * was last needed. If that holds in only one direction, the sums of the two times are in the same
+ * order. A transaction that read a version and overwrote it is assumed to have written the next
+ * version.
  */
 final class LikelyOrder {
   private static final int NONE = VersionOrder.NONE;
@@ -21,13 +22,13 @@ final class LikelyOrder {
   private final VersionOrder order;
   private final int[] writers;
 
-  /** Per version by when it was there. */
+  /** For each version, the time by which it existed. */
   private final long[] there;
 
-  /** Per version until when it was there at least. */
+  /** For each version, the time until which it was certainly needed. */
   private final long[] needed;
 
-  /** Per version the one that replaced it by somebody who had read it. */
+  /** For each version, its successor by a read-modify-write. */
   private final int[] update;
 
   private final boolean[] isUpdate;
@@ -70,10 +71,10 @@ final class LikelyOrder {
   }
 
   /**
-   * The transactions in the order guessed: versions are put into an order key by key, and then all
-   * together. Who is in a circle is missing.
+   * Returns the transactions in the guessed commit order, omitting those on or after a cycle.
+   * Versions are first ordered per key, and then across all keys.
    *
-   * @param rule that they are supposed to keep, as {@link LikelyCommits} knows it
+   * @param rule the rule that they are assumed to satisfy; see {@dependency LikelyCommits}
    */
   int[] commits(Rule rule) {
     for (int key = 0; key < versions.length; key++) {
@@ -98,7 +99,7 @@ final class LikelyOrder {
     for (int key = 0; key < versions.length; key++) {
       int[] sorted = versions[key];
       for (int i = txns.known()[key].length + 1; i < sorted.length; i++) {
-        if (sureness(sorted[i - 1], sorted[i]) == Long.MAX_VALUE) {
+        if (confidence(sorted[i - 1], sorted[i]) == Long.MAX_VALUE) {
           commits.before(writers[sorted[i - 1]], writers[sorted[i]]);
         }
       }
@@ -114,7 +115,7 @@ final class LikelyOrder {
     return commits;
   }
 
-  /** The order of versions that goes with an order of transactions. */
+  /** Returns the version order that follows from a commit order. */
   VersionOrder order(int[] commits) {
     int[] places = new int[txns.count()];
     Arrays.fill(places, Integer.MAX_VALUE);
@@ -129,13 +130,13 @@ final class LikelyOrder {
     return there[version] / 2 + needed[version] / 2;
   }
 
-  /** How sure it is that one version came before another, by time alone. */
-  long sureness(int earlier, int later) {
+  /** Returns the confidence, from timestamps alone, that one version came before another. */
+  long confidence(int earlier, int later) {
     boolean isSure = there[earlier] < needed[later] && there[later] >= needed[earlier];
     return isSure ? Long.MAX_VALUE : middle(later) - middle(earlier);
   }
 
-  /** The versions of a key: those whose order is known, and then the others. */
+  /** Returns the versions of a key: first those whose order is known, then the others. */
   private int[] sorted(int key, IntToLongFunction by) {
     int[] known = txns.known()[key];
     int[] all = versions[key];
@@ -159,7 +160,9 @@ final class LikelyOrder {
     return sorted.size() == all.length ? sorted.toArray() : withRest(sorted, all);
   }
 
-  /** Those that replaced each other in a circle have no head. */
+  /**
+   * Appends the missing versions, which overwrite each other in a cycle and so belong to no chain.
+   */
   private static int[] withRest(IntArrayList sorted, int[] versions) {
     int[] some = sorted.toArray();
     Arrays.sort(some);

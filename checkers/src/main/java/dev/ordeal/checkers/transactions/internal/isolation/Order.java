@@ -1,15 +1,18 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-/** Which order of transactions a level knows besides what they read and wrote. */
+/**
+ * The order of transactions that an isolation level respects in addition to their read and write
+ * dependencies.
+ */
 public enum Order {
-  /** None. */
+  /** No additional order. */
   NONE,
-  /** Each client sees what it did before. */
+  /** Session order: each client sees its own earlier transactions. */
   CLIENTS,
-  /** Each transaction sees all that had ended when it began. */
+  /** Real-time order: each transaction sees all transactions that ended before it began. */
   TIME;
 
-  /** Whether whoever keeps this one keeps the other, too. */
+  /** Returns whether respecting this order implies respecting the other. */
   public boolean includes(Order other) {
     return other.ordinal() <= ordinal();
   }

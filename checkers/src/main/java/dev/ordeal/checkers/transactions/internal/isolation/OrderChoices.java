@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,22 +10,23 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Which of two versions came first, where nobody saw it. What cannot be all together is told to
- * {@link SatSolver} as it is found.
+ * Encodes the unobserved parts of the version order as SAT variables. Each variable (a
+ * <i>choice</i>) states which of two versions came first. Contradictory combinations are added to
+ * the {@dependency SatSolver} as they are found.
  */
 final class OrderChoices {
 
   /**
-   * What cannot be together.
+   * A combination of choices that is contradictory.
    *
-   * @param literals of which one must not hold
-   * @param txns those that say so
-   * @param circuit why; empty if the choices contradict each other by themselves
+   * @param literals the literals, at least one of which must be false
+   * @param txns the transactions that prove the contradiction
+   * @param cycle the dependency cycle, or empty if the choices contradict each other directly
    */
-  @SuppressWarnings("ArrayRecordComponent") // Nobody changes them.
-  record Conflict(int[] literals, int[] txns, Optional<DependencyCycle> circuit) {
+  @SuppressWarnings("ArrayRecordComponent") // The arrays are never modified.
+  record Conflict(int[] literals, int[] txns, Optional<DependencyCycle> cycle) {
 
-    /** The choices that it is about. */
+    /** Returns the choices that this conflict involves. */
     IntStream choices() {
       return IntStream.of(literals).map(literal -> literal >> 1);
     }
@@ -40,21 +41,21 @@ final class OrderChoices {
   private final int[] keys;
   private final int[] writers;
 
-  /** Per key those whose order was seen. */
+  /** For each key, the versions whose order was observed. */
   private final int[][] known;
 
   /** Per version its place in the first guess. */
   private final int[] places;
 
-  /** Per version the one that its writer had read there, so it came first. */
+  /** For each version, the version of its key that its writer read, which must be older. */
   private final int[] updated;
 
   private final SatSolver choices = new SatSolver();
 
-  /** By earlier and later version the literal that says so. */
+  /** Maps an (earlier, later) pair of versions to the literal that asserts that order. */
   private final Map<Long, Integer> literals = new HashMap<>();
 
-  /** Per choice the version that came first if it is kept, and the other one. */
+  /** For each choice, its two versions, in the order that holds if the choice is true. */
   private final IntArrayList pairs = new IntArrayList();
 
   private final List<Conflict> conflicts = new ArrayList<>();
@@ -73,12 +74,15 @@ final class OrderChoices {
     updated = txns.updated();
   }
 
-  /** What could not be together so far. */
+  /** Returns the conflicts found so far. */
   List<Conflict> conflicts() {
     return conflicts;
   }
 
-  /** The choices that a cycle rests on must not all be as they are; false if it rests on none. */
+  /**
+   * Forbids the combination of choices that a cycle depends on. Returns false if it depends on
+   * none.
+   */
   boolean forbid(DependencyCycle cycle) {
     int[] wrong =
         cycle.steps().stream()
@@ -95,8 +99,8 @@ final class OrderChoices {
     return order.isSure(earlier, later) || updated[later] == earlier;
   }
 
-  private void forbid(int[] wrong, int[] txns, Optional<DependencyCycle> circuit) {
-    conflicts.add(new Conflict(wrong, txns, circuit));
+  private void forbid(int[] wrong, int[] txns, Optional<DependencyCycle> cycle) {
+    conflicts.add(new Conflict(wrong, txns, cycle));
     choices.require(IntStream.of(wrong).map(literal -> literal ^ 1).toArray());
   }
 
@@ -105,7 +109,7 @@ final class OrderChoices {
     if (known != null) {
       return known;
     }
-    int literal = 2 * choices.add(likely.sureness(earlier, later));
+    int literal = 2 * choices.add(likely.confidence(earlier, later));
     literals.put(pair(earlier, later), literal);
     literals.put(pair(later, earlier), literal + 1);
     pairs.add(earlier);
@@ -117,16 +121,16 @@ final class OrderChoices {
     return (long) earlier << Integer.SIZE | later;
   }
 
-  /** Makes the choices so that all goes together that is known to, if it can. */
-  Answer choose(long mostConflicts) {
-    Answer answer = choices.solve(mostConflicts);
-    while (answer == Answer.YES && !isOrdered()) {
-      answer = choices.solve(mostConflicts);
+  /** Searches for a version order that avoids all known conflicts. */
+  Result choose(long mostConflicts) {
+    Result result = choices.solve(mostConflicts);
+    while (result == Result.SAT && !isOrdered()) {
+      result = choices.solve(mostConflicts);
     }
-    return answer;
+    return result;
   }
 
-  /** Puts all versions into the order chosen; false if some choices go round in a circle. */
+  /** Applies the chosen order to all versions. Returns false if the choices form a cycle. */
   private boolean isOrdered() {
     Map<Integer, List<int[]>> byKey = new LinkedHashMap<>();
     for (int choice = 0; choice < choices.size(); choice++) {
@@ -152,7 +156,7 @@ final class OrderChoices {
     return true;
   }
 
-  /** What no choice can change: what writers had read, and what readers saw. */
+  /** Adds the fixed constraints: those from read-modify-writes and from observed list orders. */
   private void addSure(int key, int[] versions, List<int[]> pairs) {
     int[] seen = known[key];
     for (int i = 1; i < seen.length; i++) {

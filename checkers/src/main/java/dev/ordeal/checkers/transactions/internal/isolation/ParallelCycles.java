@@ -9,16 +9,17 @@ import java.util.stream.IntStream;
 
 /**
  * Finds cycles with at most one anti-dependency, which parallel snapshot isolation forbids (Cerone
- * and Gotsman, <i>Analysing Snapshot Isolation</i>, 2018). Without any, the others are in an order;
- * along that, sixty-four transactions at a time, it is told who comes after whom.
+ * and Gotsman, <i>Analysing Snapshot Isolation</i>, 2018). If the other edges are acyclic, they
+ * define a topological order, along which reachability is propagated for 64 anti-dependencies at a
+ * time.
  */
 final class ParallelCycles {
   private static final int AT_ONCE = Long.SIZE;
-  private static final int SURE = ~Link.MISSED.bit();
+  private static final int SURE = ~Dependency.RW.bit();
 
   private final Digraph graph;
 
-  /** Per vertex its number in an order that all but the anti-dependencies keep, backwards. */
+  /** For each vertex, its position in reverse topological order, ignoring anti-dependencies. */
   private final int[] place;
 
   private final long[] reached;
@@ -63,7 +64,7 @@ final class ParallelCycles {
     return first == 0 ? Integer.compare(place[b], place[a]) : first;
   }
 
-  /** Looks in one component, whose members are in order. */
+  /** Searches one component, whose members are in topological order. */
   private void search(int[] members, int[] component) {
     var missed = new IntArrayList();
     for (int vertex : members) {
@@ -80,7 +81,7 @@ final class ParallelCycles {
   }
 
   private boolean isMiss(int edge) {
-    return graph.kind(edge) == Link.MISSED.ordinal();
+    return graph.kind(edge) == Dependency.RW.ordinal();
   }
 
   private void search(int[] members, int[] component, IntArrayList missed, int from, int to) {
@@ -104,7 +105,10 @@ final class ParallelCycles {
     }
   }
 
-  /** From who missed something to who wrote it, and back without another miss. */
+  /**
+   * Returns the cycle that consists of an anti-dependency from reader to writer and a path back
+   * without another.
+   */
   private int[] cycle(int reader, int writer) {
     int[] path = new ShortestPath(graph, SURE).between(writer, reader);
     int[] cycle = new int[path.length];

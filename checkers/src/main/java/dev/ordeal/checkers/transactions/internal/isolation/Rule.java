@@ -1,48 +1,65 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
 /**
- * What a level demands of who sees whom, whatever time and clients say.
+ * The visibility rule of an isolation level, independent of session order and real-time order.
  *
  * <p>Sources: Adya, <i>Weak Consistency</i>, 1999; Cerone, Bernardi and Gotsman, <i>A Framework for
  * Transactional Consistency Models with Atomic Visibility</i>, 2015; Biswas and Enea, <i>On the
  * Complexity of Checking Transactional Consistency</i>, 2019.
  */
 public enum Rule {
-  /** Writes have one order: no cycle of overwrites (Adya's PL-1). */
+  /** Read uncommitted: no cycle of write dependencies (Adya's PL-1). */
   WRITES,
-  /** What is read was committed: no cycle of overwrites and reads (Adya's PL-2). */
+  /**
+   * Read committed: reads return committed values, and there is no cycle of write and read
+   * dependencies (Adya's PL-2).
+   */
   COMMITTED,
-  /** Who saw a transaction reads nothing after that which it had replaced. */
+  /**
+   * Monotonic atomic view: after seeing a transaction, a reader never reads a version that it
+   * overwrote.
+   */
   MONOTONIC,
-  /** Who sees a part of a transaction sees all of it. */
+  /** Read atomic: a reader that sees one write of a transaction sees all of them. */
   ATOMIC,
-  /** Who sees a transaction sees all that it could have seen. */
+  /** Causal consistency: a reader that sees a transaction also sees all its causal predecessors. */
   CAUSAL,
-  /** Who sees a transaction sees all that were committed before it. */
+  /**
+   * Prefix consistency: a reader that sees a transaction also sees all that committed before it.
+   */
   PREFIX,
-  /** Causal, and of two that write the same one sees the other. */
+  /**
+   * Parallel snapshot isolation: {@dependency #CAUSAL}, and of two transactions that write the same
+   * key, one sees the other.
+   */
   PARALLEL,
-  /** As {@link #PREFIX}, and of two that write the same one sees the other. */
+  /**
+   * Snapshot isolation: {@dependency #PREFIX}, and of two transactions that write the same key, one
+   * sees the other.
+   */
   SNAPSHOT,
-  /** Each sees all that were committed before it. */
+  /** Serializability: each transaction sees all that committed before it. */
   SERIAL;
 
-  /** Whether whoever keeps this one keeps the other, too. */
+  /** Returns whether satisfying this rule implies satisfying the other. */
   public boolean includes(Rule other) {
     return other.ordinal() <= ordinal() && !(this == PARALLEL && other == PREFIX);
   }
 
-  /** Whether one look at all transactions decides it, without a search. */
+  /** Returns whether this rule can be decided in one pass, without a search. */
   public boolean isSoonDecided() {
     return isPlain() || isSimple();
   }
 
-  /** Whether it asks for no more than that writes and reads go in no circle. */
+  /** Returns whether this rule only forbids cycles of write and read dependencies. */
   boolean isPlain() {
     return this == WRITES || this == COMMITTED;
   }
 
-  /** Whether it asks only what a transaction saw, and not how versions followed on each other. */
+  /**
+   * Returns whether this rule depends only on which transactions each one saw, and not on the
+   * version order.
+   */
   boolean isSimple() {
     return this == MONOTONIC || this == ATOMIC || this == CAUSAL;
   }

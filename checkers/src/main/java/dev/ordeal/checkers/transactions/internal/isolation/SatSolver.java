@@ -7,33 +7,33 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Decides which of many choices to keep, if not all can be kept: a small SAT solver that learns
- * from conflicts, after Eén and Sörensson, <i>An Extensible SAT-solver</i> (2003).
+ * A small conflict-driven clause-learning SAT solver, following Eén and Sörensson, <i>An Extensible
+ * SAT-solver</i> (2003).
  *
- * <p>A literal is twice the number of a choice if it is kept, and one more if it is not. SatSolver
- * are kept unless a clause says otherwise, and decisions survive from one call to the next: clauses
- * come a few at a time.
+ * <p>Variables are called <i>choices</i>, and a choice that is true is <i>kept</i>. The literal
+ * {@code 2 * c} asserts choice c, and {@code 2 * c + 1} negates it. Choices are true unless a
+ * clause forces otherwise. Phases are saved between calls, because clauses are added incrementally.
  */
 final class SatSolver {
   private static final int NONE = -1;
 
   private final List<int[]> clauses = new ArrayList<>();
 
-  /** Per literal the clauses that wait for it to become false. */
+  /** For each literal, the clauses that watch it. */
   private final List<IntArrayList> watching = new ArrayList<>();
 
-  /** Per choice: 0 unknown, 1 kept, -1 not. */
+  /** For each choice: 0 if unassigned, 1 if true, -1 if false. */
   private byte[] value = new byte[64];
 
-  private boolean[] favourite = new boolean[64];
+  private boolean[] savedPhase = new boolean[64];
   private int[] level = new int[64];
   private int[] reason = new int[64];
   private boolean[] isSeen = new boolean[64];
 
-  /** Per choice how sorry it would be not to be kept. */
-  private long[] weight = new long[64];
+  /** For each choice, its decision priority. Choices with a higher priority are negated last. */
+  private long[] priority = new long[64];
 
-  /** The choices, those first that are the last to be given up. */
+  /** The choices in decision order, highest priority first. */
   private int[] sequence = {};
 
   /** Per choice its place in the sequence. */
@@ -49,24 +49,24 @@ final class SatSolver {
   private long conflicts;
 
   /**
-   * A new choice, and its number.
+   * Adds a choice and returns its number.
    *
-   * @param sureness of choices that cannot be kept together, the surer ones are
+   * @param priority among choices that cannot all be true, those with a higher priority are kept
    */
-  int add(long sureness) {
+  int add(long priority) {
     int choice = watching.size() / 2;
     watching.add(new IntArrayList());
     watching.add(new IntArrayList());
     if (choice == value.length) {
       value = Arrays.copyOf(value, 2 * choice);
-      favourite = Arrays.copyOf(favourite, 2 * choice);
+      savedPhase = Arrays.copyOf(savedPhase, 2 * choice);
       level = Arrays.copyOf(level, 2 * choice);
       reason = Arrays.copyOf(reason, 2 * choice);
       isSeen = Arrays.copyOf(isSeen, 2 * choice);
-      weight = Arrays.copyOf(weight, 2 * choice);
+      this.priority = Arrays.copyOf(this.priority, 2 * choice);
     }
-    favourite[choice] = true;
-    weight[choice] = sureness;
+    savedPhase[choice] = true;
+    this.priority[choice] = priority;
     return choice;
   }
 
@@ -74,7 +74,7 @@ final class SatSolver {
     return watching.size() / 2;
   }
 
-  /** One of these literals has to hold. */
+  /** Adds a clause: at least one of the literals must hold. */
   void require(int... literals) {
     undo(0);
     int[] open =
@@ -103,7 +103,7 @@ final class SatSolver {
     return (literal & 1) == 0 ? value[literal >> 1] : -value[literal >> 1];
   }
 
-  /** Whether a choice is kept, after it was {@linkplain #solve solved}. */
+  /** Returns whether a choice is true in the assignment that {@dependency #solve} found. */
   boolean isKept(int choice) {
     return value[choice] == 1;
   }
@@ -111,14 +111,14 @@ final class SatSolver {
   private void assign(int literal, int because) {
     int choice = literal >> 1;
     value[choice] = (byte) ((literal & 1) == 0 ? 1 : -1);
-    favourite[choice] = (literal & 1) == 0;
+    savedPhase[choice] = (literal & 1) == 0;
     level[choice] = depth;
     reason[choice] = because;
     trail.fill(trailSize + 1, 0);
     trail.set(trailSize++, literal);
   }
 
-  /** Assigns all that follows; the clause that is broken by it, or none. */
+  /** Performs unit propagation, and returns the conflicting clause or {@code NONE}. */
   private int propagate() {
     while (propagated < trailSize) {
       int broken = propagate(trail.get(propagated++) ^ 1);
@@ -149,7 +149,10 @@ final class SatSolver {
     return broken;
   }
 
-  /** Has a clause wait for another literal than one that is false; it stands second after that. */
+  /**
+   * Tries to move a clause's watch from a false literal to another one, which becomes its second
+   * literal.
+   */
   private boolean moves(int[] clause, int literal, int number) {
     if (clause[0] == literal) {
       clause[0] = clause[1];
@@ -169,32 +172,35 @@ final class SatSolver {
     return false;
   }
 
-  /** Whether all clauses can hold; after so many conflicts it gives up, and holds them for open. */
-  Answer solve(long mostConflicts) {
+  /**
+   * Decides whether the clauses are satisfiable, giving up after the given total number of
+   * conflicts.
+   */
+  Result solve(long mostConflicts) {
     undo(0);
     sort();
     while (!isRefuted) {
       int broken = propagate();
       if (broken == NONE) {
         if (!decide()) {
-          return Answer.YES;
+          return Result.SAT;
         }
       } else if (depth == 0) {
         isRefuted = true;
       } else if (++conflicts > mostConflicts) {
-        return Answer.OPEN;
+        return Result.UNKNOWN;
       } else {
         learn(broken);
       }
     }
-    return Answer.NO;
+    return Result.UNSAT;
   }
 
-  /** What can be said of a question. */
-  enum Answer {
-    YES,
-    NO,
-    OPEN
+  /** The result of a satisfiability check. */
+  enum Result {
+    SAT,
+    UNSAT,
+    UNKNOWN
   }
 
   private void sort() {
@@ -203,7 +209,7 @@ final class SatSolver {
       sequence =
           IntStream.range(0, size())
               .boxed()
-              .sorted(Comparator.comparingLong(choice -> -weight[choice]))
+              .sorted(Comparator.comparingLong(choice -> -priority[choice]))
               .mapToInt(Integer::intValue)
               .toArray();
       turn = new int[size()];
@@ -221,7 +227,7 @@ final class SatSolver {
     int choice = sequence[next];
     levels.fill(depth + 1, 0);
     levels.set(depth++, trailSize);
-    assign(favourite[choice] ? 2 * choice : 2 * choice + 1, NONE);
+    assign(savedPhase[choice] ? 2 * choice : 2 * choice + 1, NONE);
     return true;
   }
 
@@ -238,7 +244,9 @@ final class SatSolver {
     }
   }
 
-  /** Learns the first unique implication point of a conflict, and goes back to where it tells. */
+  /**
+   * Learns the clause of a conflict's first unique implication point, and backjumps accordingly.
+   */
   private void learn(int broken) {
     var learned = new IntArrayList();
     learned.add(0);

@@ -7,23 +7,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides the rules that ask only what a transaction saw: whoever saw one that wrote a key, and
- * reads there what another wrote, tells that this other one came later. The rule holds if and only
- * if that, what was read, and what clients did goes in no circle (Biswas and Enea 2019; Møldrup and
- * Pavlogiannis, <i>AWDIT</i>, 2025).
+ * Decides the isolation rules that depend only on visibility. If a transaction has seen one writer
+ * of a key but reads another writer's version, the version that it read must be the later one. The
+ * rule holds if and only if these inferred edges, the read dependencies and session order are
+ * acyclic (Biswas and Enea 2019; Møldrup and Pavlogiannis, <i>AWDIT</i>, 2025).
  */
 final class Saturation implements Visibility.Teller {
   private static final int NOBODY = -1;
-  private static final int SEEN = Link.SAW.bit() | Link.SAME_CLIENT.bit();
+  private static final int SEEN = Dependency.WR.bit() | Dependency.SAME_CLIENT.bit();
 
   private final Transactions txns;
   private final int[] writers;
   private final Digraph graph;
 
-  /** Per edge who tells it by what it read; {@link #NOBODY} if that is one of both. */
+  /**
+   * For each inferred edge, the reader that implies it; {@dependency #NOBODY} for a direct
+   * dependency.
+   */
   private final IntArrayList tellers = new IntArrayList();
 
-  /** Some who read the first version of a key, and had seen another one that wrote it. */
+  /** Transactions that read a key's initial version although they had seen a writer of that key. */
   private final List<Blind> blind = new ArrayList<>();
 
   private record Blind(int reader, int overlooked) {}
@@ -42,14 +45,14 @@ final class Saturation implements Visibility.Teller {
     for (int txn = 0; txn < txns.count(); txn++) {
       for (int read = txns.reads()[txn]; read < txns.reads()[txn + 1]; read++) {
         if (txns.readVersions()[read] != Transactions.INITIAL) {
-          add(writers[txns.readVersions()[read]], txn, Link.SAW, NOBODY);
+          add(writers[txns.readVersions()[read]], txn, Dependency.WR, NOBODY);
         }
       }
     }
     int[][] clients = Clients.of(txns, known);
     for (int[] client : clients) {
       for (int i = 1; i < client.length; i++) {
-        add(client[i - 1], client[i], Link.SAME_CLIENT, NOBODY);
+        add(client[i - 1], client[i], Dependency.SAME_CLIENT, NOBODY);
       }
     }
     List<int[]> circular = new CycleFinder(graph, SEEN).find(Levels.PROOFS);
@@ -67,35 +70,35 @@ final class Saturation implements Visibility.Teller {
     return proofs.isEmpty() ? Decision.kept() : Decision.broken(proofs, List.of());
   }
 
-  /** Who saw another one that wrote the key of what it read. */
+  /** Records that a reader had seen another writer of the key that it read. */
   @Override
   public void saw(int reader, int read, int other) {
     int version = txns.readVersions()[read];
     if (version != Transactions.INITIAL) {
-      add(other, writers[version], Link.OVERWROTE, reader);
+      add(other, writers[version], Dependency.WW, reader);
     } else if (blind.size() < Levels.PROOFS) {
       blind.add(new Blind(reader, other));
     }
   }
 
-  private void add(int from, int to, Link link, int teller) {
+  private void add(int from, int to, Dependency dependency, int teller) {
     if (from != to) {
-      graph.add(from, to, link.ordinal());
+      graph.add(from, to, dependency.ordinal());
       tellers.add(teller);
     }
   }
 
-  /** The order of versions that readers of lists saw. */
+  /** Adds the version order that list reads revealed. */
   private void addKnown() {
     int[] before = txns.knownBefore();
     for (int version = 0; version < before.length; version++) {
       if (before[version] != Transactions.INITIAL) {
-        add(writers[before[version]], writers[version], Link.OVERWROTE, NOBODY);
+        add(writers[before[version]], writers[version], Dependency.WW, NOBODY);
       }
     }
   }
 
-  /** The transactions of a cycle, and those who tell of it what they saw. */
+  /** Returns the transactions of a cycle, plus those that imply its inferred edges. */
   private IntStream members(int[] cycle) {
     IntStream members = IntStream.of(cycle);
     for (int i = 0; i < cycle.length; i++) {
@@ -107,12 +110,14 @@ final class Saturation implements Visibility.Teller {
     return members;
   }
 
-  /** How one saw another: those from the one that was seen to the one that saw it. */
+  /** Returns the chain of transactions through which one transaction saw another. */
   private IntStream path(int seen, int by) {
     return IntStream.of(new ShortestPath(graph, SEEN).between(seen, by));
   }
 
-  /** The edge between two, one that needs no third if there is one. */
+  /**
+   * Returns an edge between two transactions, preferring a direct dependency to an inferred one.
+   */
   private int edge(int from, int to) {
     int found = Digraph.NONE;
     for (int edge = graph.first(from); edge != Digraph.NONE; edge = graph.next(edge)) {

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
 import dev.ordeal.checkers.transactions.internal.isolation.OrderChoices.Conflict;
-import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,12 +11,13 @@ import java.util.stream.IntStream;
 import org.jgrapht.alg.util.UnionFind;
 
 /**
- * Decides whether there is an order of versions in which a rule holds: it guesses one, looks for
- * what is wrong with it, and changes no more than that says.
+ * Decides whether some version order satisfies an isolation rule. The search guesses an order,
+ * looks for dependency cycles, and changes only the choices that those cycles depend on.
  *
- * <p>Each cycle says which choices cannot be together; one that rests on no choice proves that the
- * rule is broken, and so do cycles that no choice can avoid. An order without a cycle proves that
- * it holds. After the idea of lazy SMT solving, as in Zhang et al., <i>Viper</i> (2023).
+ * <p>Each cycle rules out a combination of choices. A cycle that depends on no choice proves a
+ * violation, as does a set of cycles that no combination of choices avoids. An order without a
+ * cycle proves that the rule holds. This follows the idea of lazy SMT solving, as in Zhang et al.,
+ * <i>Viper</i> (2023).
  */
 final class Search {
   private static final int CYCLES_AT_ONCE = 2_000;
@@ -67,9 +68,9 @@ final class Search {
         int[] writers = txns.writers();
         return Decision.broken(some.stream().map(one -> one.proof(writers)).toList(), some);
       }
-      Answer answer = choices.choose(effort.conflicts());
-      if (answer != Answer.YES) {
-        return answer == Answer.NO ? unavoidable() : Decision.open();
+      Result result = choices.choose(effort.conflicts());
+      if (result != Result.SAT) {
+        return result == Result.UNSAT ? unavoidable() : Decision.open();
       }
     }
     return Decision.open();
@@ -82,16 +83,16 @@ final class Search {
             ? ParallelCycles.find(graph, CYCLES_AT_ONCE)
             : new CycleFinder(graph, ~0).find(CYCLES_AT_ONCE);
     var cycles = new ArrayList<DependencyCycle>();
-    found.forEach(vertices -> cycles.add(dependencies.circuit(vertices)));
+    found.forEach(vertices -> cycles.add(dependencies.cycle(vertices)));
     return cycles;
   }
 
   /**
-   * The conflicts that cannot be avoided together. Those that share no choice do not matter to each
-   * other, so each group of them that is hopeless is a proof of its own.
+   * Returns the decision for conflicts that cannot all be avoided. Conflicts that share no choice
+   * are independent, so each unsatisfiable group is a separate proof.
    */
   private Decision unavoidable() {
-    // What was read may contradict itself without any choice.
+    // The reads may contradict each other regardless of any choice.
     List<Conflict> sure =
         choices.conflicts().stream().filter(one -> one.literals().length == 0).toList();
     if (!sure.isEmpty()) {
@@ -122,10 +123,10 @@ final class Search {
         hopeless.stream()
             .map(all -> all.stream().flatMapToInt(conflict -> IntStream.of(conflict.txns())))
             .toList(),
-        fewest(hopeless.get(0)).stream().flatMap(conflict -> conflict.circuit().stream()).toList());
+        fewest(hopeless.get(0)).stream().flatMap(conflict -> conflict.cycle().stream()).toList());
   }
 
-  /** Those of a few that cannot be left out: they are told to people. */
+  /** Minimises a small unsatisfiable set of conflicts for the explanation. */
   private static List<Conflict> fewest(List<Conflict> conflicts) {
     var left = new ArrayList<>(conflicts);
     for (int i = left.size() - 1; i >= 0 && conflicts.size() <= MOST_TOLD; i--) {
@@ -149,6 +150,6 @@ final class Search {
                           + (literal & 1 ^ 1))
               .toArray());
     }
-    return alone.solve(Long.MAX_VALUE) == Answer.NO;
+    return alone.solve(Long.MAX_VALUE) == Result.UNSAT;
   }
 }

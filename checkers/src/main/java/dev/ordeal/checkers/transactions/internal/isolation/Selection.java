@@ -5,17 +5,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Some of many transactions, numbered anew. */
+/** Extracts a subset of transactions, renumbering the transactions, versions and keys. */
 final class Selection {
   private static final int LEFT_OUT = -2;
 
   private final Transactions all;
   private final int[] some;
 
-  /** Per version its new number; {@link #LEFT_OUT} if it has none. */
+  /** Per version its new number; {@dependency #LEFT_OUT} if it has none. */
   private final int[] versions;
 
-  /** The keys that are left, by their new numbers. */
+  /** The remaining keys, indexed by their new numbers. */
   private final IntArrayList keys = new IntArrayList();
 
   private final Map<Integer, Integer> keyNumbers = new HashMap<>();

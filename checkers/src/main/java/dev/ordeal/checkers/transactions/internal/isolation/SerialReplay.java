@@ -5,17 +5,17 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Does transactions again, one after the other, and looks whether each finds what it had read, and
- * whether time and clients allow the order. It knows nothing of graphs and guesses, so that a fault
- * there acquits nobody.
+ * Verifies a serial order by replaying the transactions one after another, checking each read as
+ * well as real-time and session order. It uses neither the dependency graph nor the guessed version
+ * order, so a bug there cannot produce a false valid verdict.
  */
 final class SerialReplay {
   private final Transactions txns;
 
-  /** Per key which version it holds. */
+  /** The current version of each key. */
   private final int[] held;
 
-  /** Per key how many versions were written whose order is known. */
+  /** For each key, how many of the versions with a known order have been written. */
   private final int[] passed;
 
   private final boolean[] isDone;
@@ -30,7 +30,7 @@ final class SerialReplay {
     Arrays.fill(held, Transactions.INITIAL);
   }
 
-  /** Whether all transactions could have come one after the other in this order. */
+  /** Returns whether the given order is a legal serial execution of all transactions. */
   static boolean isRight(Transactions txns, int[] order) {
     return order.length == txns.count()
         && Arrays.stream(order).allMatch(new SerialReplay(txns)::happens);

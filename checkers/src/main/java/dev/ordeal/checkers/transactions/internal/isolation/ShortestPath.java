@@ -4,7 +4,10 @@ import dev.ordeal.checkers.internal.Digraph;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Finds a shortest path in a graph, without a look at what is farther away. */
+/**
+ * Finds a shortest path by breadth-first search, without visiting vertices that are farther away
+ * than the target.
+ */
 final class ShortestPath {
   private final Digraph graph;
   private final int kinds;
@@ -14,7 +17,10 @@ final class ShortestPath {
     this.kinds = kinds;
   }
 
-  /** The vertices from one to another, both included; empty if there is no way. */
+  /**
+   * Returns the vertices of a shortest path, including both ends, or an empty array if there is no
+   * path.
+   */
   int[] between(int from, int to) {
     Map<Integer, Integer> after = new HashMap<>();
     var queue = new IntArrayList();

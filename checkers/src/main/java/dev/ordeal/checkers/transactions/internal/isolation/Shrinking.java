@@ -4,9 +4,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Leaves out of some transactions whatever their proof can do without: many at once as long as that
- * works, then one by one (Zeller and Hildebrandt, <i>Simplifying and Isolating Failure-Inducing
- * Input</i>, 2002).
+ * Shrinks a set of transactions that violates a rule by delta debugging: it omits chunks as long as
+ * the violation remains, and then single transactions (Zeller and Hildebrandt, <i>Simplifying and
+ * Isolating Failure-Inducing Input</i>, 2002).
  */
 final class Shrinking {
   private static final long MOST_LOOKS = 100_000;
@@ -14,8 +14,8 @@ final class Shrinking {
   private Shrinking() {}
 
   /**
-   * The fewest that still break it: none of them can be left out, unless they are hundreds, for
-   * that would take too long to find out.
+   * Returns a subset that still violates the rule and from which no transaction can be omitted. A
+   * subset with hundreds of transactions may not be minimal, because the budget runs out.
    */
   static int[] of(int[] some, Predicate<int[]> isBroken) {
     var effort = new Effort(MOST_LOOKS);

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 
-/** Sorts versions by their places, but for some of which another has to come first. */
+/**
+ * A topological sort of versions that keeps their previous order wherever the constraints allow.
+ */
 final class StableSort {
   private final Map<Integer, List<Integer>> after = new HashMap<>();
   private final Map<Integer, Integer> waits = new HashMap<>();
@@ -15,10 +17,10 @@ final class StableSort {
   private int[] circle = {};
 
   /**
-   * Sorts them.
+   * Sorts the given versions.
    *
-   * @param places per version its place, if nothing else says where it belongs
-   * @param pairs two versions each, of which the first one has to come first
+   * @param places each version's position in the previous order
+   * @param pairs constraints, each a pair of versions of which the first must come first
    */
   StableSort(int[] versions, int[] places, List<int[]> pairs) {
     for (int[] pair : pairs) {
@@ -49,12 +51,14 @@ final class StableSort {
     return sorted.toArray();
   }
 
-  /** Versions of which each has to come before the next, and the last before the first. */
+  /** Returns a cycle of constraints, or an empty array if the sort succeeded. */
   int[] circle() {
     return circle;
   }
 
-  /** Whatever is left waits for something that is left, too: back along that. */
+  /**
+   * Finds a cycle by following predecessors: every unsorted version waits for another unsorted one.
+   */
   private int[] findCircle() {
     Map<Integer, Integer> before = new HashMap<>();
     after.forEach(

@@ -15,12 +15,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the transactions of a history did, step by step, with keys and values as numbers. Only
- * what shows from outside is kept: what a transaction read before it wrote the key itself, and what
- * it wrote.
+ * The reads and writes of all transactions in a history, with keys and values encoded as numbers.
+ * Only externally visible steps are kept: a transaction's writes, and its reads of a key before it
+ * wrote that key.
  */
 final class Steps {
-  /** Nobody wrote this version. */
+  /** The writer of a version that was never written. */
   static final int NOBODY = -1;
 
   private static final String F = "txn";
@@ -29,15 +29,21 @@ final class Steps {
   final VersionTable versions = new VersionTable();
   final IntArrayList places = new IntArrayList();
 
-  /** Per version who wrote it. */
+  /** The writer of each version. */
   final IntArrayList writers = new IntArrayList();
 
-  /** What transaction t wrote are the versions from {@code writes[t]} to {@code writes[t + 1]}. */
+  /**
+   * Transaction t wrote the versions in {@code written} from {@code writes[t]} to {@code writes[t +
+   * 1]}.
+   */
   final IntArrayList writes = new IntArrayList();
 
   final IntArrayList written = new IntArrayList();
 
-  /** The same of what it read: of each key a version, or {@link Transactions#INITIAL}. */
+  /**
+   * The offsets of each transaction's reads. A read has a key and a version, which may be
+   * {@dependency Transactions#INITIAL}.
+   */
   final IntArrayList reads = new IntArrayList();
 
   final IntArrayList readKeys = new IntArrayList();
@@ -45,7 +51,7 @@ final class Steps {
 
   final Map<Integer, KnownList> lists = new HashMap<>();
 
-  /** The versions that somebody found. */
+  /** The versions that were read. */
   final BitSet seen = new BitSet();
 
   final Flaws flaws;
@@ -81,7 +87,8 @@ final class Steps {
   Optional<String> ambiguity() {
     if (twice != NOBODY) {
       return Optional.of(
-          "a value was written twice to %s, so nobody can tell who was read: write each value once"
+          ("a value was written twice to key %s, so its writer is ambiguous: write each value only"
+                  + " once")
               .formatted(keyName(versions.key(twice))));
     }
     return kinds.ambiguity(readAsNil);
@@ -107,7 +114,11 @@ final class Steps {
             ? Txn.failedWrites(history.value(at))
             : steps(history.value(end));
     if (isOk && !history.isSameSteps(at, end, "r") && !fits(steps(history.value(at)), steps)) {
-      flaws.add("malformed-answer", "the answer has other steps than the transaction", true, at);
+      flaws.add(
+          "malformed-answer",
+          "the steps of the result do not match those of the transaction",
+          true,
+          at);
       steps = List.of();
     }
     for (int i = 0; i < steps.size(); i++) {
@@ -186,7 +197,7 @@ final class Steps {
     }
   }
 
-  /** What a transaction has written to a key so far. */
+  /** Returns the versions that a transaction has written to a key so far. */
   private List<Integer> own(int txn, int key) {
     List<Integer> own = List.of();
     for (int at = writes.get(txn); at < written.size(); at++) {
@@ -198,7 +209,7 @@ final class Steps {
     return own;
   }
 
-  /** Who reads a list that it appended to finds that at its end. */
+  /** Records a read of a list, which must end with the transaction's own appends. */
   private void readList(int txn, int key, List<?> list, List<Integer> own) {
     int foreign = list.size() - own.size();
     KnownList known = lists.computeIfAbsent(key, any -> new KnownList(versions, key, seen));
@@ -213,7 +224,7 @@ final class Steps {
       case REPEATING ->
           flaws.add(
               "duplicate-element",
-              "an element is read twice in the list of %s, and was appended once"
+              ("an element is read twice in the list of key %s, but was appended only once")
                   .formatted(keyName(key)),
               true,
               places.get(txn));
@@ -221,7 +232,7 @@ final class Steps {
     }
   }
 
-  /** The key as users call it. */
+  /** Returns a key as it appears in the history. */
   Object keyName(int key) {
     return keyNames.get(key);
   }

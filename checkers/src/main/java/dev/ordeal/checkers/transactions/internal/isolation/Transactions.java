@@ -4,28 +4,31 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The transactions of a history that happened, in arrays: who wrote what last, and who read it.
+ * The committed transactions of a history, with their final writes and external reads, stored in
+ * arrays.
  *
- * <p>What a transaction leaves at a key is a <i>version</i>; versions are numbered by their
- * writers, and each is a whole: a list with all that was appended to it before, or a register's
- * value. Who reads lists sees the order of those that are {@link #known}; all others of the key
- * came after these. Registers do not show theirs.
+ * <p>A <i>version</i> is the state in which a transaction leaves a key: a register's value, or a
+ * whole list including all earlier appends. Versions are numbered in the order of their writers.
+ * List reads reveal the order of the {@dependency #known} versions, and all other versions of the
+ * key come after those. Register reads do not reveal a version order.
  *
- * @param places where each began in the history
- * @param sessions the process of each
- * @param begin when each began
- * @param end when each was seen to end; {@link Long#MAX_VALUE} if nobody saw it
- * @param reads what transaction t read are {@code readKeys} and {@code readVersions} from {@code
- *     reads[t]} to {@code reads[t + 1]}, in its order
- * @param readVersions which version each read found; {@link #INITIAL} if it was the first one
- * @param writes the versions of transaction t are those from {@code writes[t]} to {@code writes[t +
- *     1]}
+ * @param places the history position of each transaction's invocation
+ * @param sessions the process of each transaction
+ * @param begin the invocation time of each transaction
+ * @param end the completion time of each transaction, or {@dependency Long#MAX_VALUE} if it is
+ *     indeterminate
+ * @param reads transaction t's reads are the entries of {@code readKeys} and {@code readVersions}
+ *     from {@code reads[t]} to {@code reads[t + 1]}, in order
+ * @param readVersions the version that each read returned, or {@dependency #INITIAL}
+ * @param writes transaction t's versions are those from {@code writes[t]} to {@code writes[t + 1]}
  * @param writeKeys the key of each version
- * @param known per key the versions whose order somebody saw, the oldest first
- * @param names per key its number in the history: of some transactions only their keys are left
- * @param writers per version who wrote it
+ * @param known for each key, the versions whose order was observed, oldest first
+ * @param names each key's number in the whole history, because a subset of transactions keeps only
+ *     its own keys
+ * @param writers the writer of each version
  */
-@SuppressWarnings("ArrayRecordComponent") // Millions of transactions: a copy a call is too much.
+@SuppressWarnings("ArrayRecordComponent") // With millions of transactions, defensive copies are too
+// expensive.
 record Transactions(
     int[] places,
     int[] sessions,
@@ -40,10 +43,10 @@ record Transactions(
     int[] names,
     int[] writers) {
 
-  /** What a key held before anybody wrote it. */
+  /** The version that a key holds before its first write. */
   static final int INITIAL = -1;
 
-  /** Tells the writers of the versions by where those of each transaction begin. */
+  /** Creates the transactions, deriving {@code writers} from {@code writes}. */
   Transactions(
       int[] places,
       int[] sessions,
@@ -79,7 +82,7 @@ record Transactions(
     return writers;
   }
 
-  /** How many there are. */
+  /** Returns the number of transactions. */
   int count() {
     return places.length;
   }
@@ -88,7 +91,7 @@ record Transactions(
     return known.length;
   }
 
-  /** Per version the last of those that are known to be older, or {@link #INITIAL}. */
+  /** Per version the last of those that are known to be older, or {@dependency #INITIAL}. */
   int[] knownBefore() {
     int[] before = new int[writeKeys.length];
     for (int version = 0; version < before.length; version++) {
@@ -103,7 +106,7 @@ record Transactions(
     return before;
   }
 
-  /** The version that a transaction wrote of a key, or {@link #INITIAL} if it wrote none. */
+  /** The version that a transaction wrote of a key, or {@dependency #INITIAL} if it wrote none. */
   int versionOf(int txn, int key) {
     for (int version = writes[txn]; version < writes[txn + 1]; version++) {
       if (writeKeys[version] == key) {
@@ -113,7 +116,10 @@ record Transactions(
     return INITIAL;
   }
 
-  /** Per version the one that its writer had read of the key, or {@link DependencyCycle#NONE}. */
+  /**
+   * Returns, for each version, the version of its key that its writer read, or {@dependency
+   * DependencyCycle#NONE}.
+   */
   int[] updated() {
     int[] updated = new int[writeKeys.length];
     Arrays.fill(updated, DependencyCycle.NONE);
@@ -128,7 +134,7 @@ record Transactions(
     return updated;
   }
 
-  /** The versions of each key, in the order of who wrote them. */
+  /** Returns the versions of each key, in the order of their writers' numbers. */
   int[][] versionsByKey() {
     int[] sizes = new int[keys()];
     for (int key : writeKeys) {
@@ -144,8 +150,8 @@ record Transactions(
   }
 
   /**
-   * Some of them alone, in ascending order: what they read of others counts as not read. Whatever
-   * holds of all holds of some.
+   * Returns the given ascending subset of transactions, dropping their reads of other transactions'
+   * writes. A level that holds for all transactions also holds for any subset.
    */
   Transactions only(int[] some) {
     return Selection.of(this, some);

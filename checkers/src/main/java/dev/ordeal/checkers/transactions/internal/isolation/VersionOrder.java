@@ -3,7 +3,7 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** One order of the versions of each key, as it may have been. */
+/** A candidate order of the versions of each key. */
 final class VersionOrder {
   /** No version. */
   static final int NONE = -1;
@@ -11,7 +11,7 @@ final class VersionOrder {
   private final int[] first;
   private final int[] next;
 
-  /** Per version its place among those of its key that readers saw in order, or {@link #NONE}. */
+  /** Each version's position in the observed order of its key, or {@dependency #NONE}. */
   private final int[] knownPlace;
 
   VersionOrder(Transactions txns) {
@@ -35,7 +35,10 @@ final class VersionOrder {
     first[key] = versions.length == 0 ? NONE : versions[0];
   }
 
-  /** The version of a key that replaced this one, which may be {@link Transactions#INITIAL}. */
+  /**
+   * Returns the version that overwrote the given one, which may be {@dependency
+   * Transactions#INITIAL}.
+   */
   int after(int key, int version) {
     return version == Transactions.INITIAL ? first[key] : next[version];
   }
@@ -46,14 +49,14 @@ final class VersionOrder {
         .toArray();
   }
 
-  /** Whether one came before another for sure, in any order. */
+  /** Returns whether one version comes before another in every possible order. */
   boolean isSure(int earlier, int later) {
     return earlier == Transactions.INITIAL
         || knownPlace[earlier] != NONE
             && (knownPlace[later] == NONE || knownPlace[earlier] < knownPlace[later]);
   }
 
-  /** The place of a version among those whose order is known; those that nobody read come last. */
+  /** Returns a version's position in the observed order. Unobserved versions sort last. */
   int knownPlace(int version) {
     return knownPlace[version] == NONE ? Integer.MAX_VALUE : knownPlace[version];
   }

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers what was written: each value of each key once, from 0 on. Most values are longs, of which
- * a map of objects would hold a million in a hundred megabytes.
+ * Assigns a consecutive number from 0 to each distinct pair of key and value. Most values are longs
+ * and are stored unboxed, because a map of objects would need about 100 MB for a million of them.
  */
 final class VersionTable {
   private static final int FREE = -1;
@@ -18,14 +18,14 @@ final class VersionTable {
   private long[] values = new long[1 << 9];
   private int size;
 
-  /** What is no long stands for a number of its own, at a key below 0. */
+  /** Values that are not longs are mapped to numbers, and stored under a negative key. */
   private final Map<@Nullable Object, Long> others = new HashMap<>();
 
   VersionTable() {
     Arrays.fill(slots, FREE);
   }
 
-  /** How many there are. */
+  /** Returns the number of versions. */
   int size() {
     return size;
   }
@@ -71,7 +71,7 @@ final class VersionTable {
     }
   }
 
-  /** The key of a number. */
+  /** Returns the key of a version. */
   int key(int version) {
     return keys[version] < 0 ? -1 - keys[version] : keys[version];
   }

@@ -6,13 +6,14 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Tells whom a transaction saw who wrote what it read. Of each client the last one is enough: those
- * before it came before it.
+ * Finds, for each read, the writers of its key that are visible to the reading transaction under a
+ * rule. Only the last such writer of each client is reported, because session order implies the
+ * earlier ones.
  */
 final class Visibility {
   private static final int NOBODY = -1;
 
-  /** Hears that a reader saw another one that wrote the key of what it read. */
+  /** A callback that receives each visible writer of the key that a transaction read. */
   interface Teller {
     void saw(int reader, int read, int other);
   }
@@ -21,7 +22,7 @@ final class Visibility {
   private final int[] writers;
   private final Teller teller;
 
-  /** Per key who wrote it last, of the client that is looked at. */
+  /** For each key, its last writer among the current client's transactions. */
   private final int[] lastWriter;
 
   Visibility(Transactions txns, int[] writers, Teller teller) {
@@ -33,9 +34,9 @@ final class Visibility {
   }
 
   /**
-   * Tells all.
+   * Reports all visible writers to the callback.
    *
-   * @param graph who read of whom, and who was whose client's next: without a circle
+   * @param graph the acyclic graph of read dependencies and session order
    */
   void tell(Rule rule, int[][] clients, Digraph graph) {
     switch (rule) {
@@ -57,11 +58,14 @@ final class Visibility {
           IntStream.of(client).forEach(txn -> places[txn] = NOBODY);
         }
       }
-      default -> throw new IllegalArgumentException(rule + " needs an order of versions");
+      default -> throw new IllegalArgumentException(rule + " needs a version order");
     }
   }
 
-  /** Of those it read something of, the ones that also wrote something else that it read. */
+  /**
+   * Reports the transactions that this one read from directly and that also wrote another key that
+   * it read.
+   */
   private void direct(int txn, boolean isEarlierOnly) {
     int begin = txns.reads()[txn];
     int end = txns.reads()[txn + 1];
@@ -82,7 +86,7 @@ final class Visibility {
     }
   }
 
-  /** What a client read that it had written itself, in an earlier transaction. */
+  /** Reports the writers among a client's own earlier transactions. */
   private void own(int[] client) {
     for (int txn : client) {
       tellLast(txn);
@@ -124,12 +128,12 @@ final class Visibility {
   }
 
   /**
-   * Who saw how much of a client, and what of that it had written: the others are looked at in the
-   * order of how much they saw.
+   * Reports the causally visible writers among one client's transactions. Readers are processed in
+   * order of how many of that client's transactions they see.
    *
-   * @param order all transactions, so that each comes after those it saw
-   * @param latest room for one number each
-   * @param places per transaction its place among those of this client, if it is one
+   * @param order all transactions, each after those that it saw
+   * @param latest scratch space with one entry per transaction
+   * @param places each transaction's position in this client's session, if it belongs to it
    */
   private void causal(int[] client, Digraph graph, int[] order, int[] latest, int[] places) {
     Arrays.fill(latest, NOBODY);
@@ -137,8 +141,8 @@ final class Visibility {
       int told = Math.max(latest[txn], places[txn]);
       if (told > NOBODY) {
         for (int edge = graph.first(txn); edge != Digraph.NONE; edge = graph.next(edge)) {
-          // What is told meanwhile is no sight: it joins the graph, but goes no further.
-          if (graph.kind(edge) != Link.OVERWROTE.ordinal()) {
+          // Edges inferred meanwhile are in the graph too, but do not imply visibility.
+          if (graph.kind(edge) != Dependency.WW.ordinal()) {
             latest[graph.to(edge)] = Math.max(latest[graph.to(edge)], told);
           }
         }

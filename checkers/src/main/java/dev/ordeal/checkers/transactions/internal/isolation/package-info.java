@@ -1,4 +1,7 @@
-/** Decides which isolation levels transactions keep, by who read and overwrote whom. */
+/**
+ * Decides which isolation levels a history of transactions satisfies, from their read and write
+ * dependencies.
+ */
 @NullMarked
 package dev.ordeal.checkers.transactions.internal.isolation;
 

@@ -2,7 +2,7 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -26,16 +26,16 @@ class LevelledStoreTest {
     Map<Rule, Integer> broken = new EnumMap<>(Rule.class);
     for (long seed = 1; seed <= SEEDS; seed++) {
       Transactions txns = LevelledStore.run(kept, seed, TRANSACTIONS);
-      assertThat(answer(txns, kept)).as("seed %d", seed).isEqualTo(Answer.YES);
+      assertThat(result(txns, kept)).as("seed %d", seed).isEqualTo(Result.SAT);
       for (Rule rule : stronger) {
-        broken.merge(rule, answer(txns, rule) == Answer.NO ? 1 : 0, Integer::sum);
+        broken.merge(rule, result(txns, rule) == Result.UNSAT ? 1 : 0, Integer::sum);
       }
     }
     assertThat(broken).hasSize(stronger.size());
     assertThat(broken.values()).as("%s", broken).allMatch(times -> times >= SEEDS / 5);
   }
 
-  private static Answer answer(Transactions txns, Rule rule) {
-    return Levels.decide(txns, rule, Order.NONE, new Effort(10_000_000)).answer();
+  private static Result result(Transactions txns, Rule rule) {
+    return Levels.decide(txns, rule, Order.NONE, new Effort(10_000_000)).result();
   }
 }

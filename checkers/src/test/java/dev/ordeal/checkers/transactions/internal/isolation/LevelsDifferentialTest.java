@@ -2,7 +2,7 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,9 +54,9 @@ class LevelsDifferentialTest {
       long seed, Transactions txns, Rule rule, Order order, Map<String, Integer> kept) {
     Decision decision = Levels.decide(txns, rule, order, new Effort(1_000_000));
     boolean isKept = CommitOrders.allow(txns, rule, order);
-    assertThat(decision.answer())
+    assertThat(decision.result())
         .as("seed %d, %s, %s", seed, rule, order)
-        .isEqualTo(isKept ? Answer.YES : Answer.NO);
+        .isEqualTo(isKept ? Result.SAT : Result.UNSAT);
     kept.merge(rule + " " + order, isKept ? 1 : 0, Integer::sum);
     for (int[] proof : decision.proofs()) {
       assertThat(CommitOrders.allow(txns.only(proof), rule, order))

@@ -2,7 +2,7 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Answer;
+import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -33,7 +33,7 @@ class SatSolverTest {
         isPossible = IntStream.range(0, 1 << SIZE).anyMatch(made -> holds(clauses, made));
         assertThat(choices.solve(Long.MAX_VALUE))
             .as("seed %d", seed)
-            .isEqualTo(isPossible ? Answer.YES : Answer.NO);
+            .isEqualTo(isPossible ? Result.SAT : Result.UNSAT);
         if (isPossible) {
           possible++;
           int made =
@@ -60,7 +60,7 @@ class SatSolverTest {
     int doubtful = choices.add(1);
     int alsoSure = choices.add(50);
     choices.require(2 * sure + 1, 2 * doubtful + 1, 2 * alsoSure + 1);
-    assertThat(choices.solve(Long.MAX_VALUE)).isEqualTo(Answer.YES);
+    assertThat(choices.solve(Long.MAX_VALUE)).isEqualTo(Result.SAT);
     assertThat(choices.isKept(sure)).isTrue();
     assertThat(choices.isKept(alsoSure)).isTrue();
     assertThat(choices.isKept(doubtful)).isFalse();
