@@ -12,14 +12,14 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs what others wrote on a thread of its own, and goes on without it when it hangs: a trial must
- * end, and say where it stood.
+ * Runs user code on a separate thread with a timeout, and abandons that thread if it hangs. This
+ * ensures that a trial always ends and can report where it was blocked.
  */
 final class Bounded {
 
   private Bounded() {}
 
-  /** It did not end in time. */
+  /** Thrown when the work does not finish within its timeout. */
   static final class Hang extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -33,17 +33,17 @@ final class Bounded {
     }
   }
 
-  /** Work that may fail. */
+  /** A task that may throw a checked exception. */
   interface Work {
-    /** Does it. */
+    /** Runs the task. */
     void run() throws Exception;
   }
 
   /**
-   * Waits also when this thread is interrupted, which it keeps for later: what was begun must be
-   * taken back.
+   * Runs cleanup work, and keeps waiting for it even if the calling thread is interrupted. The
+   * interrupt status is restored afterwards.
    *
-   * @throws Hang if it does not end in time; it is interrupted then, and left alone
+   * @throws Hang if the work exceeds the timeout; its thread is then interrupted and abandoned
    */
   static void undisturbed(String what, Duration bound, Work work) throws Exception {
     run(
@@ -58,9 +58,10 @@ final class Bounded {
   }
 
   /**
-   * Passes an interrupt of this thread on to the work, and keeps it for later.
+   * Runs work, and forwards an interrupt of the calling thread to it. The interrupt status is
+   * restored afterwards.
    *
-   * @throws Hang if it does not end in time; it is interrupted then, and left alone
+   * @throws Hang if the work exceeds the timeout; its thread is then interrupted and abandoned
    */
   static <T extends @Nullable Object> T interruptibly(String what, Duration bound, Callable<T> work)
       throws Exception {
@@ -115,11 +116,11 @@ final class Bounded {
     thread.interrupt();
     return new Hang(
         what
-            + " did not end within "
+            + " did not finish within "
             + text(bound)
-            + ", and hangs in "
+            + " and is blocked in "
             + where
-            + ": bound what it waits for, or allow it more by Trial.stepTimeout");
+            + ": add a timeout to that call, or increase Trial.stepTimeout");
   }
 
   private static Exception thrown(Throwable cause) {
@@ -129,7 +130,7 @@ final class Bounded {
     return (Exception) cause;
   }
 
-  /** Where a thread is: the innermost line that is not of the JDK. */
+  /** Returns the innermost stack frame of a thread that does not belong to the JDK. */
   static String place(Thread thread) {
     var stack = thread.getStackTrace();
     return Arrays.stream(stack)
@@ -137,7 +138,7 @@ final class Bounded {
         .findFirst()
         .or(() -> Arrays.stream(stack).findFirst())
         .map(Bounded::text)
-        .orElse("a place that nobody knows");
+        .orElse("an unknown location");
   }
 
   private static String text(StackTraceElement frame) {

@@ -17,17 +17,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A trial as the run store describes it. */
+/** Builds the descriptions of a trial and its cluster that are stored with a run. */
 final class Describe {
 
   private Describe() {}
 
-  /** What a backend is about to start. */
+  /** Describes the cluster that a backend is about to start. */
   static ClusterInfo planned(Backend backend) {
     return new ClusterInfo(backend.name(), backend.describe(), List.of());
   }
 
-  /** What stands. */
+  /** Describes a cluster that is running. */
   static ClusterInfo open(Cluster cluster, String description) {
     var machines = cluster.capability(Machines.class).map(Machines::words);
     return new ClusterInfo(
@@ -41,7 +41,7 @@ final class Describe {
     return nodes.stream().map(Node::name).toList();
   }
 
-  /** How the run is set up. */
+  /** Describes the configuration of a run. */
   static RunInfo info(Trial trial, ClusterInfo cluster, Instant started) {
     return new RunInfo(
         trial.name(),
@@ -70,7 +70,7 @@ final class Describe {
     return options;
   }
 
-  /** Asked once: the classes of this JVM do not change with what is checked out meanwhile. */
+  /** Looks up the commit only once, because a later checkout does not change the loaded classes. */
   private static final class Source {
     static final Optional<Commit> COMMIT = Commit.of(Path.of("").toAbsolutePath());
   }

@@ -24,7 +24,7 @@ import java.util.Optional;
 public final class Determinism {
   private static final String HINT =
       """
-        fix: nodes, clients and generators must not depend on the iteration order of Set.of, Map.of,
+        hint: nodes, clients and generators must not rely on the iteration order of Set.of, Map.of,
           their copyOf, or hash tables of enums or of objects without hashCode. Take time and random
           numbers from the host, and keep no state in static fields.\
       """;

@@ -31,11 +31,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives clients and the nemesis through the phases of a trial, and records what they saw: work
- * under faults, heal, the end.
+ * Drives the clients and the nemesis through the phases of a trial, and records the history. The
+ * phases are the main phase with faults, the final heal, and the final phase.
  */
 final class Driver {
-  /** How long a broken trial waits for the nemesis to be free to heal. */
+  /** How long a failed trial waits for the nemesis to become free for the final heal. */
   private static final Duration HEALING = Duration.ofSeconds(5);
 
   private static final Duration LOOK = Duration.ofMillis(200);
@@ -107,7 +107,11 @@ final class Driver {
     }
   }
 
-  /** A machine that goes away breaks this and that before it is certain that it did. */
+  /**
+   * Returns a {@link MachineLost} if a lost machine explains the failure, or else the failure
+   * itself. Losing a machine causes other errors before the loss is confirmed, so this method waits
+   * until every machine either responds or is declared lost.
+   */
   Throwable explained(Throwable broke) {
     var there = machines.orElse(null);
     if (there == null || isLossTold) {
@@ -127,7 +131,7 @@ final class Driver {
       }
       try {
         nemesis.connect(interpreter.signals());
-        // Heals before it waits for what is open: a fault must not outlast the time of the trial.
+        // Heal before waiting for operations in flight: no fault may outlast the trial's time.
         interpreter.run(Generators.sequence(main(), Healing.whole(finalHeal().input())));
         requireHealed();
         interpreter.runFinalPhase(
@@ -140,7 +144,8 @@ final class Driver {
   }
 
   /**
-   * What was recorded so far; of a journal that broke, what is in it, since nothing else is kept.
+   * Returns the history so far. If writing the journal failed, returns only the events that reached
+   * it, because only those are stored.
    */
   History history() {
     var whole = history.build();
@@ -150,7 +155,9 @@ final class Driver {
         : History.of(whole.stream().limit(kept.written()).toList());
   }
 
-  /** A node must not be dead at the end. The history gets a further op only if one crashed. */
+  /**
+   * Records the nodes that crashed in the final phase. If none did, the history gets no extra op.
+   */
   private void reportLateCrashes(Interpreter interpreter) throws InterruptedException {
     lateReport = nodes.lateReport();
     if (!lateReport.isEmpty()) {
@@ -165,7 +172,7 @@ final class Driver {
     return areCrashesRecorded;
   }
 
-  /** What went wrong on the way and broke nothing. */
+  /** Returns the problems that occurred during the run but did not abort it. */
   List<String> problems() {
     var all = new ArrayList<>(problems);
     if (used != null) {
@@ -244,7 +251,7 @@ final class Driver {
       if (op.f().equals(Healing.HEAL)) {
         return heal(FinalHeal.isInput(op.value()));
       }
-      var what = "the nemesis's " + op.f();
+      var what = "the nemesis operation " + op.f();
       Object result =
           unguarded(
               () ->
@@ -274,7 +281,10 @@ final class Driver {
     return result;
   }
 
-  /** One that hangs is not asked again: its thread may hold what the next would wait for. */
+  /**
+   * Heals all faults. A heal that has hung is not attempted again, because its thread may hold a
+   * lock that the next attempt would wait for.
+   */
   private @Nullable Object heal(boolean isFinal) throws Exception {
     if (hang != null) {
       throw hang;
@@ -284,7 +294,7 @@ final class Driver {
       return unguarded(
           () -> {
             Bounded.undisturbed(
-                "the healing",
+                "healing the faults",
                 trial.stepTimeout(),
                 () -> told.set(isFinal ? healAndSettle() : nemesis.healAndTell(cluster)));
             return told.get();
@@ -296,19 +306,19 @@ final class Driver {
   }
 
   /**
-   * Heals once more, which does nothing unless the first healing failed.
+   * Heals again, which has no effect unless the first heal failed.
    *
-   * @throws IllegalStateException if it cannot, or if the cluster itself broke: what clients see
-   *     under a fault that should be gone says nothing of the system
+   * @throws IllegalStateException if healing fails or the test infrastructure has failed; what
+   *     clients observe under a fault that should be gone proves nothing about the system
    */
   private void requireHealed() {
     try {
-      // What the final heal could not record must not pass for healed.
+      // A failed start that the final heal could not record must not count as healed.
       if (heal(!isSettled) instanceof Map<?, ?> late && late.containsKey(FailedStart.KEY)) {
         throw new IllegalStateException("a node cannot start: " + late.get(FailedStart.KEY));
       }
     } catch (Exception failure) {
-      throw new IllegalStateException("the nemesis could not heal: " + failure, failure);
+      throw new IllegalStateException("the nemesis could not heal the faults: " + failure, failure);
     }
     cluster
         .capability(Deaths.class)
@@ -320,8 +330,9 @@ final class Driver {
   }
 
   /**
-   * Heals, whatever happened, and marks it in the history if that can be: what clients had not yet
-   * done when the trial broke must not look like the end that it did not come to.
+   * Heals all faults after the trial has failed, and records the heal in the history if possible.
+   * Without that marker, the last operations of the clients could be mistaken for a final phase
+   * that never ran.
    */
   private void healAfter(Throwable broken, Interpreter interpreter) {
     try {
@@ -329,7 +340,7 @@ final class Driver {
     } catch (RuntimeException unreachable) {
       problems.add("the state of the nodes is unknown: " + unreachable);
     }
-    // A trial that stands still would stand still in that as well.
+    // If the simulation is stalled, running the interpreter again would stall too.
     if (guard == null || !guard.hasFired()) {
       try {
         interpreter.run(Healing.whole().timeLimit(HEALING));
@@ -342,7 +353,7 @@ final class Driver {
     try {
       heal(false);
     } catch (Throwable failure) {
-      problems.add("the nemesis could not heal: " + failure);
+      problems.add("the nemesis could not heal the faults: " + failure);
     }
   }
 }

@@ -8,22 +8,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Which faults a trial meets, and when: data that is stored with the run. */
+/**
+ * Specifies which faults are injected during a trial, and when. A plan is data, and its text is
+ * stored with the run.
+ */
 public interface FaultPlan {
 
-  /** The plan in words: {@code pause leader, 1 s of every 3 s}. */
+  /** Returns the text of this plan, such as {@code pause leader, 1 s of every 3 s}. */
   String text();
 
-  /** A fresh mechanism that answers to every op of the schedule. */
+  /** Returns a new nemesis that can execute every operation of the schedule. */
   Nemesis nemesis();
 
-  /** What the nemesis does while clients run; the same seed gives the same ops. */
+  /**
+   * Returns the generator of the nemesis operations that run alongside the clients. The same seed
+   * produces the same operations.
+   */
   Generator schedule();
 
   /**
-   * The same for a cluster of these nodes, for plans that go from node to node.
+   * Returns the schedule for a cluster with the given nodes. Plans that visit one node after
+   * another override this method. The default is {@link #schedule()}.
    *
-   * @param nodes their names, in the cluster's order
+   * @param nodes the names of the nodes, in the cluster's order
    */
   default Generator schedule(List<String> nodes) {
     return schedule();
@@ -35,24 +42,25 @@ public interface FaultPlan {
   }
 
   /**
-   * Returns whether, on real nodes, the nemesis may begin other ops while this one is open. The
-   * default is no. If it may, the nemesis must be thread-safe, and the schedule must pair
-   * completions with invocations by the {@code id} in their values.
+   * Returns whether, on real nodes, the nemesis may start other operations while the given one is
+   * in flight. The default is false. If it may, the nemesis must be thread-safe, and the schedule
+   * must pair completions with invocations by the {@code id} in their values.
    */
   default boolean isConcurrent(Op op) {
     return false;
   }
 
   /**
-   * This plan without what a cluster cannot do, if it is one that may leave that out. Any other
-   * stays as it is, and its nemesis refuses the cluster.
+   * Returns this plan without the optional faults that the cluster does not support. By default, a
+   * plan has no optional faults and is returned unchanged; its nemesis then rejects a cluster that
+   * lacks a capability.
    *
-   * @param leftOut told of each fault that is left out, and why: a sentence
+   * @param leftOut receives one sentence for each omitted fault, with the reason
    */
   default FaultPlan fittedTo(Cluster cluster, Consumer<String> leftOut) {
     return this;
   }
 
-  /** For each function that injects a fault, the function that heals it. */
+  /** Returns a map from each function that injects a fault to the function that heals it. */
   Map<String, String> kinds();
 }

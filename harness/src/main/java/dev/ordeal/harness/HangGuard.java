@@ -10,38 +10,37 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interrupts a trial in virtual time that stands still: one thread does everything there, so that a
- * client that blocks, or never comes to an end, would hold it for ever. How long a trial takes on
- * the wall says nothing; only what its thread itself spends without a new event does.
+ * Interrupts a simulated trial that makes no progress. A single thread runs the whole simulation,
+ * so a client that blocks or loops would stall it forever. The guard does not limit the wall-clock
+ * duration of the trial, only the time that this thread itself spends without recording an event.
  */
 final class HangGuard implements AutoCloseable {
   private final Thread guarded;
-  private final Duration patience;
+  private final Duration timeout;
   private final Supplier<Progress> progress;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread = new Thread(this::watch, "ordeal-hang-guard");
   private volatile boolean resting;
   private volatile @Nullable String found;
 
-  private HangGuard(Thread guarded, Duration patience, Supplier<Progress> progress) {
+  private HangGuard(Thread guarded, Duration timeout, Supplier<Progress> progress) {
     this.guarded = guarded;
-    this.patience = patience;
+    this.timeout = timeout;
     this.progress = progress;
   }
 
-  /** For the thread that calls this; it watches nobody before it is told to. */
-  static HangGuard over(Duration patience, Supplier<Progress> progress) {
-    return new HangGuard(Thread.currentThread(), patience, progress);
+  /** Creates a guard for the calling thread. It is inactive until {@link #start} is called. */
+  static HangGuard over(Duration timeout, Supplier<Progress> progress) {
+    return new HangGuard(Thread.currentThread(), timeout, progress);
   }
 
-  /** Begins to watch. */
   void start() {
     thread.setDaemon(true);
     thread.start();
   }
 
   private void watch() {
-    var stood = new OwnTime(guarded, patience);
+    var stood = new OwnTime(guarded, timeout);
     var last = progress.get();
     try {
       while (!closed.await(stood.untilNextLook(), TimeUnit.NANOSECONDS)) {
@@ -49,16 +48,16 @@ final class HangGuard implements AutoCloseable {
         if (found == null && (resting || !now.equals(last))) {
           last = now;
           stood.reset();
-        } else if (stood.look() > patience.toNanos()) {
+        } else if (stood.look() > timeout.toNanos()) {
           interrupt();
         }
       }
     } catch (InterruptedException never) {
-      // Nobody interrupts it; the end is the same.
+      // Nothing interrupts this thread. If something does, the thread simply ends.
     }
   }
 
-  /** Leaves the trial alone while it waits for what has a bound of its own. */
+  /** Suspends the guard during a call that has its own timeout. */
   <T extends @Nullable Object> T resting(Callable<T> bounded) throws Exception {
     resting = true;
     try {
@@ -68,7 +67,7 @@ final class HangGuard implements AutoCloseable {
     }
   }
 
-  /** Again and again: who swallows an interrupt and blocks once more is interrupted once more. */
+  /** Interrupts the guarded thread. Called repeatedly, in case it swallows an interrupt. */
   private synchronized void interrupt() {
     if (closed.getCount() == 0 || resting) {
       return;
@@ -79,20 +78,20 @@ final class HangGuard implements AutoCloseable {
     guarded.interrupt();
   }
 
-  /** Ends it; afterwards it interrupts nobody. */
+  /** Stops the guard. It sends no interrupt after this method returns. */
   @Override
   public synchronized void close() {
     closed.countDown();
     if (found != null) {
-      // An interrupt that nobody has taken yet was this one's.
+      // Clear a pending interrupt, which came from this guard.
       Thread.interrupted();
     }
   }
 
   /**
-   * Goes on only if the trial does not hang.
+   * Checks that the guard has not detected a stall.
    *
-   * @throws IllegalStateException if it was found to, before this was closed
+   * @throws IllegalStateException if it has detected one and is not yet closed
    */
   void check() {
     if (found != null && closed.getCount() > 0) {
@@ -100,12 +99,12 @@ final class HangGuard implements AutoCloseable {
     }
   }
 
-  /** Whether it has found the trial to stand still. */
+  /** Returns whether the guard has detected a stall. */
   boolean hasFired() {
     return found != null;
   }
 
-  /** What interrupted the trial: this, or somebody else. */
+  /** Returns the exception for a stall if this guard caused the interrupt, or else rethrows it. */
   RuntimeException explained(InterruptedException interrupt) throws InterruptedException {
     if (found == null) {
       throw interrupt;
@@ -115,11 +114,11 @@ final class HangGuard implements AutoCloseable {
 
   private IllegalStateException hang() {
     return new IllegalStateException(
-        "the trial stood still for "
-            + Bounded.text(patience)
+        "the simulation made no progress for "
+            + Bounded.text(timeout)
             + " in "
             + found
-            + ": in virtual time one thread does everything, so a client must not block (be an"
-            + " AsyncClient); or allow it more by Trial.stepTimeout");
+            + ": one thread runs the whole simulation, so a client must not block. Implement"
+            + " AsyncClient, or increase Trial.stepTimeout");
   }
 }

@@ -1,10 +1,13 @@
 package dev.ordeal.harness;
 
-/** The trial broke, not the system under test: a generator, a client, a nemesis or a checker. */
+/**
+ * Thrown when the test itself fails rather than the system under test, for example because of an
+ * error in a generator, a client, a nemesis or a checker.
+ */
 public final class HarnessFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Names the part that broke. */
+  /** Creates an exception whose message names the component that failed. */
   public HarnessFailure(String message, Throwable cause) {
     super(message, cause);
   }

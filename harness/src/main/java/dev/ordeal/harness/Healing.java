@@ -7,13 +7,14 @@ import dev.ordeal.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nemesis heals everything, and this ends only when it is done: a node that takes long to come
- * back must not be given up like a straggler, or the end would begin under its fault.
+ * A generator that waits until the nemesis has healed all faults. A slow heal, such as a node
+ * restart, must not be abandoned like an overdue client operation, or the final phase would start
+ * while the fault is still active.
  *
- * <p>Each thing that a nemesis does is bounded by {@link Trial#stepTimeout}.
+ * <p>{@link Trial#stepTimeout} limits each operation of the nemesis.
  */
 record Healing() implements Generator {
-  /** The nemesis function that heals everything; what clients begin after it is the end. */
+  /** The nemesis function that heals all faults. Operations after it are the final phase. */
   static final String HEAL = "heal";
 
   static Generator whole() {

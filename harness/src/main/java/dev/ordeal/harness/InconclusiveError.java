@@ -1,10 +1,13 @@
 package dev.ordeal.harness;
 
-/** Nobody can tell whether the system kept its promise, and the message says why. */
+/**
+ * Thrown when a run can neither confirm nor refute what a test asserts, for example because no
+ * fault took effect. The message gives the reason.
+ */
 public final class InconclusiveError extends AssertionError {
   private static final long serialVersionUID = 1L;
 
-  /** Says what is missing. */
+  /** Creates an error whose message describes the missing evidence. */
   public InconclusiveError(String message) {
     super(message);
   }

@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a trial of which a machine went away, with the nodes on it. That is no fault of the system,
- * and none of ours: what happened until the machine was last heard of is judged, and nothing else.
+ * Aborts a trial after a machine that hosts nodes has become unreachable. The loss is a failure
+ * neither of the system under test nor of the harness. Only the history up to the machine's last
+ * response is checked.
  */
 final class MachineLost extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -23,15 +24,15 @@ final class MachineLost extends RuntimeException {
   }
 
   /**
-   * Tells of one.
+   * Creates the exception for a lost machine.
    *
-   * @param nodes those that ran there
-   * @param began when the trial began, as {@link System#nanoTime} has it
+   * @param nodes the nodes that ran on the machine
+   * @param began the start of the trial, as a {@link System#nanoTime} value
    */
   static MachineLost of(Machines.Lost lost, Set<String> nodes, long began) {
     long heard = Math.max(0, lost.heard() - began);
     var text =
-        "the machine %s went away %.1f s into the trial, with %s: %s"
+        "machine %s was lost %.1f s into the trial, with %s on it: %s"
             .formatted(
                 lost.machine(),
                 heard / (double) TimeUnit.SECONDS.toNanos(1),
@@ -44,20 +45,20 @@ final class MachineLost extends RuntimeException {
     return new JudgedPart(heard);
   }
 
-  /** What happened until then. */
+  /** Returns the part of the history before the machine was lost. */
   History before(History history) {
     return part().in(history);
   }
 
-  /** What the verdict on that comes to: a violation stands, and nothing else is shown. */
+  /** Adjusts the verdict on that part: a violation stands, and anything else is inconclusive. */
   Verdict conclude(Verdict verdict, History judged) {
     if (verdict.validity() == Validity.INVALID) {
       return part().told(verdict);
     }
     var proven =
         (verdict.validity() == Validity.VALID
-                ? "the %,d operations until then are valid"
-                : "nothing was found wrong in the %,d operations until then")
+                ? "the %,d operations before that are valid"
+                : "no violation was found in the %,d operations before that")
             .formatted(judged.operations().count());
     return part()
         .told(

@@ -6,34 +6,51 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who injects faults: a mechanism that does what a nemesis op says and answers what it did. When is
- * the plan's matter. Holds no state of its own, except what it must remember to heal.
+ * Injects and heals faults. A nemesis executes the operations that a {@link FaultPlan} schedules,
+ * and returns a description of what it did. It should keep only the state that it needs for
+ * healing.
  */
 public interface Nemesis {
 
-  /** The functions it answers to, such as {@code partition} and {@code heal-partition}. */
+  /**
+   * Returns the names of the functions that this nemesis executes, such as {@code partition} and
+   * {@code heal-partition}.
+   */
   Set<String> fs();
 
   /**
-   * Says why this cluster's backend cannot do it, before the trial starts.
+   * Checks, before the trial starts, that the cluster supports the faults of this nemesis. The
+   * default accepts every cluster.
    *
-   * @throws dev.ordeal.harness.cluster.SetupFailure naming the fault and the backend
+   * @throws dev.ordeal.harness.cluster.SetupFailure if it does not; the message names the fault and
+   *     the backend
    */
   default void requireSupport(Cluster cluster) {}
 
-  /** Is told, once and before the first op, whom to tell of what it sees happen. */
+  /**
+   * Provides the channel on which this nemesis can report events that it observes. Called once,
+   * before the first operation. The default does nothing.
+   */
   default void connect(Signals signals) {}
 
-  /** Does what the op says, and answers what was done: plain data, the value of the info. */
+  /**
+   * Executes a nemesis operation.
+   *
+   * @return a description of what was done, as plain data; it becomes the value of the {@code info}
+   *     completion in the history
+   */
   @Nullable Object invoke(Op op, Cluster cluster) throws Exception;
 
-  /** Takes back everything that it did and that still holds. Idempotent. */
+  /** Heals every fault of this nemesis that is still active. Idempotent. */
   void heal(Cluster cluster) throws Exception;
 
   /**
-   * As {@link #heal}, at the end of a trial; answers what nobody could know before, or null. A list
-   * under {@code healed} of maps with {@code f}, {@code id}, {@code bit} and {@code probe} tells
-   * which injections were seen to bite only now.
+   * Heals every active fault at the end of a trial, and returns information that was not available
+   * earlier. The default calls {@link #heal} and returns null.
+   *
+   * @return plain data, or null. To report injections that were confirmed only now, return a map
+   *     whose key {@code healed} has a list of maps with the keys {@code f}, {@code id}, {@code
+   *     bit} (whether the fault took effect) and {@code probe}.
    */
   default @Nullable Object healAndTell(Cluster cluster) throws Exception {
     heal(cluster);

@@ -6,10 +6,9 @@ import dev.ordeal.history.Op;
 import java.util.Map;
 import java.util.Set;
 
-/** The plan of a trial that injects nothing. */
+/** The default fault plan, which injects no faults, and its nemesis. */
 final class NoFaults implements FaultPlan, Nemesis {
 
-  /** The one such plan. */
   static final FaultPlan PLAN = new NoFaults();
 
   private NoFaults() {}

@@ -35,7 +35,10 @@ final class NodeWatch implements AutoCloseable {
     this.supervision = cluster.capability(Supervision.class);
   }
 
-  /** Notes an op of the nemesis before it runs. A restart is not hindered by its own fault. */
+  /**
+   * Records a nemesis op before it runs. A fault stops counting as active when its heal begins, so
+   * that it does not delay its own restart.
+   */
   synchronized void begins(Op op) {
     active.removeIf(injection -> isHealOf(op, injection));
     if (heals.containsKey(op.f())) {
@@ -68,12 +71,12 @@ final class NodeWatch implements AutoCloseable {
     supervision.ifPresent(nodes -> nodes.beginFinalHeal(recovery));
   }
 
-  /** Forgets the crashes from before this run, on a cluster that serves several. */
+  /** Discards crashes from before this run, in case several runs share the cluster. */
   void begin() {
     supervision.ifPresent(Supervision::newCrashes);
   }
 
-  /** Returns whether the backend sees a node crash. */
+  /** Returns whether the backend can detect that a node has crashed. */
   boolean seesCrashes() {
     return supervision.filter(Supervision::seesCrashes).isPresent();
   }

@@ -9,30 +9,32 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
- * Reads the text of a plan; a service, so that {@code -Dordeal.plan} works wherever a module that
- * knows plans is on the class path.
+ * Parses the text of a fault plan. The implementation is found by {@link ServiceLoader}, so {@code
+ * -Dordeal.plan} works whenever {@code ordeal-nemesis} is on the class path.
  */
 public interface PlanReader {
 
-  /** The system property that holds a plan's text, or {@code @} and the file that holds it. */
+  /** The system property that holds the text of a plan, or {@code @} followed by a file name. */
   String PROPERTY = "ordeal.plan";
 
   /**
-   * The plan that prints as this text.
+   * Parses the text of a plan, as {@link FaultPlan#text} returns it.
    *
-   * @throws IllegalArgumentException naming the place that cannot be read
+   * @throws IllegalArgumentException if the text is malformed; the message gives the position
    */
   FaultPlan read(String text);
 
-  /** What the system property says, if it is set: it goes before the plan of a trial. */
+  /** Returns the value of {@code -Dordeal.plan}, if it is set. It overrides a trial's own plan. */
   static Optional<String> fromProperty() {
     return Settings.find(PROPERTY);
   }
 
   /**
-   * The plan that the system property means.
+   * Parses a value of {@code -Dordeal.plan}: either the text of a plan, or {@code @} followed by
+   * the name of a file that contains it.
    *
-   * @throws IllegalArgumentException naming the property, and the place that cannot be read
+   * @throws IllegalArgumentException if the plan is malformed, or no reader is on the class path
+   * @throws UncheckedIOException if the file cannot be read
    */
   static FaultPlan plan(String said) {
     String text = said.startsWith("@") ? file(Path.of(said.substring(1))) : said;
@@ -42,7 +44,10 @@ public interface PlanReader {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "-D" + PROPERTY + " is set, but nobody reads plans: add ordeal-nemesis"));
+                        "-D"
+                            + PROPERTY
+                            + " is set, but no plan parser is on the class path: add the dependency"
+                            + " ordeal-nemesis"));
     try {
       return reader.read(text);
     } catch (IllegalArgumentException unreadable) {

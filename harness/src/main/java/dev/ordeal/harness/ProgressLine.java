@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * One line that counts operations, faults and seconds left: rewritten in place on a terminal, a
- * plain line every few seconds elsewhere.
+ * Prints the progress of a run: operation counts, nemesis operations and remaining seconds. On a
+ * terminal, one line is updated in place. Otherwise, a new line is printed every five seconds.
  */
 final class ProgressLine implements AutoCloseable {
   private static final Duration TERMINAL_PERIOD = Duration.ofMillis(200);
@@ -40,19 +40,17 @@ final class ProgressLine implements AutoCloseable {
     printer.setDaemon(true);
   }
 
-  /** The line of a trial on standard output. */
+  /** Creates a progress line on standard output. */
   static ProgressLine of(Trial trial, Supplier<Progress> progress) {
     boolean terminal = onTerminal();
     var period = terminal ? TERMINAL_PERIOD : PLAIN_PERIOD;
     return new ProgressLine(trial.name(), trial.time(), progress, System.out, terminal, period);
   }
 
-  /** Begins to print. */
   void start() {
     printer.start();
   }
 
-  /** What it shows now. */
   String text() {
     Progress now = progress.get();
     long left = time.toSeconds() - TimeUnit.NANOSECONDS.toSeconds(now.time());
@@ -86,7 +84,7 @@ final class ProgressLine implements AutoCloseable {
     }
   }
 
-  /** Ends it, and waits for that: it must not wipe what is printed next. */
+  /** Stops the printer and waits for it, so that it cannot erase the next output. */
   @Override
   public void close() {
     printer.interrupt();
@@ -97,7 +95,9 @@ final class ProgressLine implements AutoCloseable {
     }
   }
 
-  /** From JDK 22 on there is a console even without a terminal; it says itself which it is. */
+  /**
+   * Since JDK 22, a console exists even without a terminal, so {@code isTerminal} must be called.
+   */
   private static boolean onTerminal() {
     Console console = System.console();
     if (console == null || Runtime.version().feature() < 22) {

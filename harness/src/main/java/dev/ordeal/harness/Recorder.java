@@ -7,8 +7,8 @@ import dev.ordeal.history.Op;
 import dev.ordeal.results.Journal;
 
 /**
- * Writes down what happens, on disk and in memory, and listens as the checker will: a trial whose
- * operations it cannot read would show nothing, however long it went on.
+ * Records each op on disk and in memory, and validates it against the checker's vocabulary. A trial
+ * whose operations the checker cannot parse would prove nothing, so it is aborted early.
  */
 final class Recorder implements OpLog {
   private final Journal journal;
@@ -18,9 +18,9 @@ final class Recorder implements OpLog {
   private boolean isUnderstood = true;
 
   /**
-   * Begins one.
+   * Creates a recorder.
    *
-   * @param check asked before each op
+   * @param check runs before each op is recorded, and may abort the trial by throwing
    */
   Recorder(Journal journal, HistoryBuilder history, Runnable check, LiveReader listener) {
     this.journal = journal;
@@ -29,7 +29,7 @@ final class Recorder implements OpLog {
     this.listener = listener;
   }
 
-  /** Thrown once, by the first op that the checker cannot read. */
+  /** Thrown once, for the first op that the checker cannot parse. */
   static final class NotUnderstood extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -21,21 +21,21 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Holds what a user claims of a system's recovery against what was measured. */
+/** Checks the recovery assertions of {@link Run} against the measured recovery metrics. */
 record RecoveryClaims(History history, Recovery recovery, String text) {
 
   void recoversWithin(Duration limit) {
     var healed = healed();
     if (healed.isEmpty()) {
-      throw unclear("nothing was recovered from: no fault was applied and healed");
+      throw unclear("no fault was injected and healed");
     }
     judge(
         healed,
         Healed::firstOk,
         Healed::watched,
         limit,
-        "no operation was ok within ",
-        "the first ok came ");
+        "no operation succeeded within ",
+        "the first success came ");
     nodesRecoverWithin(limit);
   }
 
@@ -80,15 +80,15 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
 
   void regainsThroughputWithin(Duration limit) {
     OptionalDouble calm = recovery.calmThroughput();
-    // What is healed in the end, or shortly before, has no such load after it.
+    // A fault healed by the final heal, or shortly before it, is not followed by normal load.
     var inMain = healed().stream().filter(RecoveryClaims::isMeasured).toList();
     if (calm.isEmpty() || inMain.isEmpty()) {
       throw unclear(
           calm.isEmpty()
-              ? "there was not "
+              ? "the baseline needs a fault-free period of "
                   + RecoveryText.words(recovery.window())
-                  + " of calm to compare with"
-              : "no fault was healed before the end");
+                  + ", but there was none"
+              : "no fault was healed before the final heal");
     }
     String throughput = String.format(Locale.ROOT, "%.1f ok/s", calm.getAsDouble());
     judge(
@@ -96,8 +96,8 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
         Healed::throughput,
         Healed::measured,
         limit,
-        "90 % of the calm throughput of " + throughput + " was not back within ",
-        "it was back ");
+        "throughput did not return to 90 % of the baseline of " + throughput + " within ",
+        "it returned ");
     nodesRecoverWithin(limit);
   }
 
@@ -116,7 +116,7 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
       Optional<Comeback> back = measure.apply(fault);
       Duration took = back.map(Comeback::after).orElse(watched.apply(fault));
       if (took.compareTo(limit) > 0) {
-        String end = back.map(moment -> when + came(fault, moment)).orElse("it never came");
+        String end = back.map(moment -> when + came(fault, moment)).orElse("none was observed");
         throw broken(story(fault) + late + RecoveryText.words(limit) + "; " + end);
       }
     }
@@ -124,9 +124,9 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
       if (measure.apply(fault).isEmpty()) {
         throw unclear(
             story(fault)
-                + "it was not watched for "
+                + "the limit is "
                 + RecoveryText.words(limit)
-                + " of calm, but for "
+                + ", but the fault-free time observed after the heal was only "
                 + RecoveryText.words(watched.apply(fault)));
       }
     }
@@ -135,12 +135,12 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
   void unavailableAtMost(Duration limit) {
     Optional<Outage> longest = recovery.longest();
     if (longest.isEmpty()) {
-      throw unclear("no client asked for anything");
+      throw unclear("no client sent a request");
     }
     Outage outage = longest.get();
     if (outage.length().compareTo(limit) > 0) {
       throw broken(
-          "for %s, from %s to %s, no operation was ok though clients asked; claimed: at most %s%s"
+          "for %s, from %s to %s, clients sent requests but none succeeded; expected at most %s%s"
               .formatted(
                   RecoveryText.words(outage.length()),
                   time(outage.from()),
@@ -163,7 +163,7 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
     if (worst.isPresent()) {
       Outage outage = worst.get().getValue();
       throw broken(
-          "for %s, from %s to %s, %s failed while no fault was active; claimed: at most %s"
+          "for %s, from %s to %s, %s failed while no fault was active; expected at most %s"
               .formatted(
                   RecoveryText.words(outage.length()),
                   time(outage.from()),
@@ -181,13 +181,14 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
                 fault -> fault.healed().map(to -> to.compareTo(outage.from()) >= 0).orElse(true))
             .map(RecoveryClaims::span)
             .collect(Collectors.joining(", "));
-    return "\n  faults then: " + (met.isEmpty() ? "none" : met);
+    return "\n  faults active in that period: " + (met.isEmpty() ? "none" : met);
   }
 
   void toleratesAtLeast(double least) {
     OptionalDouble rate = recovery.faultToleranceRate();
     if (rate.isEmpty()) {
-      throw unclear("in storm " + share(recovery.storm()) + ", in calm " + share(recovery.calm()));
+      throw unclear(
+          "with faults: " + share(recovery.storm()) + "; baseline: " + share(recovery.calm()));
     }
     if (rate.getAsDouble() < least) {
       var worst =
@@ -196,10 +197,13 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
               .min(Comparator.comparing(kind -> kind.getValue().storm().share().getAsDouble()))
               .map(
                   kind ->
-                      "; the worst was " + kind.getKey() + ": " + share(kind.getValue().storm()))
+                      "; the worst fault was "
+                          + kind.getKey()
+                          + ": "
+                          + share(kind.getValue().storm()))
               .orElse("");
       throw broken(
-          "the fault tolerance rate is %.3f: in storm %s, in calm %s; claimed: at least %s%s"
+          "the fault tolerance rate is %.3f (with faults %s, baseline %s); expected at least %s%s"
               .formatted(
                   rate.getAsDouble(),
                   share(recovery.storm()),
@@ -214,7 +218,7 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
     var tried =
         availability.spells().stream().filter(spell -> spell.of(functions).tried() > 0).toList();
     if (tried.isEmpty()) {
-      throw unclear("clients tried no " + what + " while a fault was in force");
+      throw unclear("clients invoked no " + what + " while a fault was active");
     }
     for (Spell spell : tried) {
       if (spell.of(functions).isInVain()) {
@@ -222,7 +226,7 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
             span(spell.kind(), spell.id(), spell.span())
                 + ":\n  no "
                 + what
-                + " succeeded while it was in force, of "
+                + " succeeded while it was active; attempts: "
                 + spell.of(functions).tried()
                 + (spell.error().isEmpty() ? "" : "; " + spell.error()));
       }
@@ -231,7 +235,7 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
 
   private static String share(Load load) {
     return load.share().isEmpty()
-        ? "nothing was asked for"
+        ? "no requests"
         : String.format(
             Locale.ROOT,
             "%.1f %% ok (%d of %d)",
@@ -252,11 +256,12 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
 
   private String came(Healed fault, Comeback back) {
     Duration passed = back.at().minus(fault.healed().orElseThrow());
-    // Only what others took shows: the first to ask after a healing comes some moments later.
+    // Show the elapsed time only if other faults made it much longer. It is always slightly longer,
+    // because the first request follows the heal with a small delay.
     boolean isLonger = passed.minus(back.after()).compareTo(back.after().dividedBy(10)) > 0;
-    String others = isLonger ? " (" + RecoveryText.words(passed) + " on the clock)" : "";
+    String others = isLonger ? " (" + RecoveryText.words(passed) + " including other faults)" : "";
     return RecoveryText.words(back.after())
-        + " after it"
+        + " after the heal"
         + others
         + ":\n    "
         + history.get(back.index());
@@ -279,7 +284,7 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
   }
 
   private InconclusiveError unclear(String why) {
-    return new InconclusiveError("recovery cannot be judged: " + why + "\n" + text);
+    return new InconclusiveError("recovery cannot be checked: " + why + "\n" + text);
   }
 
   private static String time(Duration sinceBegin) {

@@ -15,13 +15,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A trial that has run: its history and the verdict on it, both stored.
+ * The result of one execution of a {@link Trial}: the history and the verdict. Both are also stored
+ * in {@link #directory}.
  *
- * <p>A run asks to be asserted: one that was not fails its test if the extension injected the
- * trial.
+ * <p>A test should call an assertion such as {@link #assertValid}. If the JUnit extension injected
+ * the trial and the test calls none, the extension asserts that the run is valid.
  *
- * <p>Each recovery claim, such as {@link #recoversWithin}, also asserts that the run is valid,
- * unless {@link #assertAnomaly} has confirmed an expected anomaly before.
+ * <p>Each recovery assertion, such as {@link #recoversWithin}, also asserts that the run is valid,
+ * unless {@link #assertAnomaly} has already confirmed an expected anomaly. All assertions return
+ * this run, so they can be chained.
  */
 public final class Run {
   private final Trial trial;
@@ -69,49 +71,50 @@ public final class Run {
     this.text = text;
   }
 
-  /** The same run, told in other words: who asserts one asserts both. */
+  /** Returns a copy with another verdict text. Asserting either run counts for both. */
   Run told(String newText) {
     return new Run(
         trial, history, verdict, outcome, directory, newText, areCrashesRecorded, assertions);
   }
 
-  /** The trial that ran. */
+  /** Returns the trial that was run. */
   public Trial trial() {
     return trial;
   }
 
-  /** What every client and the nemesis saw. */
+  /** Returns the history: every invocation and completion of the clients and the nemesis. */
   public History history() {
     return history;
   }
 
-  /** The judgement of the workload's checker, with its evidence. */
+  /** Returns the verdict of the workload's checker, including anomalies and evidence. */
   public Verdict verdict() {
     return verdict;
   }
 
   /**
-   * How it ended: {@link Outcome#VALID}, {@link Outcome#INVALID} or {@link Outcome#INCONCLUSIVE}.
+   * Returns the outcome: {@link Outcome#VALID}, {@link Outcome#INVALID} or {@link
+   * Outcome#INCONCLUSIVE}.
    */
   public Outcome outcome() {
     return outcome;
   }
 
-  /** The folder it is stored in. */
+  /** Returns the directory in which this run is stored. */
   public Path directory() {
     return directory;
   }
 
-  /** The verdict on one screen, as stored in {@code verdict.txt}. */
+  /** Returns the verdict as a short text, as stored in {@code verdict.txt}. */
   public String text() {
     return text;
   }
 
   /**
-   * The system must have kept its promise.
+   * Asserts that the checker found no violation and that the run has enough evidence.
    *
-   * @throws ViolationError if it broke it
-   * @throws InconclusiveError if nobody can tell
+   * @throws ViolationError if the checker found a violation
+   * @throws InconclusiveError if the run is inconclusive
    */
   public Run assertValid() {
     assertions.any = true;
@@ -180,52 +183,59 @@ public final class Run {
     return this;
   }
 
-  /** How the system bore the faults and came back from them. */
+  /** Returns the metrics of availability during faults and of recovery after them. */
   public Recovery recovery() {
     return Recovery.in(verdict)
-        .orElseThrow(() -> new IllegalStateException("the verdict of a run lacks its recovery"));
+        .orElseThrow(
+            () -> new IllegalStateException("the verdict of this run has no recovery metrics"));
   }
 
   /**
-   * After every healing an operation must have succeeded within this time: of calm, as other faults
-   * that were in force count against no healed one, and from the first operation on that was asked
-   * for. Every node that serves clients must also work again within this time.
+   * Asserts that an operation succeeded within the given time after each fault was healed, and that
+   * every node that serves clients worked again within that time. The time is measured from the
+   * first request after the heal, and excludes periods in which other faults were active.
    *
-   * @throws RecoveryError if one took longer; it names the fault, its healing and the worst node
-   * @throws InconclusiveError if no fault was healed, or one was watched for less than this time
+   * @throws RecoveryError if recovery took longer; the message names the fault, the time of its
+   *     heal and the slowest node
+   * @throws InconclusiveError if no fault was healed, or a recovery was still pending after being
+   *     observed for less than the limit
    */
   public Run recoversWithin(Duration limit) {
     return claim(claims -> claims.recoversWithin(limit));
   }
 
   /**
-   * After every healing, but the one in the end, the throughput must have been back at 90 % of that
-   * of the calm within this time, counted as in {@link #recoversWithin}, and every node must work
-   * again.
+   * Asserts that throughput returned to 90 % of the fault-free baseline within the given time after
+   * each heal except the final one, and that every node worked again. The time is measured as in
+   * {@link #recoversWithin}.
    *
    * @throws RecoveryError if it took longer
-   * @throws InconclusiveError if there was too little calm to tell
+   * @throws InconclusiveError if there was too little fault-free time to measure it
    */
   public Run regainsThroughputWithin(Duration limit) {
     return claim(claims -> claims.regainsThroughputWithin(limit));
   }
 
   /**
-   * At no time, in calm or storm, may clients have asked for longer than this without any ok. The
-   * same holds for each node while no fault is active.
+   * Asserts that clients never sent requests for longer than the given time without a success, with
+   * or without faults. The same limit applies to each single node while no fault is active.
    *
-   * @throws RecoveryError if they did; it says from when to when, and which faults there were
+   * @throws RecoveryError if an outage was longer; the message gives its start, its end and the
+   *     active faults
+   * @throws InconclusiveError if no client sent a request
    */
   public Run unavailableAtMost(Duration limit) {
     return claim(claims -> claims.unavailableAtMost(limit));
   }
 
   /**
-   * The share of operations that are ok in storm must be at least this part of that in calm.
+   * Asserts a minimum fault tolerance rate: the success rate of operations while faults were
+   * active, divided by the success rate in fault-free periods.
    *
-   * @param rate the fault tolerance rate: 1 if faults may harm nobody
-   * @throws RecoveryError if it is less
-   * @throws InconclusiveError if there was no storm, or nothing was ok in calm
+   * @param rate the minimum; 1 means that faults must not lower the success rate at all
+   * @throws IllegalArgumentException if the rate is negative or NaN
+   * @throws RecoveryError if the measured rate is lower
+   * @throws InconclusiveError if no operation ran during a fault, or none succeeded without faults
    */
   public Run toleratesAtLeast(double rate) {
     if (!(rate >= 0)) {
@@ -235,12 +245,14 @@ public final class Run {
   }
 
   /**
-   * While each fault was in force, an operation must have succeeded, if clients tried any; without
-   * this claim a system may stop as long as a fault lasts.
+   * Asserts that at least one operation succeeded during each fault, if clients invoked any.
+   * Without this assertion, a system may be unavailable for as long as a fault is active.
    *
-   * @param functions of these together; of all that are expected to succeed if none is named
-   * @throws RecoveryError if none did; it names the fault, and what went wrong meanwhile
-   * @throws InconclusiveError if clients tried nothing while a fault was in force
+   * @param functions the functions that count; a success of any one of them is enough. If none is
+   *     given, all functions that the workload expects to succeed count.
+   * @throws RecoveryError if none succeeded during a fault; the message names the fault and the
+   *     error
+   * @throws InconclusiveError if clients invoked none of the functions while a fault was active
    */
   public Run staysAvailable(String... functions) {
     var availability =
@@ -268,11 +280,12 @@ public final class Run {
     }
     if (!areCrashesRecorded) {
       throw new InconclusiveError(
-          "crashes were not recorded: the backend cannot see them, or the trial broke\n" + text);
+          "crashes were not recorded: the backend cannot detect them, or the trial was aborted\n"
+              + text);
     }
   }
 
-  /** A violation is reported before the claim, missing evidence after it. */
+  /** Checks a recovery assertion. A violation takes precedence over it; evidence gaps do not. */
   private Run claim(Consumer<RecoveryClaims> claim) {
     assertions.any = true;
     if (outcome == Outcome.INVALID && !assertions.expectedAnomaly) {
@@ -282,7 +295,7 @@ public final class Run {
     return assertions.expectedAnomaly ? this : assertValid();
   }
 
-  /** Whether somebody asserted something of it. */
+  /** Returns whether any assertion has been called on this run. */
   public boolean isAsserted() {
     return assertions.any;
   }

@@ -3,11 +3,11 @@ package dev.ordeal.harness;
 import dev.ordeal.harness.client.Client;
 
 /**
- * A connector whose clients share something that each run needs anew, such as a table: a trial asks
- * it for another one as it begins.
+ * A connector whose clients share state that must be new for each run, such as a database table. A
+ * trial calls {@link #forRun} at the start of every run.
  */
 public interface RunConnector extends Client.Connector {
 
-  /** Opens the clients of one run. */
+  /** Returns a connector that opens the clients of one run. */
   Client.Connector forRun();
 }

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Runs trials in a child JVM that iterates immutable collections in another order than this. */
+/** Runs trials in a child JVM whose immutable collections have a different iteration order. */
 final class SecondJvm {
   private static final int SAME_ORDER = 75;
 

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.opentest4j.TestAbortedException;
 
 /**
- * One trial over many seeds: counts what it comes to, and keeps what surprises. The run of a single
- * seed is told and kept, as that of any trial.
+ * Runs one trial with many seeds, counts the outcomes, and keeps the runs with an unexpected
+ * outcome. If there is only one seed, its run is printed and kept like that of any trial.
  */
 final class SeedSweep {
   private static final int LISTED = 50;
@@ -32,9 +32,9 @@ final class SeedSweep {
   private String first = "";
 
   /**
-   * A sweep that has not begun.
+   * Creates a sweep.
    *
-   * @param expected what it should come to, in a word
+   * @param expected the expected outcome, for messages: "valid" or the names of anomalies
    */
   SeedSweep(Trial trial, String expected, Predicate<Run> isExpected) {
     this.trial = trial;
@@ -42,7 +42,7 @@ final class SeedSweep {
     this.isExpected = isExpected;
   }
 
-  /** Runs it with one seed after the other. */
+  /** Runs the trial with each seed in turn. */
   SeedSweep run(List<Long> some) {
     if (some.isEmpty()) {
       throw new TestAbortedException(
@@ -70,7 +70,8 @@ final class SeedSweep {
     if (surprises.size() > tolerated) {
       var listed = surprises.stream().limit(LISTED).collect(Collectors.joining(", "));
       throw new AssertionError(
-          "%s: %d of %d seeds did not come out %s: %s%s; the first of them:%n%s"
+          ("%s: %d of %d seeds did not have the expected outcome (%s): %s%s; the first of"
+                  + " them:%n%s")
               .formatted(
                   trial.name(),
                   surprises.size(),
@@ -82,7 +83,7 @@ final class SeedSweep {
     }
   }
 
-  /** What it came to with this seed; empty if that is what is expected. */
+  /** Runs the trial with a seed, and returns the outcome if it is unexpected. */
   private Optional<String> surprise(long seed) {
     try {
       Trial one = trial.seed(seed).observedOnlyBy(beginningsFor(trial.observer()));
@@ -115,7 +116,7 @@ final class SeedSweep {
     }
   }
 
-  /** Whoever watches the trial hears that it runs, and does not keep hundreds of runs. */
+  /** Forwards only the start of a run, so that the observer does not retain hundreds of runs. */
   private static Trial.Observer beginningsFor(Trial.Observer observer) {
     return new Trial.Observer() {
       @Override
@@ -128,6 +129,6 @@ final class SeedSweep {
   private static String words(Run run) {
     var names = ExpectedAnomalies.foundIn(run);
     return run.outcome().word()
-        + (run.outcome() == Outcome.INVALID ? " of " + String.join(", ", names) : "");
+        + (run.outcome() == Outcome.INVALID ? ": " + String.join(", ", names) : "");
   }
 }

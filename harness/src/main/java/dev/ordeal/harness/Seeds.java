@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * One trial with one seed after the other: how surely a flawed system is convicted, and how surely
- * a sound one is not.
+ * Runs one trial with many seeds. Use it to measure how reliably a trial detects a bug, or to show
+ * that it reports no violation for a correct system.
  *
  * <pre>{@code
  * @Test
@@ -20,17 +20,18 @@ import java.util.stream.LongStream;
  * }
  * }</pre>
  *
- * <p>Each seed has a line on standard output. Of several, runs that come to what is expected are
- * deleted; all others stay in the store. A shard without seeds skips its test.
+ * <p>One line per seed is printed to standard output. If there are several seeds, runs with the
+ * expected outcome are deleted, and all others stay in the store. A shard without seeds skips its
+ * test.
  */
 public final class Seeds {
-  /** The system property that names the seeds: a number of them, or ranges as in 1-20,77. */
+  /** The system property that selects the seeds: a count such as 200, or a list such as 1-20,77. */
   public static final String PROPERTY = "ordeal.seeds";
 
-  /** The system property that names a part of the seeds, for one of several machines: 3/8. */
+  /** The system property that selects one machine's share of the seeds, such as 3/8. */
   public static final String SHARD = "ordeal.shard";
 
-  /** How many seeds there are, unless somebody says. */
+  /** The default number of seeds. */
   public static final int STANDARD = 20;
 
   private static final int SEEDS_MAX = 1_000_000;
@@ -95,14 +96,20 @@ public final class Seeds {
     return configured(standard);
   }
 
-  /** A part of them: {@code 3/8} are the third, the eleventh and so on; perhaps none. */
+  /**
+   * Returns one shard, which may be empty: {@code 3/8} is the third seed, the eleventh, and so on.
+   */
   Seeds shard(String text) {
     String[] parts = text.matches("\\d{1,9}/\\d{1,9}") ? text.split("/") : new String[] {"0", "0"};
     int shard = Integer.parseInt(parts[0]);
     int shards = Integer.parseInt(parts[1]);
     if (shard < 1 || shard > shards) {
       throw new IllegalArgumentException(
-          "-D" + SHARD + "=" + text + " is no part of a sweep: say 1/8 to 8/8 for eight machines");
+          "-D"
+              + SHARD
+              + "="
+              + text
+              + " is not a valid shard: use INDEX/COUNT, such as 1/8 to 8/8 for eight machines");
     }
     return new Seeds(
         IntStream.range(0, seeds.size())
@@ -113,9 +120,12 @@ public final class Seeds {
   }
 
   /**
-   * The seeds that a text names, in its order.
+   * Parses a count or a list of seeds. A list keeps its order.
    *
-   * @param text a number of seeds, from 1 on, or seeds and ranges of them: {@code 1-20,77}
+   * @param text a count ({@code 200} means the seeds 1 to 200), or a list of seeds and ranges such
+   *     as {@code 1-20,77}
+   * @throws IllegalArgumentException if the text is malformed, or a count or range is empty or
+   *     exceeds 1,000,000 seeds
    */
   public static Seeds of(String text) {
     try {
@@ -124,16 +134,16 @@ public final class Seeds {
         return new Seeds(seeds, seeds.size());
       }
     } catch (NumberFormatException tooLong) {
-      // Told below.
+      // Reported below.
     }
     throw new IllegalArgumentException(
         "-D"
             + PROPERTY
             + "="
             + text
-            + " names no seeds: say how many (200), or which (1-20,77); "
+            + " is not valid: use a count (200) or a list (1-20,77) of at most "
             + SEEDS_MAX
-            + " at most");
+            + " seeds");
   }
 
   private static List<Long> named(String text) {
@@ -158,7 +168,7 @@ public final class Seeds {
     return LongStream.rangeClosed(from, to).boxed().toList();
   }
 
-  /** The seeds, in order. */
+  /** Returns the seeds, in the order in which they are run. */
   public List<Long> list() {
     return seeds;
   }

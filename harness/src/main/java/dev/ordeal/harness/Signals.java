@@ -2,19 +2,20 @@ package dev.ordeal.harness;
 
 import java.util.Map;
 
-/** Takes what somebody sees happen outside of any operation, such as a line in a node's log. */
+/** Receives events that occur outside any operation, such as a line in a node's log. */
 @FunctionalInterface
 public interface Signals {
 
-  /** Tells nobody. */
+  /** An instance that discards all events. */
   Signals NONE = (f, value) -> {};
 
   /**
-   * Something happened: it gets into the history as an op of the nemesis that began and ended at
-   * once, as soon as the nemesis is free, and generators hear of it like of any other. Never
-   * blocks; safe to call from any thread. What is told after the trial's end is lost.
+   * Reports an event. As soon as the nemesis is free, the event is added to the history as a
+   * nemesis operation that completes immediately, and generators receive it like any other. This
+   * method never blocks and is thread-safe. Events after the end of the trial are discarded.
    *
-   * @param value plain data, of both the invocation and the info
+   * @param f the function name under which the event is recorded
+   * @param value plain data; the value of both the invocation and its {@code info} completion
    */
   void tell(String f, Map<String, ?> value);
 }

@@ -6,8 +6,8 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 
 /**
- * A time limit that starts anew with the first success, so that a slow start does not use up the
- * time for faults. Without a success, it ends this long after the trial began.
+ * A time limit that restarts at the first successful operation, so that a slow start does not use
+ * up the time for faults. If nothing succeeds, the limit counts from the start of the trial.
  */
 record TimeFromFirstSuccess(Generator work, Duration time) implements Generator {
   @Override

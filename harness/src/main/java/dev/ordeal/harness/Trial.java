@@ -21,28 +21,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A workload on a cluster under faults: immutable data until it is {@link #run}.
+ * A fault-injection test: a workload that runs on a cluster under a fault plan. A trial is
+ * immutable. Each configuration method returns a modified copy, and nothing starts until {@link
+ * #run} is called.
  *
  * <pre>{@code
  * Trial.named("lock").on(backend).workload(LOCK)
  *     .faults(partition(HALVES).every(ofSeconds(5))).time(ofSeconds(20)).run().assertValid();
  * }</pre>
  *
- * <p>A trial runs for {@link #time}; then every fault is healed, and the workload's final generator
- * runs, for {@link #recovery} at most.
+ * <p>Clients run under faults for the duration set by {@link #time(Duration)}. Then all faults are
+ * healed, and the workload's final generator runs for at most the time set by {@link
+ * #recovery(Duration)}. Finally, the workload's checker checks the history.
  */
 public final class Trial {
 
-  /** Is told of runs. */
+  /** Receives notifications about the runs of a trial; see {@link Trial#observed}. */
   public interface Observer {
 
-    /** Is told nothing. */
+    /** An observer that ignores all notifications. */
     Observer NONE = new Observer() {};
 
-    /** A run has begun and is stored in this folder. */
+    /** Called when a run starts, with the directory in which it is stored. */
     default void began(Path directory) {}
 
-    /** A run has come to a verdict. */
+    /** Called when a run has a verdict. */
     default void ended(Run run) {}
   }
 
@@ -54,7 +57,7 @@ public final class Trial {
     void run(List<Node> nodes) throws Exception;
   }
 
-  /** The system property that names the seed. */
+  /** The system property that sets the default seed. */
   public static final String SEED_PROPERTY = "ordeal.seed";
 
   private String name;
@@ -105,17 +108,28 @@ public final class Trial {
     fragileNodes = other.fragileNodes;
   }
 
-  /** A trial of this name, which its runs are stored under. */
+  /**
+   * Creates a trial with default settings. It needs a workload and a backend before it can run.
+   *
+   * @param name the name under which its runs are stored
+   * @throws IllegalArgumentException if {@code -Dordeal.seed} or {@code -Dordeal.plan} is malformed
+   */
   public static Trial named(String name) {
     return new Trial(name);
   }
 
-  /** What clients do, and what must hold. */
+  /**
+   * Returns a copy of this trial that uses the given workload, which defines the operations of the
+   * clients and the guarantee to check. A workload is required.
+   */
   public Trial workload(Workload newWorkload) {
     return with(trial -> trial.workload = newWorkload);
   }
 
-  /** On a cluster that the trial opens and closes. */
+  /**
+   * Returns a copy of this trial that runs on the given backend. Each run starts a new cluster and
+   * closes it at the end.
+   */
   public Trial on(Backend newBackend) {
     return with(
         trial -> {
@@ -125,7 +139,10 @@ public final class Trial {
         });
   }
 
-  /** On a cluster that the caller has opened and will close; its logs stay where they are. */
+  /**
+   * Returns a copy of this trial that runs on a cluster that is already open. The caller must close
+   * the cluster. Its logs are not moved to the directory of the run.
+   */
   public Trial on(Cluster open) {
     return with(
         trial -> {
@@ -134,7 +151,10 @@ public final class Trial {
         });
   }
 
-  /** On a cluster that the caller has opened and will close, whose logs lie in this folder. */
+  /**
+   * Returns a copy of this trial that runs on an open cluster whose logs are in the given run
+   * folder. The first run is stored in that folder. The caller must close the cluster.
+   */
   public Trial on(Cluster open, RunFolder openFolder) {
     return with(
         trial -> {
@@ -143,15 +163,18 @@ public final class Trial {
         });
   }
 
-  /** The faults it meets; none unless said. {@code -Dordeal.plan} goes before what is said. */
+  /**
+   * Returns a copy of this trial that uses the given fault plan. The default is no faults. {@code
+   * -Dordeal.plan} overrides this setting.
+   */
   public Trial faults(FaultPlan plan) {
     return with(trial -> trial.faults = plan);
   }
 
   /**
-   * Returns a copy that also runs this hook, after earlier ones. It runs once per run, when all
-   * nodes are ready and before clients and faults begin. It is not retried. If it throws or exceeds
-   * {@link #stepTimeout(Duration)}, the run ends with a {@link
+   * Returns a copy of this trial that also runs the given hook, after any earlier hooks. A hook
+   * runs once per run, when all nodes are ready and before clients and faults start. It is not
+   * retried. If it throws or exceeds {@link #stepTimeout(Duration)}, the run ends with a {@link
    * dev.ordeal.harness.cluster.SetupFailure}.
    */
   public Trial setup(SetupHook hook) {
@@ -159,27 +182,39 @@ public final class Trial {
   }
 
   /**
-   * Returns a copy in which these nodes, or all if none is named, may be unable to start again
-   * after a crash. By default that is the anomaly {@code failed-restart}; here it is a note.
+   * Returns a copy of this trial that allows the given nodes, or all nodes if none is given, to
+   * fail to restart after a crash. Such a failure is then only a note. By default, it is the
+   * anomaly {@code failed-restart}.
    */
   public Trial expectsFailedRestarts(String... nodes) {
     return with(trial -> trial.fragileNodes = Optional.of(List.of(nodes)));
   }
 
-  /** How many clients work at a time; 10 unless said. */
+  /**
+   * Returns a copy of this trial with the given number of concurrent clients. The default is 10.
+   *
+   * @throws IllegalArgumentException if {@code clients} is less than 1
+   */
   public Trial concurrency(int clients) {
     if (clients < 1) {
-      throw new IllegalArgumentException("a trial needs at least one client, not " + clients);
+      throw new IllegalArgumentException("concurrency must be at least 1, but was " + clients);
     }
     return with(trial -> trial.concurrency = clients);
   }
 
-  /** How long clients work under faults, on the cluster's clock; 20 s unless said. */
+  /**
+   * Returns a copy of this trial in which clients run under faults for the given time. The default
+   * is 20 seconds. A simulation measures it in virtual time. With faults on real nodes, the time
+   * restarts at the first successful operation.
+   */
   public Trial time(Duration newTime) {
     return with(trial -> trial.time = newTime);
   }
 
-  /** How long the final generator may take at most; 20 s unless said. */
+  /**
+   * Returns a copy of this trial with the given recovery time: the maximum duration of the final
+   * phase, which runs after all faults are healed. The default is 20 seconds.
+   */
   public Trial recovery(Duration newRecovery) {
     return with(trial -> trial.recovery = newRecovery);
   }
@@ -204,31 +239,43 @@ public final class Trial {
     return stepTimeout(newPatience);
   }
 
-  /** The seed that everything drawn is drawn from; -Dordeal.seed, or fresh, unless said. */
+  /**
+   * Returns a copy of this trial with the given seed, from which all random choices are derived.
+   * The default is the value of {@code -Dordeal.seed}, or else a random seed.
+   */
   public Trial seed(long newSeed) {
     return with(trial -> trial.seed = newSeed);
   }
 
-  /** Where its runs are stored; {@link RunStore#standard} unless said. */
+  /**
+   * Returns a copy of this trial that stores its runs in the given store. The default is {@link
+   * RunStore#standard}.
+   */
   public Trial store(RunStore newStore) {
     return with(trial -> trial.store = newStore);
   }
 
-  /** The command line that runs it again, without the seed; for the failure text. */
+  /**
+   * Returns a copy of this trial with the given command for the {@code reproduce:} line of a
+   * failure. The seed is appended to the command as a {@code -D} option. The JUnit extension sets a
+   * command automatically.
+   */
   public Trial again(String command) {
     return again(settings -> withProperties(command, settings));
   }
 
   /**
-   * The command line that runs it again, made from its settings: a value for each system property
-   * that must be set, {@link #SEED_PROPERTY} among them. For a build that does not hand properties
-   * on to the JVM of its tests.
+   * Returns a copy of this trial that builds the {@code reproduce:} line of a failure with the
+   * given function. Use it for a build tool that does not pass {@code -D} options to the test JVM.
+   *
+   * @param command receives the system properties that are needed to reproduce the run, including
+   *     {@link #SEED_PROPERTY}, and returns the command line
    */
   public Trial again(Function<Map<String, String>, String> command) {
     return with(trial -> trial.again = command);
   }
 
-  /** Prints no progress. */
+  /** Returns a copy of this trial that prints neither its progress nor its verdict. */
   public Trial quiet() {
     return with(trial -> trial.quiet = true);
   }
@@ -243,12 +290,14 @@ public final class Trial {
   }
 
   /**
-   * Runs it, stores it and judges it.
+   * Runs this trial, checks the history, and stores the run. A violation does not make this method
+   * throw; call an assertion such as {@link Run#assertValid} on the result.
    *
-   * @throws dev.ordeal.harness.cluster.SetupFailure if the cluster cannot be brought up, or cannot
-   *     do what the faults need
-   * @throws HarnessFailure if the trial itself broke, and no violation had been seen by then
-   * @throws IllegalStateException if it has no workload or no cluster; nothing is stored then
+   * @throws dev.ordeal.harness.cluster.SetupFailure if the cluster cannot be started, or does not
+   *     support the faults
+   * @throws HarnessFailure if the test itself failed before any violation occurred
+   * @throws IllegalStateException if the trial has no workload or no cluster; nothing is stored in
+   *     that case
    */
   public Run run() {
     workload();
@@ -258,22 +307,22 @@ public final class Trial {
     return new TrialRun(this).run();
   }
 
-  /** The name. */
+  /** Returns the name under which the runs of this trial are stored. */
   public String name() {
     return name;
   }
 
-  /** The seed. */
+  /** Returns the seed from which all random choices are derived. */
   public long seed() {
     return seed;
   }
 
-  /** The store. */
+  /** Returns the store that keeps the runs of this trial. */
   public RunStore store() {
     return store;
   }
 
-  /** The backend, if the trial opens its own cluster. */
+  /** Returns the backend on which this trial starts its own cluster, if one is set. */
   public Optional<Backend> backend() {
     return Optional.ofNullable(backend);
   }
@@ -303,7 +352,7 @@ public final class Trial {
     return replay.orElse(faults);
   }
 
-  /** The same under these faults, whatever was said of them before. */
+  /** Returns a copy that uses this plan, even if {@code -Dordeal.plan} is set. */
   Trial under(FaultPlan plan) {
     return with(
         trial -> {
@@ -376,11 +425,12 @@ public final class Trial {
       return Long.parseLong(text);
     } catch (NumberFormatException notANumber) {
       throw new IllegalArgumentException(
-          "-D" + SEED_PROPERTY + "=" + text + " is not a whole number", notANumber);
+          "-D" + SEED_PROPERTY + "=" + text + " is not valid: the seed must be an integer",
+          notANumber);
     }
   }
 
-  /** Short enough to read aloud. */
+  /** Returns a random seed of at most ten digits, which is easy to copy. */
   private static long freshSeed() {
     return new SplittableRandom().nextLong(10_000_000_000L);
   }

@@ -39,11 +39,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a trial: opens the cluster, drives it, closes it, judges the history, stores all.
+ * Executes one run of a trial: opens the cluster, drives the clients and the nemesis, closes the
+ * cluster, checks the history, and stores the result.
  *
- * <p>What goes wrong on the way is sorted: a cluster that cannot be brought up is a setup failure;
- * a violation that was seen stands, whatever broke after it; anything else that breaks is a harness
- * failure; what cannot be closed is told beside the verdict.
+ * <p>Errors are classified as follows. A cluster that cannot start is a setup failure. A violation
+ * stands, even if the trial fails after it. Any other error is a harness failure. A resource that
+ * cannot be closed is reported as a problem next to the verdict.
  */
 final class TrialRun {
   private static final Set<Path> SWEPT = ConcurrentHashMap.newKeySet();
@@ -70,11 +71,14 @@ final class TrialRun {
     try {
       return trial.store().create(trial.name(), started);
     } catch (UncheckedIOException unwritable) {
-      throw new SetupFailure(unwritable.getMessage() + "\n  again: " + trial.again(), unwritable);
+      throw new SetupFailure(
+          unwritable.getMessage() + "\n  reproduce: " + trial.again(), unwritable);
     }
   }
 
-  /** A cluster that stays open serves several runs, and each has a folder of its own. */
+  /**
+   * Returns whether no run is stored in the folder yet. Runs that share a cluster need one each.
+   */
   private static boolean isFresh(RunFolder folder) {
     try {
       StoredRun.open(folder.directory());
@@ -118,7 +122,7 @@ final class TrialRun {
     }
   }
 
-  /** Once for each store: what is left later is for the next JVM. */
+  /** Deletes abandoned node data, once per store and JVM. Later leftovers are for the next JVM. */
   private static void sweep(RunStore store) {
     if (SWEPT.add(store.root().toAbsolutePath())) {
       AbandonedData.sweep(store.runs().stream().map(RunFolder::dataOf).toList());
@@ -145,16 +149,16 @@ final class TrialRun {
       throw failure;
     } catch (Throwable failure) {
       dropData();
-      throw harnessFailure("the backend broke", failure, NOTHING);
+      throw harnessFailure("the backend failed", failure, NOTHING);
     }
   }
 
-  /** No cluster stands that would delete it; what is in it is somebody's. */
+  /** Deletes the data folder after a failed start, unless it still contains files. */
   private void dropData() {
     try {
       Files.deleteIfExists(folder.data());
     } catch (IOException notEmpty) {
-      problems.add("the data folder stays: " + notEmpty);
+      problems.add("the data folder could not be deleted: " + notEmpty);
     }
   }
 
@@ -164,16 +168,16 @@ final class TrialRun {
       describe(Describe.open(open, backend.describe()));
       open.capability(Machines.class).map(Machines::down).stream()
           .flatMap(List::stream)
-          .map(machine -> "the machine " + machine + " was down, so that no node ran on it")
+          .map(machine -> "machine " + machine + " was down, so no node ran on it")
           .forEach(problems::add);
       return open;
     } catch (Throwable failure) {
       close(open);
-      throw harnessFailure("the run could not be described", failure, NOTHING);
+      throw harnessFailure("the description of the run could not be created", failure, NOTHING);
     }
   }
 
-  /** What is left out of the plan is left out of all that is told of it. */
+  /** Removes unsupported optional faults, so that the stored plan does not list them either. */
   private void fitFaultsTo(Cluster cluster) {
     FaultPlan fitted = trial.faults().fittedTo(cluster, leftOut::add);
     if (fitted != trial.faults()) {
@@ -189,13 +193,16 @@ final class TrialRun {
     } catch (UncheckedIOException unwritable) {
       throw new SetupFailure(
           unwritable.getMessage()
-              + ": is there room, and may it be written? Another store:"
+              + ": check free space and permissions, or choose another directory with"
               + " -Dordeal.results=DIR",
           unwritable);
     }
   }
 
-  /** Nodes tell the time of the day in their logs; in virtual time they tell that of the run. */
+  /**
+   * Stores the wall-clock start time, which aligns the logs of real nodes with the history.
+   * Simulated nodes log the time of the run instead.
+   */
   private void began(Cluster cluster) {
     if (info != null && cluster.capability(VirtualTime.class).isEmpty()) {
       info = info.began(Instant.now());
@@ -203,7 +210,8 @@ final class TrialRun {
         folder.describe(info);
       } catch (UncheckedIOException unwritable) {
         problems.add(
-            "nobody can tell which line of a log belongs to which operation: " + unwritable);
+            "the start time was not stored, so logs cannot be aligned with operations: "
+                + unwritable);
       }
     }
   }
@@ -218,14 +226,14 @@ final class TrialRun {
   private void deaths(Cluster cluster) {
     try {
       Bounded.undisturbed(
-          "asking who died",
+          "the check for crashed nodes",
           trial.stepTimeout(),
           () ->
               cluster
                   .capability(Deaths.class)
                   .ifPresent(deaths -> problems.addAll(deaths.unasked())));
     } catch (Throwable failure) {
-      problems.add("whether nodes died by themselves is not known: " + failure);
+      problems.add("could not determine whether any node crashed: " + failure);
     }
   }
 
@@ -234,9 +242,9 @@ final class TrialRun {
       return;
     }
     try {
-      Bounded.undisturbed("closing it", trial.stepTimeout(), cluster::close);
+      Bounded.undisturbed("Cluster.close", trial.stepTimeout(), cluster::close);
     } catch (Throwable failure) {
-      problems.add("the cluster did not close: " + failure);
+      problems.add("the cluster could not be closed: " + failure);
     }
   }
 
@@ -261,9 +269,9 @@ final class TrialRun {
       }
       verdict = lost.conclude(verdict, judged);
     } else if (broke != null && verdict.validity() != Validity.INVALID) {
-      throw harnessFailure("the trial broke", broke, history);
+      throw harnessFailure("the trial was aborted", broke, history);
     } else if (broke != null) {
-      problems.add("the trial broke after the violation: " + broke);
+      problems.add("the trial was aborted after the violation: " + broke);
     }
     var conclusion = Conclusion.of(verdict, Instant.now());
     var text = conclude(conclusion, history);
@@ -284,7 +292,7 @@ final class TrialRun {
     return told;
   }
 
-  /** What has not happened by then, nobody misses. */
+  /** Returns the verdict of a trial that ended early, without the evidence gaps caused by that. */
   private static Verdict endedBy(NotUnderstood what, Verdict verdict) {
     return verdict.validity() == Validity.INVALID
         ? verdict
@@ -306,7 +314,7 @@ final class TrialRun {
       verdict = Verdict.unknown(String.valueOf(hang.getMessage()));
     }
     if (verdict == null) {
-      throw new IllegalStateException("it answered null: a checker must answer a verdict");
+      throw new IllegalStateException("it returned null instead of a verdict");
     }
     var complete =
         EvidenceOf.complete(
@@ -319,13 +327,13 @@ final class TrialRun {
     return complete.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), leftOut));
   }
 
-  /** An observer that breaks is a problem of its own; whether it did not. */
+  /** Notifies the observer, and returns false if it throws. The exception is only a problem. */
   private boolean tell(Consumer<Trial.Observer> news) {
     try {
       news.accept(trial.observer());
       return true;
     } catch (Throwable failure) {
-      problems.add("the observer broke: " + failure);
+      problems.add("the observer failed: " + failure);
       return false;
     }
   }
@@ -343,11 +351,11 @@ final class TrialRun {
 
   private String whereAndAgain() {
     var text = new StringBuilder();
-    problems.forEach(problem -> text.append("\n  also: ").append(problem));
-    return text + "\n  run: " + folder.directory() + "\n  again: " + trial.again();
+    problems.forEach(problem -> text.append("\n  problem: ").append(problem));
+    return text + "\n  run: " + folder.directory() + "\n  reproduce: " + trial.again();
   }
 
-  /** Stores it, and answers the text of the verdict; one that cannot be stored is told as well. */
+  /** Stores the conclusion and returns the verdict text, even if storing fails. */
   private String conclude(Conclusion conclusion, History history) {
     try {
       return folder.conclude(conclusion.withSuppressed(problems), history);
@@ -356,7 +364,7 @@ final class TrialRun {
     }
   }
 
-  /** Somebody may have deleted the folder: what is in memory is written once more. */
+  /** Writes the run again from memory, in case its folder was deleted. */
   private String concludeAnew(Conclusion conclusion, History history, RuntimeException lost) {
     var described = info;
     if (described == null) {
@@ -365,14 +373,16 @@ final class TrialRun {
     }
     try {
       if (folder.restore(described, history)) {
-        problems.add("the run's folder was deleted in mid-run: written anew, without nodes' logs");
+        problems.add(
+            "the run folder was deleted during the run, and was restored without node logs");
       }
       return folder.conclude(conclusion.withSuppressed(problems), history);
     } catch (RuntimeException again) {
       problems.add(
           "the run could not be stored: "
               + again.getMessage()
-              + ": is there room, and may it be written? Another store: -Dordeal.results=DIR");
+              + ": check free space and permissions, or choose another directory with"
+              + " -Dordeal.results=DIR");
       var told = conclusion.withSuppressed(problems);
       return VerdictText.render(described, history, told, folder.directory());
     }

@@ -8,15 +8,16 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.generator.Generator;
 
 /**
- * What clients do, and what must hold of what they saw.
+ * Defines the operations that clients perform, and the guarantee that their history must satisfy.
  *
- * @param name in kebab case
+ * @param name the name of the workload, in kebab case
  * @param connector opens a client for a node
- * @param generator the operations while faults are injected
- * @param finalGenerator the operations after all faults are healed
- * @param checkerName the name under which a stored run finds its checker again
- * @param checker the judge
- * @param expected which functions must have succeeded when, lest the trial be inconclusive
+ * @param generator the operations to run while faults are injected
+ * @param finalGenerator the operations to run after all faults are healed
+ * @param checkerName the name by which {@code recheck} finds the checker for a stored run
+ * @param checker checks the history
+ * @param expected which functions must succeed in which phases; if they do not, the run is
+ *     inconclusive
  */
 public record Workload(
     String name,
@@ -28,8 +29,9 @@ public record Workload(
     Expectations expected) {
 
   /**
-   * Of which every function must succeed once, and those of the final generator once there; nothing
-   * is asked of the time of a fault.
+   * Creates a workload with the default expectations. Every function must succeed at least once,
+   * and each function of the final generator must succeed in the final phase. No operation has to
+   * succeed while a fault is active.
    */
   public Workload(
       String name,
@@ -42,39 +44,43 @@ public record Workload(
   }
 
   /**
-   * The same workload, in which a function must succeed at least once in each of these phases, too:
-   * {@code expects("read", DURING)} for a system that is available under faults, {@code
-   * expects("read", during("kill"))} for one that stands crashes, but no partitions.
+   * Returns a copy of this workload that also requires the function {@code f} to succeed at least
+   * once in each of the given phases. Use {@code expects("read", DURING)} for a system that stays
+   * available under all faults, or {@code expects("read", during("kill"))} for one that tolerates
+   * crashes but not network partitions.
    */
   public Workload expects(String f, Phase... phases) {
     return expecting(expected.expects(f, phases));
   }
 
-  /** The same workload, in which that this function never succeeds says nothing. */
+  /**
+   * Returns a copy of this workload that does not require {@code f} to succeed. By default, a run
+   * in which a function never succeeds is inconclusive.
+   */
   public Workload expectsNothingOf(String f) {
     return expecting(expected.expectsNothingOf(f));
   }
 
   /**
-   * The same workload, whose clients hold something for a time only: a trial whose faults only kept
-   * nodes away, and none for so long, is inconclusive.
+   * Returns a copy of this workload whose clients hold a lease. A run is then inconclusive if its
+   * faults only made nodes unreachable, and none did so for as long as the lease lasts.
    */
   public Workload expects(Lease held) {
     return expecting(expected.expects(held));
   }
 
   /**
-   * The same workload, whose clients say {@code from} where its checker knows {@code to}: {@code
-   * renaming("get", "read")}.
+   * Returns a copy of this workload whose checker treats the clients' function {@code from} as its
+   * own function {@code to}, as in {@code renaming("get", "read")}.
    */
   public Workload renaming(String from, String to) {
     return judgedBy(checker.renaming(from, to));
   }
 
   /**
-   * The same workload, in which operations of these functions do not matter to the promise: {@code
-   * ignoring("metrics")}. Nothing else is left out: a trial ends, inconclusive, at the first
-   * operation that its checker cannot read.
+   * Returns a copy of this workload whose checker ignores the given functions, as in {@code
+   * ignoring("metrics")}. These functions need not succeed either. Any other operation that the
+   * checker does not recognise ends the run as inconclusive.
    */
   public Workload ignoring(String... fs) {
     Expectations others = expected;

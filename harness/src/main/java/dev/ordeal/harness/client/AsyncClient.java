@@ -5,12 +5,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A client that never blocks, as the simulated backend needs it: there, one thread runs everything.
+ * A non-blocking client. The simulated backend requires one, because a single thread runs the whole
+ * simulation.
  */
 public interface AsyncClient extends Client {
 
   /**
-   * Begins one operation; the stage completes with its completion. Fails as {@link #invoke} throws.
+   * Starts an operation without blocking. The returned stage completes with the completion of the
+   * operation. If it completes exceptionally, that is treated like an exception from {@link
+   * #invoke}.
    */
   CompletionStage<Op> begin(Op op);
 

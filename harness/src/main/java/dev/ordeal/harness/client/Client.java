@@ -6,56 +6,65 @@ import dev.ordeal.history.Op;
 import java.io.IOException;
 
 /**
- * Carries out the operations of one process against one node. Used by one thread at a time, but not
- * always by the same: see {@link #onOwnThread}.
+ * Executes the operations of one logical process against one node. A client is used by one thread
+ * at a time, but not always by the same thread; see {@link #onOwnThread}.
  *
- * <p>{@link #invoke} answers the op's completion: {@link Op#ok()}, {@link Op#fail} only if it
- * certainly did not happen, or {@link Op#info}. What it throws becomes info.
+ * <p>{@link #invoke} returns the completion of an operation: {@link Op#ok()} if it took effect,
+ * {@link Op#fail} only if it definitely did not, or {@link Op#info} if the outcome is
+ * indeterminate. An exception is recorded as {@code info}, unless it is a definite {@link
+ * RpcException} or {@link Outcomes} classifies it as a failure.
  */
 @FunctionalInterface
 public interface Client extends AutoCloseable {
 
-  /** Carries out one operation and answers how it ended. */
+  /**
+   * Executes an operation and returns its completion: {@code op.ok(...)}, {@code op.fail(...)} or
+   * {@code op.info(...)}.
+   */
   Op invoke(Op op) throws Exception;
 
   @Override
   default void close() throws IOException {}
 
   /**
-   * A client that carries out {@code f} with this handler; {@link Handlers#on} adds others: {@code
-   * Client.on("read", op -> op.ok(db.get())).on("write", op -> ...)}.
+   * Returns a client that executes the function {@code f} with the given handler. Add more
+   * functions with {@link Handlers#on}: {@code Client.on("read", op -> op.ok(db.get())).on("write",
+   * op -> ...)}.
    */
   static Handlers on(String f, Client handler) {
     return Handlers.none().on(f, handler);
   }
 
   /**
-   * The same for a handler that answers nothing: the operation is ok when it returns, as in {@code
-   * Client.does("write", op -> db.put(op.value()))}.
+   * Returns a client that executes the function {@code f} with a handler that has no result. The
+   * operation is {@code ok} if the handler returns normally: {@code Client.does("write", op ->
+   * db.put(op.value()))}.
    */
   static Handlers does(String f, Handlers.Deed deed) {
     return Handlers.none().does(f, deed);
   }
 
   /**
-   * The same client, which carries out all its operations on one thread of its own: for libraries
-   * to which a lock or a transaction belongs to the thread that began it. One that never blocks is
-   * answered as it is.
+   * Wraps a client so that all its operations run on one dedicated thread. Use it for libraries in
+   * which a lock or a transaction belongs to the thread that started it. An {@link AsyncClient} is
+   * returned unchanged.
+   *
+   * @throws ClientContractException if the client is null
    */
   static Client onOwnThread(Client client) {
     if (client == null) {
-      throw new ClientContractException("there is no client: the connector answered null");
+      throw new ClientContractException("the connector returned null instead of a client");
     }
     return client instanceof AsyncClient ? client : new OwnThreadClient(client);
   }
 
-  /** Opens a client for a node; called once for each process. */
+  /** Opens a client for a node. Called once for each logical process. */
   @FunctionalInterface
   interface Connector {
 
     /**
-     * Opens a client; what it throws fails the operation that needed it (it was never sent), and
-     * the next operation of the process tries again.
+     * Opens a client for the given node. If this method throws, the pending operation is recorded
+     * as {@code fail}, because it was never sent. The next operation of the process connects again.
      */
     Client connect(Node node) throws Exception;
   }

@@ -19,9 +19,9 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client in a program of its own, so that faults hit it as well: for locks and sessions, whose
- * holder may be paused or cut off like anybody else. Its main method serves it, and is the command
- * of a node:
+ * Runs a client as a separate program on a node, so that faults affect the client too. Use it for
+ * locks and sessions, whose holder can be paused or partitioned like any server. The program's main
+ * method calls {@link #serve}, and is used as the command of a node:
  *
  * <pre>{@code
  * public static void main(String[] arguments) throws IOException {
@@ -30,13 +30,14 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Operations that come through {@link #connector} are carried out there, one after the other on
- * one thread: a lock of a Java library belongs to the thread that took it.
+ * <p>The workload sends its operations to that program through {@link #connector}. They run one at
+ * a time on a single thread, because a lock in a Java library belongs to the thread that acquired
+ * it.
  */
 public final class ClientProgram {
   private static final String VALUE = "value";
 
-  /** What an op says that is no map crosses as a field. */
+  /** Sends the value of an op in a single field, so that it need not be a map. */
   private static final Wording WORDING =
       new Wording() {
         @Override
@@ -61,15 +62,20 @@ public final class ClientProgram {
     this.client = client;
   }
 
-  /** Opens clients of nodes that {@linkplain #serve serve} one, which wait this long for it. */
+  /**
+   * Returns a connector that forwards operations to nodes that {@linkplain #serve serve} a client.
+   *
+   * @param timeout how long to wait for the result of each operation
+   */
   public static Client.Connector connector(Duration timeout) {
     return RpcClient.connector(timeout, WORDING);
   }
 
   /**
-   * Serves a client until the process ends.
+   * Listens for operations and executes them with the given client. Blocks until the process ends.
    *
-   * @param address where to listen, as {@code 127.0.0.1:4001}
+   * @param address the host and port to listen on, such as {@code 127.0.0.1:4001}
+   * @throws IOException if the address cannot be bound
    */
   public static void serve(String address, Client client) throws IOException {
     int colon = address.lastIndexOf(':');
@@ -96,7 +102,8 @@ public final class ClientProgram {
         worker.execute(() -> answer(connection, request));
       }
     } catch (IOException gone) {
-      System.getLogger(ClientProgram.class.getName()).log(Level.DEBUG, "not read on", gone);
+      System.getLogger(ClientProgram.class.getName())
+          .log(Level.DEBUG, "cannot read the next request", gone);
     }
   }
 
@@ -106,14 +113,17 @@ public final class ClientProgram {
     try {
       connection.getOutputStream().write(WireJson.encode(Map.of("body", body)));
     } catch (IOException gone) {
-      System.getLogger(ClientProgram.class.getName()).log(Level.DEBUG, "not answered", gone);
+      System.getLogger(ClientProgram.class.getName())
+          .log(Level.DEBUG, "cannot send the response", gone);
     }
   }
 
   private Map<String, @Nullable Object> carriedOut(Map<String, @Nullable Object> request) {
     if (!(request.get("process") instanceof Long process)) {
       return error(
-          ErrorCodes.NOT_SUPPORTED, FailureCause.ERROR, "this program takes operations of clients");
+          ErrorCodes.NOT_SUPPORTED,
+          FailureCause.ERROR,
+          "this program accepts only client operations");
     }
     var op = Op.invoke(String.valueOf(request.get("type")), request.get(VALUE));
     var done = completion(op.withProcess(process.intValue()));
@@ -124,7 +134,7 @@ public final class ClientProgram {
     };
   }
 
-  /** Whatever is thrown must not end the thread, which may own what the client holds. */
+  /** Catches every exception, because this thread may own the client's lock and must survive. */
   private Op completion(Op op) {
     try {
       return client.invoke(op);

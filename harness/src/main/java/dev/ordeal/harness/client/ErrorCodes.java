@@ -6,41 +6,42 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The error codes of the wire, and which of them prove that a request did not happen.
+ * The error codes of the JSON message protocol. A code is <em>definite</em> if it proves that the
+ * request did not take effect.
  *
  * <p>The numbers and their meanings are those of Maelstrom's protocol (jepsen-io/maelstrom,
- * doc/protocol.md). A code that this table does not know proves nothing: it counts as indefinite.
+ * doc/protocol.md). An unknown code is not definite.
  */
 public final class ErrorCodes {
 
-  /** No answer in time; it may have happened. */
+  /** No response arrived in time. The request may have taken effect. */
   public static final int TIMEOUT = 0;
 
-  /** The node does not know the request's type; it did not happen. */
+  /** The node does not support the type of the request. The request did not take effect. */
   public static final int NOT_SUPPORTED = 10;
 
-  /** The node cannot serve now, or nobody listens there; it did not happen. */
+  /** The node is unavailable or is not listening. The request did not take effect. */
   public static final int TEMPORARILY_UNAVAILABLE = 11;
 
-  /** The node could not read the request; it did not happen. */
+  /** The node could not parse the request. The request did not take effect. */
   public static final int MALFORMED_REQUEST = 12;
 
-  /** The node went wrong, or the connection was lost before the answer; it may have happened. */
+  /** The node failed, or the connection was lost. The request may have taken effect. */
   public static final int CRASH = 13;
 
-  /** The node gave up on purpose; it did not happen. */
+  /** The node aborted the request deliberately. The request did not take effect. */
   public static final int ABORT = 14;
 
-  /** There is no such key; it did not happen. */
+  /** The key does not exist. The request did not take effect. */
   public static final int KEY_DOES_NOT_EXIST = 20;
 
-  /** There is such a key already; it did not happen. */
+  /** The key already exists. The request did not take effect. */
   public static final int KEY_ALREADY_EXISTS = 21;
 
-  /** What the request expected does not hold; it did not happen. */
+  /** A precondition of the request does not hold. The request did not take effect. */
   public static final int PRECONDITION_FAILED = 22;
 
-  /** A conflicting transaction was there first; it did not happen. */
+  /** The request conflicts with another transaction. The request did not take effect. */
   public static final int TXN_CONFLICT = 30;
 
   /** The field in which a {@link ClientProgram} passes on the cause of a failure. */
@@ -59,17 +60,17 @@ public final class ErrorCodes {
 
   private ErrorCodes() {}
 
-  /** Whether an answer with this code proves that the request did not happen. */
+  /** Returns whether a response with this code proves that the request did not take effect. */
   public static boolean definite(int code) {
     return DEFINITE.contains(code);
   }
 
-  /** Whether an answer's body is an error: its {@code type} is {@code error}. */
+  /** Returns whether the body of a response has the {@code type} {@code error}. */
   public static boolean isError(Map<String, ? extends @Nullable Object> body) {
     return "error".equals(body.get("type"));
   }
 
-  /** The exception that an error body stands for; a missing code counts as a crash. */
+  /** Converts the body of an error response to an exception. The default code is {@link #CRASH}. */
   public static RpcException exception(Map<String, ? extends @Nullable Object> body) {
     int code = body.get("code") instanceof Number number ? number.intValue() : CRASH;
     var cause =
@@ -89,7 +90,7 @@ public final class ErrorCodes {
     return new RpcException(true, TEMPORARILY_UNAVAILABLE, FailureCause.NOT_SENT, text);
   }
 
-  /** An exception that is definite if its code is. */
+  /** Returns an exception with the given code and message. It is definite if the code is. */
   public static RpcException exception(int code, String text) {
     return new RpcException(definite(code), code, text);
   }

@@ -14,7 +14,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A client made of one handler per function; immutable. */
+/**
+ * An immutable client that has one handler per function. Create one with {@link Client#on} or
+ * {@link Client#does}.
+ */
 public final class Handlers implements Client {
   private final Map<String, Client> byF;
   private final AutoCloseable closing;
@@ -31,14 +34,19 @@ public final class Handlers implements Client {
     return new Handlers(Map.of(), () -> {}, List.of());
   }
 
-  /** The same client, which carries out {@code f} as well. */
+  /**
+   * Returns a copy of this client that also executes the function {@code f} with the given handler.
+   */
   public Handlers on(String f, Client handler) {
     var more = new LinkedHashMap<>(byF);
     more.put(f, handler);
     return new Handlers(more, closing, timers);
   }
 
-  /** The same client, which carries out {@code f} by this, and is done when it returns. */
+  /**
+   * Returns a copy of this client that also executes the function {@code f} with a handler that has
+   * no result. The operation is {@code ok} if the handler returns normally.
+   */
   public Handlers does(String f, Deed deed) {
     return on(
         f,
@@ -48,14 +56,17 @@ public final class Handlers implements Client {
         });
   }
 
-  /** Something that is done for an operation. */
+  /** A handler that has no result; see {@link Handlers#does}. */
   @FunctionalInterface
   public interface Deed {
-    /** Returns when it has happened. */
+    /** Executes the operation, and returns only after it has taken effect. */
     void carryOut(Op op) throws Exception;
   }
 
-  /** The same client, which closes this when it is closed, and what was named before after it. */
+  /**
+   * Returns a copy of this client that also closes the given resource when it is closed. Resources
+   * are closed in the reverse of the order in which they were added.
+   */
   public Handlers closing(AutoCloseable resource) {
     return new Handlers(
         byF,
@@ -68,10 +79,11 @@ public final class Handlers implements Client {
   }
 
   /**
-   * The same client, which does this as well, from now on and until it is closed: renews a lease,
-   * or sends a heartbeat. What it throws counts for nothing.
+   * Starts a periodic background task, such as a lease renewal or a heartbeat, and returns a copy
+   * of this client that stops the task when it is closed. Exceptions from the task are ignored.
    *
-   * @param interval from the end of each time to the beginning of the next
+   * @param interval the delay before the first execution, and between the end of one execution and
+   *     the start of the next
    */
   public Handlers every(Duration interval, Callable<?> task) {
     var timer = Executors.newSingleThreadScheduledExecutor(BackgroundThread::new);
@@ -88,7 +100,7 @@ public final class Handlers implements Client {
       Thread.currentThread().interrupt();
     } catch (Exception notNow) {
       System.getLogger(Handlers.class.getName())
-          .log(System.Logger.Level.DEBUG, "not done this time", notNow);
+          .log(System.Logger.Level.DEBUG, "a periodic task failed", notNow);
     }
   }
 
@@ -116,7 +128,7 @@ public final class Handlers implements Client {
     } catch (IOException | RuntimeException failure) {
       throw failure;
     } catch (Exception failure) {
-      throw new IOException("the client did not close: " + failure.getMessage(), failure);
+      throw new IOException("the client could not be closed: " + failure.getMessage(), failure);
     }
   }
 }

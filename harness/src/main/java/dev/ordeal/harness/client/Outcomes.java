@@ -32,8 +32,9 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which exception means that an operation certainly did not happen (<em>fail</em>), and which that
- * nobody knows (<em>info</em>). An immutable table, put around a client:
+ * An immutable table that classifies the exceptions of a client. An exception means either that the
+ * operation definitely did not take effect ({@code fail}), or that its outcome is indeterminate
+ * ({@code info}). Apply the table to a connector:
  *
  * <pre>{@code
  * static final Outcomes OUTCOMES =
@@ -48,38 +49,40 @@ import org.jspecify.annotations.Nullable;
  *     });
  * }</pre>
  *
- * <p>The class nearest to that of the exception counts; if the table has none of its classes, its
- * cause is asked, and so on. What is not in the table is info, which never accuses a sound system.
+ * <p>The entry for the exception's class or its nearest superclass applies. If there is none, the
+ * exception's cause is looked up, and so on. An exception without an entry means {@code info},
+ * which never causes a false alarm.
  *
- * <p>What {@link #standard} knows, from the documentation of the classes:
+ * <p>{@link #standard} has these entries, based on the documentation of the classes:
  *
  * <table>
- * <caption>Exceptions of the JDK</caption>
- * <tr><th>exception</th><th>means</th><th>because</th></tr>
+ * <caption>Standard classification of exceptions</caption>
+ * <tr><th>exception</th><th>outcome</th><th>reason</th></tr>
  * <tr><td>{@link ConnectException}, {@link NoRouteToHostException}, {@link BindException}</td>
- *     <td>fail</td><td>there never was a connection</td></tr>
+ *     <td>fail</td><td>no connection was established</td></tr>
  * <tr><td>{@link UnknownHostException}, {@link UnresolvedAddressException}</td>
  *     <td>fail</td><td>there was no address to connect to</td></tr>
- * <tr><td>{@link HttpConnectTimeoutException}; {@link SocketTimeoutException} of a connect</td>
- *     <td>fail</td><td>the time ran out before there was a connection</td></tr>
+ * <tr><td>{@link HttpConnectTimeoutException}; {@link SocketTimeoutException} while connecting</td>
+ *     <td>fail</td><td>the timeout expired before a connection was established</td></tr>
  * <tr><td>{@link SSLHandshakeException}, {@link SSLPeerUnverifiedException}</td>
- *     <td>fail</td><td>a server reads no request before the handshake is done</td></tr>
+ *     <td>fail</td><td>a server reads no request before the handshake is complete</td></tr>
  * <tr><td>{@link IllegalMonitorStateException}</td>
- *     <td>fail</td><td>who released the lock did not hold it</td></tr>
+ *     <td>fail</td><td>the caller did not hold the lock that it tried to release</td></tr>
  * <tr><td>a definite {@link RpcException}</td>
- *     <td>fail</td><td>the node said so, or nothing was sent</td></tr>
+ *     <td>fail</td><td>the node rejected the request, or nothing was sent</td></tr>
  * <tr><td>{@link SocketTimeoutException}, {@link HttpTimeoutException}, {@link
- *     TimeoutException}</td><td>info</td><td>the request may still be on its way</td></tr>
+ *     TimeoutException}</td><td>info</td><td>the request may still be in flight</td></tr>
  * <tr><td>{@link SocketException} (reset, broken pipe), {@link ClosedChannelException}</td>
- *     <td>info</td><td>the connection may have broken after the request was read</td></tr>
+ *     <td>info</td><td>the connection may have failed after the request was read</td></tr>
  * <tr><td>anything else</td><td>info</td><td></td></tr>
  * </table>
  *
- * <p>A client that tries again by itself may end with a refused connection although its first
- * attempt was carried out. If it says so by {@linkplain Throwable#getSuppressed suppressed}
- * exceptions, each of them must mean fail too; if it does not, switch its retries off, or list what
- * it throws with {@link #info}. The silent retries and redirects of {@link
- * java.net.HttpURLConnection} are recognized: a connection that is refused then means info.
+ * <p>A library that retries by itself may throw "connection refused" although its first attempt
+ * took effect. If it reports earlier attempts as {@linkplain Throwable#getSuppressed suppressed}
+ * exceptions, the outcome is {@code fail} only if each of them means {@code fail} too. If it does
+ * not, disable its retries, or list its exceptions with {@link #info}. The silent retries and
+ * redirects of {@link java.net.HttpURLConnection} are recognised: a refused connection then means
+ * {@code info}.
  */
 public final class Outcomes {
   private static final Outcomes STANDARD =
@@ -110,40 +113,53 @@ public final class Outcomes {
     this.limit = limit;
   }
 
-  /** The JDK's own exceptions, and ours; see above. */
+  /**
+   * Returns the standard table, which covers the JDK's network exceptions and {@link RpcException}.
+   * The class documentation lists its entries.
+   */
   public static Outcomes standard() {
     return STANDARD;
   }
 
-  /** The same table, in which these mean that the operation certainly did not happen. */
+  /**
+   * Returns a copy of this table in which the given exceptions mean {@code fail}: the operation
+   * definitely did not take effect.
+   */
   @SafeVarargs
   public final Outcomes fail(Class<? extends Throwable>... kinds) {
     return with(always -> true, kinds);
   }
 
-  /** The same table, in which nobody knows what became of an operation that threw one of these. */
+  /**
+   * Returns a copy of this table in which the given exceptions mean {@code info}: the operation may
+   * or may not have taken effect.
+   */
   @SafeVarargs
   public final Outcomes info(Class<? extends Throwable>... kinds) {
     return with(never -> false, kinds);
   }
 
   /**
-   * The same table, in which this exception says itself what it means: {@code
-   * failIf(SQLException.class, e -> "40001".equals(e.getSQLState()))}. If the condition does not
-   * hold, nobody knows.
+   * Returns a copy of this table in which the given exception means {@code fail} if the condition
+   * holds, and {@code info} otherwise. For example: {@code failIf(SQLException.class, e ->
+   * "40001".equals(e.getSQLState()))}.
    */
   public <E extends Throwable> Outcomes failIf(Class<E> kind, Predicate<? super E> condition) {
     return with(thrown -> condition.test(kind.cast(thrown)), kind);
   }
 
-  /** The same table, in which whatever it has no class for means fail instead of info. */
+  /**
+   * Returns a copy of this table in which an exception without an entry means {@code fail}. The
+   * default is {@code info}.
+   */
   public Outcomes failByDefault() {
     return new Outcomes(rules, reads, true, limit);
   }
 
   /**
-   * The same table for functions that change nothing, such as {@code read}: they fail whenever they
-   * were not answered, since nobody can tell an unanswered read from one that never was.
+   * Returns a copy of this table that treats the given functions, such as {@code read}, as
+   * read-only. A read-only operation without a response is recorded as {@code fail} instead of
+   * {@code info}, because it has no effect that another operation could observe.
    */
   public Outcomes reads(String... fs) {
     var more = new HashSet<>(reads);
@@ -152,15 +168,20 @@ public final class Outcomes {
   }
 
   /**
-   * The same table, for clients that are given up when their library takes longer: to connect, or
-   * to carry out an operation, of which nobody knows then. Holds for what {@link #connector} opens.
-   * Clients that never block have time-outs of their own.
+   * Returns a copy of this table with a timeout for connecting and for each operation. A client
+   * that exceeds it is abandoned, and an operation in flight is indeterminate. By default there is
+   * no timeout. It applies only to blocking clients that {@link #connector} opens; an {@link
+   * AsyncClient} needs its own timeouts.
    */
   public Outcomes within(Duration limit) {
     return new Outcomes(rules, reads, failByDefault, Optional.of(limit));
   }
 
-  /** How an op ended that threw this: failed or info, with what was thrown as the reason. */
+  /**
+   * Returns the completion for an operation that threw the given exception: {@code fail} or {@code
+   * info}, with the exception as its error text. A {@link VirtualMachineError} or a {@link
+   * ClientContractException} is rethrown.
+   */
   public Op completion(Op op, Throwable thrown) {
     var what = ThrownText.unwrapped(thrown);
     if (what instanceof VirtualMachineError fatal) {
@@ -175,7 +196,7 @@ public final class Outcomes {
     return isFail || reads.contains(op.f()) ? op.fail(cause, why) : op.info(cause, why);
   }
 
-  /** Whether this means that what threw it certainly did not happen. */
+  /** Returns whether the exception proves that the operation did not take effect. */
   public boolean isFail(Throwable thrown) {
     return !ThrownCause.isFromSecondRequest(thrown)
         && isFail(thrown, Collections.newSetFromMap(new IdentityHashMap<>()));
@@ -183,7 +204,7 @@ public final class Outcomes {
 
   private boolean isFail(Throwable thrown, Set<Throwable> seen) {
     for (var next = thrown; next != null && seen.add(next); next = next.getCause()) {
-      // What other attempts of the same operation came to.
+      // Suppressed exceptions stand for other attempts of the same operation.
       if (!Arrays.stream(next.getSuppressed()).allMatch(other -> isFail(other, seen))) {
         return false;
       }
@@ -206,19 +227,20 @@ public final class Outcomes {
   }
 
   /**
-   * The client, whose exceptions end operations as this table says. It is used again after an
-   * operation that failed: if it holds a connection, which may have broken, use {@link #connector}.
+   * Wraps a client so that this table classifies its exceptions. The client is reused after an
+   * operation that failed. If it holds a connection that may be broken by then, use {@link
+   * #connector} instead.
    */
   public Client around(Client client) {
     return client instanceof AsyncClient async
-        ? new JudgedAsyncClient(this, async)
-        : new JudgedClient(this, client, null);
+        ? new ClassifyingAsyncClient(this, async)
+        : new ClassifyingClient(this, client, null);
   }
 
   /**
-   * Opens clients whose exceptions end operations as this table says. One that has thrown is
-   * closed, and another one opened for the next operation of its process: no answer that comes late
-   * is taken for that to a later question.
+   * Wraps a connector so that this table classifies the exceptions of its clients. A client that
+   * has thrown is closed, and a new one is opened for the next operation of the process. A late
+   * response therefore cannot be mistaken for the response to a later request.
    *
    * <p>Closing a client may free its lock. So if {@code release} throws a definite failure after a
    * successful {@code acquire}, it is retried on the same client. If that does not succeed either,
@@ -235,22 +257,22 @@ public final class Outcomes {
       Client first = opening.connect(node);
       return first instanceof AsyncClient
           ? around(first)
-          : new JudgedClient(this, first, () -> opening.connect(node));
+          : new ClassifyingClient(this, first, () -> opening.connect(node));
     };
   }
 
   static Client connect(Client.Connector connector, Node node) throws Exception {
     Client client = connector.connect(node);
     if (client == null) {
-      throw new ClientContractException("the connector answered null for " + node.name());
+      throw new ClientContractException("the connector returned null for " + node.name());
     }
     return client;
   }
 
-  /** The completion that an answer stands for: a read that nobody answered has failed. */
+  /** Returns the completion that a client returned, but turns an indeterminate read into a fail. */
   Op answered(Op op, Op answer) {
     if (answer == null) {
-      throw new ClientContractException("the client answered null to " + op);
+      throw new ClientContractException("the client returned null for " + op);
     }
     var cause = answer.cause();
     return cause != null && answer.type() == Op.Type.INFO && reads.contains(op.f())

@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A thread that carries out the calls of one client, and nobody else's. */
+/** A dedicated thread that executes the calls of one client. */
 final class OwnThread {
   private final ExecutorService thread = Executors.newSingleThreadExecutor(OwnThread::daemon);
 
@@ -18,15 +18,17 @@ final class OwnThread {
     return thread;
   }
 
-  /** Answers, or throws, what the call does. It is interrupted when this thread is. */
+  /**
+   * Executes a call and returns its result. An interrupt of the caller is forwarded to the call.
+   */
   <T> T call(Callable<T> call) throws Exception {
     return call(call, Duration.ofNanos(Long.MAX_VALUE));
   }
 
   /**
-   * The same for a call that may take so long.
+   * Executes a call with a timeout.
    *
-   * @throws TimeoutException if it takes longer; it is interrupted then, and may go on
+   * @throws TimeoutException if it takes longer; the call is interrupted, but may keep running
    */
   <T> T call(Callable<T> call, Duration limit) throws Exception {
     var answer = thread.submit(call);
@@ -37,7 +39,7 @@ final class OwnThread {
       throw givenUp;
     } catch (TimeoutException late) {
       answer.cancel(true);
-      throw new TimeoutException("no answer within " + limit.toMillis() / 1e3 + " s");
+      throw new TimeoutException("no response within " + limit.toMillis() / 1e3 + " s");
     } catch (ExecutionException failure) {
       if (failure.getCause() instanceof Error error) {
         throw error;
@@ -46,7 +48,7 @@ final class OwnThread {
     }
   }
 
-  /** Ends it, and interrupts what it does. */
+  /** Stops the thread and interrupts its current call. */
   void end() {
     thread.shutdownNow();
   }

@@ -3,7 +3,7 @@ package dev.ordeal.harness.client;
 import dev.ordeal.history.Op;
 import java.io.IOException;
 
-/** A client that carries out all its operations on one thread, which nobody else uses. */
+/** Wraps a client so that all its operations run on one dedicated thread. */
 final class OwnThreadClient implements Client {
   private final Client client;
   private final OwnThread thread = new OwnThread();
@@ -17,7 +17,7 @@ final class OwnThreadClient implements Client {
     return thread.call(() -> client.invoke(op));
   }
 
-  /** Not on its thread, which an operation may hold until the client is closed. */
+  /** Closes the client on the calling thread, because an operation may be blocking its own. */
   @Override
   public void close() throws IOException {
     try {

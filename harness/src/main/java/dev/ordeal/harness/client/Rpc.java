@@ -6,20 +6,20 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection to one node that carries request and answer as JSON objects with a {@code
- * type}. It never blocks, so that it serves in virtual time as in real time.
+ * A client's connection to one node, on which requests and responses are JSON objects with a {@code
+ * type} field. It never blocks, so it works in both virtual time and real time.
  */
 public interface Rpc extends AutoCloseable {
 
   /**
-   * Sends a request; the stage completes with the answer's body.
+   * Sends a request, and returns a stage that completes with the body of the response.
    *
-   * <p>It fails with an {@link RpcException}: a definite one if the node answered that the request
-   * certainly did not happen or it was never sent, an indefinite one on a time-out, a lost
-   * connection, or an indefinite error code.
+   * <p>On an error, the stage completes exceptionally with an {@link RpcException}. The exception
+   * is definite if the request was never sent, or the node responded with a definite error code.
+   * After a timeout, a lost connection or any other error code, the outcome is indeterminate.
    *
-   * @param body plain data, with a {@code type}
-   * @param timeout how long to wait for the answer
+   * @param body plain data with a {@code type} field
+   * @param timeout how long to wait for the response
    */
   CompletionStage<Map<String, @Nullable Object>> call(
       Map<String, ? extends @Nullable Object> body, Duration timeout);

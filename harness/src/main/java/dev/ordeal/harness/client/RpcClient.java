@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A client for any system that speaks newline-delimited JSON messages, in the words of a {@link
- * Wording}. A request that goes wrong is an {@link RpcException}, which knows whether the operation
- * certainly did not happen.
+ * A client for systems that use newline-delimited JSON messages. A {@link Wording} maps operations
+ * to messages. A failed request produces an {@link RpcException}, which states whether the
+ * operation definitely did not take effect.
  */
 public final class RpcClient implements AsyncClient {
   private static final Wording OURS = new Wording() {};
@@ -22,12 +22,20 @@ public final class RpcClient implements AsyncClient {
     this.wording = wording;
   }
 
-  /** Opens clients that speak in our own words and wait this long for an answer. */
+  /**
+   * Returns a connector whose clients use the default message format of {@link Wording}.
+   *
+   * @param timeout how long to wait for each response
+   */
   public static Client.Connector connector(Duration timeout) {
     return connector(timeout, OURS);
   }
 
-  /** Opens clients that speak in these words and wait this long for an answer. */
+  /**
+   * Returns a connector whose clients use the given message format.
+   *
+   * @param timeout how long to wait for each response
+   */
   public static Client.Connector connector(Duration timeout, Wording wording) {
     return node -> new RpcClient(node.rpc(), timeout, wording);
   }

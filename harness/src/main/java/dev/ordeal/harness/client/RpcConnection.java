@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One TCP connection of a {@link TcpRpc}, from its connect to its loss; it is never used again. */
+/** One TCP connection of a {@link TcpRpc}. Once it is lost, it is never reused. */
 final class RpcConnection {
   private static final int LONGEST_LINE_BYTES = 8 << 20;
 
-  /** A request on its way, and the stage of its answer. */
+  /** A request in flight, and the future of its response. */
   static final class Request {
     private final long id;
     private final ByteBuffer bytes;
@@ -38,7 +38,7 @@ final class RpcConnection {
       return answer;
     }
 
-    /** Whether the kernel took any byte of it; from then on, it may have happened. */
+    /** Returns whether the kernel accepted any byte. If so, the request may take effect. */
     private boolean sent() {
       return bytes.position() > 0;
     }
@@ -59,7 +59,7 @@ final class RpcConnection {
   private boolean lost;
   private String lostBecause = "";
 
-  /** Begins to connect. */
+  /** Starts connecting in the background. */
   RpcConnection(String dest, InetSocketAddress address) {
     this.dest = dest;
     this.address = address;
@@ -141,7 +141,7 @@ final class RpcConnection {
     }
   }
 
-  /** Ends the wait for an answer: the request's time has run out. */
+  /** Fails a request whose timeout has expired. */
   void giveUp(Request request, Duration timeout) {
     boolean unsent;
     synchronized (this) {
@@ -160,10 +160,10 @@ final class RpcConnection {
             : new RpcException(
                 false,
                 ErrorCodes.TIMEOUT,
-                "no answer from " + dest + " within " + timeout.toMillis() + " ms"));
+                "no response from " + dest + " within " + timeout.toMillis() + " ms"));
   }
 
-  /** Does what the channel is ready for; only the loop's thread calls it. */
+  /** Handles a ready channel. Called only on the thread of the {@link RpcLoop}. */
   void ready(SelectionKey key) {
     try {
       var channel = (SocketChannel) key.channel();
@@ -190,7 +190,7 @@ final class RpcConnection {
   private void read(SocketChannel channel) throws IOException {
     var buffer = RpcLoop.shared().buffer().clear();
     if (channel.read(buffer) < 0) {
-      throw new IOException("closed by the other side");
+      throw new IOException("closed by the peer");
     }
     int start = 0;
     for (int i = 0; i < buffer.position(); i++) {
@@ -203,11 +203,11 @@ final class RpcConnection {
     }
     line.write(buffer.array(), start, buffer.position() - start);
     if (line.size() > LONGEST_LINE_BYTES) {
-      throw new IOException("an answer is longer than " + LONGEST_LINE_BYTES + " bytes");
+      throw new IOException("a response is longer than " + LONGEST_LINE_BYTES + " bytes");
     }
   }
 
-  /** An answer to nobody came too late, or is the second one: it counts for nothing. */
+  /** Completes the matching request. A late or duplicate response is ignored. */
   private void answered(Map<String, @Nullable Object> body) {
     Optional<Request> request;
     synchronized (this) {
@@ -226,7 +226,7 @@ final class RpcConnection {
         });
   }
 
-  /** Closes the connection and fails what is unanswered; idempotent. */
+  /** Closes the connection and fails all pending requests. Idempotent. */
   void lose(String why) {
     var failed = new ArrayList<Request>();
     synchronized (this) {
@@ -254,7 +254,7 @@ final class RpcConnection {
         channel.close();
         RpcLoop.shared().selector().wakeup();
       } catch (IOException ignored) {
-        // Nobody uses it any more.
+        // The channel is no longer used.
       }
     }
   }

@@ -2,7 +2,10 @@ package dev.ordeal.harness.client;
 
 import dev.ordeal.history.FailureCause;
 
-/** A request was not answered with success; says whether it certainly did not happen. */
+/**
+ * Signals that a request did not succeed. {@link #definite} states whether the request definitely
+ * did not take effect, or may have.
+ */
 public final class RpcException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -13,9 +16,9 @@ public final class RpcException extends Exception {
   /**
    * Creates an exception whose {@link #failureCause} follows from its code.
    *
-   * @param definite whether it certainly did not happen
+   * @param definite whether the request definitely did not take effect
    * @param code the error code of the response; 0 for a timeout, 13 for a lost connection
-   * @param text what went wrong
+   * @param text the error message
    */
   public RpcException(boolean definite, int code, String text) {
     this(
@@ -40,12 +43,12 @@ public final class RpcException extends Exception {
     return failureCause;
   }
 
-  /** Whether the request certainly did not happen. */
+  /** Returns true if the request definitely did not take effect, and false if it may have. */
   public boolean definite() {
     return definite;
   }
 
-  /** The error code: see the table in docs/clients.md. */
+  /** Returns the error code: one of {@link ErrorCodes}, or the status of an HTTP response. */
   public int code() {
     return code;
   }

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /**
- * The one daemon thread that connects, reads and writes for every {@link TcpRpc} of this JVM, and
- * the one that watches their time-outs. They live as long as the JVM.
+ * The two daemon threads that all {@link TcpRpc} instances in this JVM share: one for I/O and one
+ * for timeouts. They run until the JVM exits.
  */
 final class RpcLoop {
   private static final int READ_BYTES = 64 * 1024;
@@ -26,7 +26,7 @@ final class RpcLoop {
     try {
       selector = Selector.open();
     } catch (IOException failure) {
-      throw new UncheckedIOException("no selector for the clients' connections", failure);
+      throw new UncheckedIOException("cannot open a selector for client connections", failure);
     }
     timer = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "ordeal-rpc-timer"));
     timer.setRemoveOnCancelPolicy(true);
@@ -37,7 +37,7 @@ final class RpcLoop {
     static final RpcLoop SHARED = new RpcLoop();
   }
 
-  /** The loop of this JVM; starts it at first use. */
+  /** Returns the shared loop, and starts it on first use. */
   static RpcLoop shared() {
     return Holder.SHARED;
   }
@@ -56,18 +56,18 @@ final class RpcLoop {
     return selector;
   }
 
-  /** Where the loop's thread, and no other, may read into; it has an array. */
+  /** Returns the array-backed read buffer, which only the I/O thread may use. */
   ByteBuffer buffer() {
     return buffer;
   }
 
-  /** Runs a task on the loop's thread, soon. */
+  /** Schedules a task on the I/O thread. */
   void execute(Runnable task) {
     tasks.add(task);
     selector.wakeup();
   }
 
-  /** Whatever goes wrong with one connection, the others need this thread. */
+  /** Runs the loop. It survives any error in one connection, because the others depend on it. */
   private void run() {
     while (true) {
       try {
@@ -76,7 +76,10 @@ final class RpcLoop {
           task.run();
         }
       } catch (IOException | RuntimeException | Error failure) {
-        LOG.log(System.Logger.Level.ERROR, "the clients' connections stumbled", failure);
+        LOG.log(
+            System.Logger.Level.ERROR,
+            "unexpected error in the I/O loop for client connections",
+            failure);
       }
     }
   }

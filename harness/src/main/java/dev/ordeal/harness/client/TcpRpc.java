@@ -13,16 +13,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link Rpc} over TCP: newline-delimited JSON messages on one connection.
+ * An {@link Rpc} that sends newline-delimited JSON messages over one TCP connection.
  *
- * <p>It connects at the first call, and again at the first call after a loss. All connections share
- * one reader thread and one timer thread, on which the stages complete: what hangs on a stage must
- * not block. Safe for use by many threads; answers are matched by {@code in_reply_to}, so calls may
- * overlap.
+ * <p>It connects on the first call, and reconnects on the first call after the connection is lost.
+ * All instances share one I/O thread and one timer thread. Stages complete on these threads, so
+ * dependent actions must not block. This class is thread-safe. Responses are matched by {@code
+ * in_reply_to}, so calls may overlap.
  *
- * <p>How a call without an answer fails: code 11, definite, if no byte of it left (refused, still
- * connecting at its time-out, closed); code 13, indefinite, if the connection was lost after that;
- * code 0, indefinite, if its time ran out.
+ * <p>A call without a response fails with one of these codes:
+ *
+ * <ul>
+ *   <li>11 (definite) if no byte was sent: the connection was refused, was still being established
+ *       at the timeout, or was closed;
+ *   <li>13 (indeterminate) if the connection was lost after sending;
+ *   <li>0 (indeterminate) if the timeout expired after sending.
+ * </ul>
  */
 public final class TcpRpc implements Rpc {
   private static final AtomicLong CLIENTS = new AtomicLong();
@@ -35,17 +40,19 @@ public final class TcpRpc implements Rpc {
   private boolean closed;
 
   /**
-   * A client of one node; does not connect yet.
+   * Creates a client for one node, without connecting yet.
    *
-   * @param dest the node's name, as messages are addressed
-   * @param address where it listens
+   * @param dest the name of the node, for the {@code dest} field of messages
+   * @param address the address on which the node listens
    */
   public TcpRpc(String dest, InetSocketAddress address) {
     this.dest = dest;
     this.address = address;
   }
 
-  /** The name under which the node knows this client: {@code c12}; no other client has it. */
+  /**
+   * Returns the unique name of this client, such as {@code c12}, as sent in the {@code src} field.
+   */
   public String src() {
     return src;
   }

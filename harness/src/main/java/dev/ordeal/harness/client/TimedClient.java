@@ -7,10 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A client whose library may take as long as it likes: to connect, to carry out an operation, and
- * to close. Whoever waits for it does so for a limited time.
- */
+/** Wraps a blocking client with a timeout for connecting, for each operation, and for closing. */
 final class TimedClient implements Client {
   private final Duration limit;
   private final OwnThread thread = new OwnThread();
@@ -23,9 +20,10 @@ final class TimedClient implements Client {
   }
 
   /**
-   * Opens a client in time. One that never blocks has a limit of its own, and is answered as it is.
+   * Opens a client within the timeout. An {@link AsyncClient} has its own timeouts, and is returned
+   * unwrapped.
    *
-   * @throws TimeoutException if it takes longer; what is opened later is closed
+   * @throws TimeoutException if connecting takes longer; a client that opens later is closed
    */
   static Client open(Connector connector, Node node, Duration limit) throws Exception {
     var timed = new TimedClient(limit);
@@ -71,8 +69,9 @@ final class TimedClient implements Client {
   }
 
   /**
-   * Nobody waits for one that hangs, or its process would do so for as long again. It takes the
-   * time that it needs: a server may keep its session, and the locks of that, until it is closed.
+   * Closes the client. A client that has hung is closed in the background, so that its process does
+   * not wait for a second timeout. That close is not cut short, because the server may keep the
+   * session and its locks until it finishes.
    */
   @Override
   public void close() throws IOException {
@@ -100,11 +99,11 @@ final class TimedClient implements Client {
       open.close();
     } catch (IOException | RuntimeException broken) {
       System.getLogger(TimedClient.class.getName())
-          .log(System.Logger.Level.DEBUG, "a client that hangs does not close", broken);
+          .log(System.Logger.Level.DEBUG, "a client that timed out could not be closed", broken);
     }
   }
 
-  /** An operation may hold the client's thread until this is done, and so another one does it. */
+  /** Closes the client on another thread, because an operation may be blocking its own. */
   private void closeInTime(Client open) throws IOException {
     var closing = new OwnThread();
     try {
@@ -119,7 +118,7 @@ final class TimedClient implements Client {
     } catch (InterruptedException givenUp) {
       Thread.currentThread().interrupt();
     } catch (Exception late) {
-      throw new IOException("the client does not close: " + late.getMessage(), late);
+      throw new IOException("the client could not be closed: " + late.getMessage(), late);
     } finally {
       closing.end();
     }

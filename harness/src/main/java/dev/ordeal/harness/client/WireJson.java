@@ -13,20 +13,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of the wire as bytes: one JSON object a line, whole numbers as long. {@link TcpRpc} puts
- * the fields of a request around its body.
+ * Encodes and decodes messages as one JSON object per line. Integers are decoded as {@code Long}.
+ * {@link TcpRpc} adds the envelope around the body of a request.
  */
 final class WireJson {
   private static final Type OBJECT = new TypeToken<Map<String, @Nullable Object>>() {}.getType();
 
   private WireJson() {}
 
-  /** A message as a line, with its end. */
+  /** Encodes a message as one line, including the line break. */
   static byte[] encode(Map<String, @Nullable Object> message) {
     return (GSON.toJson(message) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The body of the message in a line; immutable plain data. */
+  /** Decodes a line, and returns the body of its message as immutable plain data. */
   static Map<String, @Nullable Object> body(byte[] line) throws IOException {
     var text = new String(line, StandardCharsets.UTF_8);
     try {

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an {@link RpcClient} puts operations into the words of a system: what it sends for an op, and
- * what the answer to that says. Override what differs from ours:
+ * The message format of an {@link RpcClient}: how an operation becomes a request, and how a
+ * response becomes its result. Override the methods whose default does not match your system:
  *
  * <pre>{@code
  * final class Shelf implements Wording {
@@ -23,14 +23,16 @@ import org.jspecify.annotations.Nullable;
  * Client.Connector connector = RpcClient.connector(ofSeconds(1), new Shelf());
  * }</pre>
  *
- * <p>One serves all clients at once. What it throws makes the operation info.
+ * <p>All clients share one instance concurrently. If a method throws, the operation is recorded as
+ * {@code info}.
  */
 public interface Wording {
 
   /**
-   * What is sent for an op: plain data with a {@code type}. Ours is the op's {@code f}; the other
-   * fields are those of its value (one that is no map is the field {@code value}), and {@code
-   * owner} names the process.
+   * Returns the request body for an operation: plain data with a {@code type} field. By default,
+   * {@code type} is the function of the operation and {@code owner} names the process. If the value
+   * of the operation is a map, its entries are added as fields. Any other non-null value is sent in
+   * the field {@code value}.
    */
   default Map<String, @Nullable Object> request(Op op) {
     var body = new LinkedHashMap<String, @Nullable Object>();
@@ -45,8 +47,9 @@ public interface Wording {
   }
 
   /**
-   * The output of an op that was answered with success. Ours is the fields of the answer but {@code
-   * type} and those that number messages; where there are none, the op's value stands.
+   * Returns the result of an operation from the body of a successful response. By default, the
+   * result is a map of all fields except {@code type}, {@code in_reply_to} and {@code msg_id}. If
+   * there are no other fields, the operation keeps its input value.
    */
   default @Nullable Object output(Op op, Map<String, @Nullable Object> answer) {
     var output = new LinkedHashMap<>(answer);

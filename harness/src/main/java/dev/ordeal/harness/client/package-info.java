@@ -1,7 +1,8 @@
 /**
- * Clients: how an operation reaches a node, and how its answer becomes ok, fail or info. What a
- * client throws becomes that in {@code interpreter.Completions}, unless {@link Outcomes} are around
- * it.
+ * Clients, which send operations to a node and record each outcome as {@code ok}, {@code fail} or
+ * {@code info} (indeterminate). {@link dev.ordeal.harness.client.Outcomes} classifies the
+ * exceptions of a client. Without it, every exception except a definite {@link
+ * dev.ordeal.harness.client.RpcException} means {@code info}.
  */
 @NullMarked
 package dev.ordeal.harness.client;

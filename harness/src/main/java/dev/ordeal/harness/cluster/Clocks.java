@@ -7,75 +7,82 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The wall clocks of nodes, each of which can be set wrong by itself; the monotonic clocks stay
- * true. What is done to one clock adds up, and stays over restarts of the node. Every verb returns
- * when it is in force, and throws {@link IllegalStateException} with a clear message when it cannot
- * be.
+ * The capability to inject clock skew into the wall clock of each node. Monotonic clocks are not
+ * affected. Changes to one clock accumulate, and persist across restarts of the node. Each method
+ * that changes a clock returns when the change has taken effect, and throws {@link
+ * IllegalStateException} if it cannot be made.
  */
 public interface Clocks {
 
-  /** Something that makes a clock wrong. */
+  /** A handle for one change to a clock. */
   @FunctionalInterface
   interface Skewed {
 
-    /** Takes it away, as if it had never been; what else is wrong with the clock stays. */
+    /** Reverts this change, as if it had never been made. Other changes to the clock remain. */
     void lift();
   }
 
   /**
-   * What a node's wall clock says.
+   * A reading of a node's wall clock.
    *
-   * @param at when it was read, on our clock
-   * @param skew how far it is ahead of ours; negative if it is behind
-   * @param within how much of that may be the time that the reading took, either way
-   * @param by who read it: {@code itself}, or a helper in words
+   * @param at when it was read, by the test's clock
+   * @param skew how far it is ahead of the test's clock; negative if it is behind
+   * @param within the measurement error in either direction, caused by the time that the reading
+   *     took
+   * @param by what read the clock: {@code itself} for the node, or the description of a helper
    */
   record Reading(Instant at, Duration skew, Duration within, String by) {
 
-    /** In words: {@code +30.000 s off ours, read by itself}. */
+    /** Returns a description such as {@code skewed by +30.000 s, read by itself}. */
     public String words() {
-      return signed(skew) + " off ours, read by " + by;
+      return "skewed by " + signed(skew) + ", read by " + by;
     }
   }
 
   /**
-   * How fast a node's wall clock runs.
+   * A measurement of how fast a node's wall clock runs.
    *
-   * @param rate in its seconds for one of ours
-   * @param within how wrong that may be, either way
-   * @param by who read it
+   * @param rate the seconds on the node's clock per second on the test's clock
+   * @param within the measurement error of the rate, in either direction
+   * @param by what read the clock, as in {@link Reading}
    */
   record Pace(double rate, double within, String by) {
 
-    /** In words: {@code at 1.500 times ours, read by itself}. */
+    /** Returns a description such as {@code at 1.500 times normal speed, read by itself}. */
     public String words() {
-      return String.format(Locale.ROOT, "at %.3f times ours, read by %s", rate, by);
+      return String.format(Locale.ROOT, "at %.3f times normal speed, read by %s", rate, by);
     }
   }
 
-  /** Returns why this node's program would not see a wrong clock; empty if no reason is known. */
+  /**
+   * Returns why clock skew would not affect this node's program, or empty if no reason is known.
+   */
   default Optional<String> obstacle(Node node) {
     return Optional.empty();
   }
 
-  /** Sets a clock forward by this offset, or back if it is negative. */
+  /** Moves a node's clock forward by the offset, or backward if the offset is negative. */
   Skewed bump(Node node, Duration offset);
 
   /**
-   * Lets a clock run at another rate from now on, without a jump; when that is lifted, it jumps
-   * back to where it would be.
+   * Makes a node's clock run at another rate from now on, without a jump. When the change is
+   * reverted, the clock jumps back to where it would have been.
    *
-   * @param rate in its seconds for one of ours, more than 0: 1.5 gains half a second in each
+   * @param rate the seconds on the node's clock per real second; must be positive. At 1.5, the
+   *     clock gains half a second every second.
    */
   Skewed rate(Node node, double rate);
 
-  /** Takes away whatever is wrong with a clock. Idempotent. */
+  /** Reverts all changes to a node's clock. Idempotent. */
   void heal(Node node);
 
-  /** Asks a node for its clock; empty if there is no way to read it now. */
+  /** Reads a node's clock, or returns empty if it cannot be read now. */
   Optional<Reading> skew(Node node);
 
-  /** Reads a clock twice, so long apart; empty if there is no way to read it now. */
+  /**
+   * Measures the rate of a node's clock from two readings that are the given time apart. Returns
+   * empty if the clock cannot be read now.
+   */
   default Optional<Pace> pace(Node node, Duration apart) {
     var first = skew(node);
     try {
@@ -92,13 +99,13 @@ public interface Clocks {
           double gained = later.skew().minus(before.skew()).toNanos();
           double wrong = later.within().plus(before.within()).toNanos() / nanos;
           double rate = 1 + gained / nanos;
-          // Times are wrong by so much of ours; the clock ran on meanwhile, at its own rate.
+          // The error is relative to the test's clock, so scale it by the rate of the node's.
           double within = wrong < 1 ? rate * wrong / (1 - wrong) : Double.POSITIVE_INFINITY;
           return new Pace(rate, within, later.by());
         });
   }
 
-  /** A duration with its sign, in seconds: {@code +30.000 s}. */
+  /** Formats a duration in seconds with its sign, such as {@code +30.000 s}. */
   static String signed(Duration duration) {
     return String.format(Locale.ROOT, "%+.3f s", duration.toNanos() / 1e9);
   }

@@ -3,15 +3,19 @@ package dev.ordeal.harness.cluster;
 import java.util.List;
 import java.util.Optional;
 
-/** What a cluster knows of its parts that died although nobody killed them. */
+/** The capability to report parts of a cluster that died without being killed by a fault. */
 public interface Deaths {
 
-  /** One line for each such death so far, with how it ended and its last words; in order. */
+  /**
+   * Returns one line for each unexpected death so far, in order. A line states how the node ended,
+   * and quotes the end of its log.
+   */
   List<String> unasked();
 
   /**
-   * What of the cluster itself, and not of the system in it, has ended although nobody ended it:
-   * from then on, what clients see says nothing of the system. Empty while all of it stands.
+   * Describes a part of the test infrastructure that has died unexpectedly, or returns empty if
+   * none has. After such a failure, what clients observe proves nothing about the system under
+   * test.
    */
   default Optional<String> broken() {
     return Optional.empty();

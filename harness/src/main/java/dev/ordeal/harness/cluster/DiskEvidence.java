@@ -1,19 +1,20 @@
 package dev.ordeal.harness.cluster;
 
 /**
- * What the faults of one node's disk did to the node, counted since the cluster was opened: a fault
- * that no count tells of did not bite.
+ * Counts the effects of disk faults on one node since the cluster was opened. A fault that changes
+ * none of the counts did not take effect.
  *
- * @param powerLosses how often the disk lost what was not synced, be it nothing
- * @param writesLost writes that were not synced when the power was lost
- * @param bytesLost what these writes had brought, and was not kept
- * @param namesLost files created, removed or renamed, and not synced when the power was lost
- * @param writesTorn writes of which a power loss kept a part
- * @param bytesFlipped bytes in which bits were flipped
- * @param flippedBytesRead those of them that the node has read back
- * @param writesRefused writes and creations refused because the disk was full
- * @param syncsSlowed syncs that took longer
- * @param syncsFailed syncs that were answered with an error
+ * @param powerLosses the number of power losses, including those that lost no data
+ * @param writesLost the writes that had not been fsynced at a power loss
+ * @param bytesLost the bytes of those writes that were lost
+ * @param namesLost the file creations, deletions and renames that had not been fsynced at a power
+ *     loss
+ * @param writesTorn the writes of which only a part survived a power loss
+ * @param bytesFlipped the bytes in which bits were flipped
+ * @param flippedBytesRead the flipped bytes that the node has read
+ * @param writesRefused the writes and file creations that failed because the disk was full
+ * @param syncsSlowed the fsync calls that were delayed
+ * @param syncsFailed the fsync calls that returned an error
  */
 public record DiskEvidence(
     long powerLosses,
@@ -26,10 +27,10 @@ public record DiskEvidence(
     long writesRefused,
     long syncsSlowed,
     long syncsFailed) {
-  /** Nothing happened yet. */
+  /** The value in which all counts are zero. */
   public static final DiskEvidence NONE = new DiskEvidence(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-  /** What has happened since an earlier look. */
+  /** Returns the difference between these counts and an earlier snapshot. */
   public DiskEvidence since(DiskEvidence earlier) {
     return new DiskEvidence(
         powerLosses - earlier.powerLosses,

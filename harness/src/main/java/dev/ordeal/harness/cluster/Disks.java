@@ -4,63 +4,75 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * The disk of each node. Every verb returns when it is in force, and throws {@link
- * IllegalStateException} with a clear message when it cannot be.
+ * The capability to inject disk faults into each node. Each method returns when its change has
+ * taken effect, and throws {@link IllegalStateException} if the change cannot be made.
  *
- * <p>A mere {@link Processes#kill} of a process loses nothing that it has written: the page cache
- * outlives it. Only a loss of power takes what was not synced.
+ * <p>{@link Processes#kill} alone loses nothing that a process has written, because the page cache
+ * outlives the process. Only a power loss discards data that was not fsynced.
  */
 public interface Disks {
 
   /**
-   * Cuts the power of a node: it ends at once, and what it had not synced is gone. It stays down
-   * until {@link Processes#start}. A node that is down already only loses its data.
+   * Simulates a power loss: the node stops immediately, and data that it has not fsynced is lost.
+   * The node stays down until {@link Processes#start}. A node that is already down only loses that
+   * data.
    */
   void losePower(Node node);
 
   /**
-   * The same, in the middle of the disk's work: of what was not synced, each file keeps the first
-   * writes, as many as the seed says, and of the next one a part.
+   * Simulates a power loss with torn writes. Each file keeps a prefix of its writes that were not
+   * fsynced, and a part of the next write. The seed determines how much is kept.
    */
   void tear(Node node, long seed);
 
-  /** Cuts the power of nodes, at one moment as nearly as the backend can. */
+  /** Simulates a power loss on several nodes, as simultaneously as the backend allows. */
   default void losePowerTogether(Collection<Node> nodes) {
     nodes.forEach(this::losePower);
   }
 
-  /** The same, with torn writes; see {@link #tear}. */
+  /** Simulates a power loss with torn writes on several nodes at once; see {@link #tear}. */
   default void tearTogether(Collection<Node> nodes, long seed) {
     nodes.forEach(node -> tear(node, seed));
   }
 
   /**
-   * Flips bits in bytes that the disk holds durably: who reads them, reads them wrong from now on,
-   * until they are overwritten.
+   * Flips bits in a node's durable data. Reads return the corrupt bytes until they are overwritten.
    *
-   * @param files which, as a glob over paths relative to the node's data folder: {@code **} for
-   *     all; a backend without files matches its keys
-   * @param bytes how many; fewer where there are not so many
-   * @param seed which of them, and which bits
-   * @return how many it were
+   * @param files a glob over paths relative to the node's data folder, or {@code **} for all files;
+   *     a backend without files matches it against its keys
+   * @param bytes the number of bytes to corrupt; fewer are corrupted if the files are too small
+   * @param seed selects the bytes and the bits
+   * @return the number of bytes that were corrupted
    */
   int flip(Node node, String files, int bytes, long seed);
 
-  /** Flips back what {@link #flip} has flipped and nobody has overwritten; how many bytes. */
+  /**
+   * Restores the bytes that {@link #flip} corrupted and that have not been overwritten since.
+   *
+   * @return the number of bytes that were restored
+   */
   int mend(Node node);
 
-  /** Lets the disk have no room, or room again. */
+  /** Makes a node's disk full if {@code full} is true, or gives it free space again. */
   void full(Node node, boolean full);
 
-  /** Has each sync take so long; zero ends that, also for those under way. */
+  /**
+   * Makes each fsync of a node take the given time. Zero ends the delay, also for calls in flight.
+   */
   void slowSync(Node node, Duration time);
 
-  /** Has each sync fail, and drop what it should have written; or no longer. */
+  /**
+   * Makes each fsync of a node fail and discard the data that it should have written, or ends that
+   * if {@code fail} is false.
+   */
   void failSync(Node node, boolean fail);
 
-  /** Ends {@link #full}, {@link #slowSync} and {@link #failSync}. What is lost or flipped stays. */
+  /**
+   * Ends {@link #full}, {@link #slowSync} and {@link #failSync}. Lost or corrupt data is not
+   * restored.
+   */
   void heal(Node node);
 
-  /** What all of this did to a node so far. */
+  /** Returns the effects that disk faults have had on a node so far. */
   DiskEvidence evidence(Node node);
 }

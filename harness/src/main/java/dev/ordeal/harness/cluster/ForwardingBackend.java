@@ -1,10 +1,10 @@
 package dev.ordeal.harness.cluster;
 
-/** A backend that opens the clusters of another one, and puts something in front of them. */
+/** A base class for backends that delegate to another backend and decorate its clusters. */
 public abstract class ForwardingBackend implements Backend {
   private final Backend inner;
 
-  /** In front of that backend. */
+  /** Creates a backend that delegates to {@code inner}. */
   protected ForwardingBackend(Backend inner) {
     this.inner = inner;
   }
@@ -19,7 +19,9 @@ public abstract class ForwardingBackend implements Backend {
     return inner.describe();
   }
 
-  /** What stands for a cluster that was opened, such as a {@link ForwardingCluster}. */
+  /**
+   * Decorates a cluster that the delegate has opened, typically with a {@link ForwardingCluster}.
+   */
   protected abstract Cluster stand(Cluster opened);
 
   @Override

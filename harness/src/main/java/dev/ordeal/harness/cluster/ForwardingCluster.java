@@ -3,11 +3,11 @@ package dev.ordeal.harness.cluster;
 import java.util.List;
 import java.util.Optional;
 
-/** A cluster in front of another one: as that one is, but for what a subclass changes. */
+/** A cluster that forwards all calls to another cluster. Subclasses override what should differ. */
 public class ForwardingCluster implements Cluster {
   private final Cluster inner;
 
-  /** In front of that cluster. */
+  /** Creates a cluster that delegates to {@code inner}. */
   public ForwardingCluster(Cluster inner) {
     this.inner = inner;
   }

@@ -10,16 +10,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Who may not hear whom.
+ * Describes a network partition as the set of one-way links that are cut.
  *
- * @param deaf for a node's name, the names of those it does not hear
+ * @param deaf maps the name of each node to the names of the nodes from which it receives nothing
  */
 public record Grudge(SortedMap<String, Set<String>> deaf) {
 
-  /** A directed link between two nodes, by name: what {@code from} says to {@code to}. */
+  /** A one-way network path that carries the traffic from node {@code from} to node {@code to}. */
   public record Link(String from, String to) {}
 
-  /** Copies and sorts. */
+  /** Creates a grudge from a sorted, unmodifiable copy of the map. */
   public Grudge {
     var copy = new TreeMap<String, Set<String>>();
     deaf.forEach(
@@ -28,7 +28,7 @@ public record Grudge(SortedMap<String, Set<String>> deaf) {
     deaf = java.util.Collections.unmodifiableSortedMap(copy);
   }
 
-  /** Nobody hears a member of another group. */
+  /** Returns a partition in which no node receives traffic from a node of another group. */
   public static Grudge between(List<? extends Collection<String>> groups) {
     var deaf = new TreeMap<String, Set<String>>();
     for (var group : groups) {
@@ -41,7 +41,10 @@ public record Grudge(SortedMap<String, Set<String>> deaf) {
     return new Grudge(deaf);
   }
 
-  /** {@code listeners} do not hear {@code speakers}; the other way, all is well. */
+  /**
+   * Returns an asymmetric partition in which {@code listeners} receive nothing from {@code
+   * speakers}. Traffic in the other direction is not affected.
+   */
   public static Grudge oneWay(Collection<String> listeners, Collection<String> speakers) {
     var deaf = new TreeMap<String, Set<String>>();
     for (String listener : listeners) {
@@ -52,14 +55,17 @@ public record Grudge(SortedMap<String, Set<String>> deaf) {
     return new Grudge(deaf);
   }
 
-  /** The links that it cuts, in order. */
+  /** Returns the links that this grudge cuts, ordered by receiver and then by sender. */
   public Set<Link> links() {
     var links = new LinkedHashSet<Link>();
     deaf.forEach((to, speakers) -> speakers.forEach(from -> links.add(new Link(from, to))));
     return links;
   }
 
-  /** Its plain form, for a history: node to the list of those it does not hear. */
+  /**
+   * Returns this grudge as plain data for a history: a map from each node to the nodes from which
+   * it receives nothing.
+   */
   public Map<String, Set<String>> plain() {
     return deaf;
   }

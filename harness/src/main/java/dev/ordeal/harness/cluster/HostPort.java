@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cluster;
 
-/** An address as text: the host is resolved by whoever connects, as often as it connects. */
+/** An unresolved network address. The host name is resolved by the caller on each connect. */
 public record HostPort(String host, int port) {
 
   @Override

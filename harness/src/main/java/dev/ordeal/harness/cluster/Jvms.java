@@ -4,61 +4,63 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What can be done to nodes that are JVMs. Every verb returns when it is in force, and throws
- * {@link IllegalStateException} with a clear message when it cannot be.
+ * The capability to inject faults into nodes that are JVMs. Each method returns when its change has
+ * taken effect, and throws {@link IllegalStateException} if the change cannot be made.
  */
 public interface Jvms {
 
-  /** What can be done to a JVM. */
+  /** The kinds of JVM fault. */
   enum Deed {
-    /** All its threads stand, as in a collection of garbage. */
+    /** Suspends all threads, like a stop-the-world garbage collection. */
     STALL,
-    /** Its heap is full. */
+    /** Fills the heap. */
     EXHAUST_HEAP
   }
 
-  /** Something that is done to a JVM. */
+  /** A handle for an active JVM fault. */
   @FunctionalInterface
   interface Held {
 
     /**
-     * Ends it. Idempotent.
+     * Heals the fault. Idempotent.
      *
-     * @return what the JVM itself says of it, in words; empty if nothing
+     * @return the JVM's own report of the fault, or an empty string if there is none
      */
     String release();
   }
 
   /**
-   * How full a heap is, as its JVM says.
+   * The heap usage that a JVM reports.
    *
-   * @param used in bytes
-   * @param size in bytes, as far as it has grown
+   * @param used the used size, in bytes
+   * @param size the size to which the heap has grown, in bytes
    */
   record Heap(long used, long size) {
     private static final double FULL = 0.85;
     private static final double MEBI = 1024 * 1024;
 
-    /** Whether hardly anything is left; a collector never gives the last of it. */
+    /**
+     * Returns whether at least 85 % is used. A garbage collector never hands out the whole heap.
+     */
     public boolean isFull() {
       return used >= FULL * size;
     }
 
-    /** In words: {@code holds 58 of 61 MiB}. */
+    /** Returns a description such as {@code holds 58 of 61 MiB}. */
     public String words() {
       return String.format(Locale.ROOT, "holds %.0f of %.0f MiB", used / MEBI, size / MEBI);
     }
   }
 
-  /** Why this cannot be done to a node, in words; empty if it can. */
+  /** Returns why the fault cannot be injected into a node, or empty if it can. */
   Optional<String> obstacle(Deed deed, Node node);
 
-  /** Has all threads of a node's JVM stand, until that is released. */
+  /** Suspends all threads of a node's JVM until the returned handle is released. */
   Held stall(Node node);
 
-  /** Fills the heap of a node's JVM and keeps it full, until that is released. */
+  /** Fills the heap of a node's JVM, and keeps it full until the returned handle is released. */
   Held exhaustHeap(Node node);
 
-  /** How full the heap is; empty where there is none of its own. */
+  /** Returns the heap usage of a node, or empty if the node has no heap of its own. */
   Optional<Heap> heap(Node node);
 }

@@ -3,9 +3,9 @@ package dev.ordeal.harness.cluster;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** How the death of a node is told that nobody asked for. */
+/** Formats the message for a node that died unexpectedly, including the end of its log. */
 public final class LastWords {
-  /** How many lines of the end of a log to look at. */
+  /** The number of lines to read from the end of a log. */
   public static final int TAIL_LINES = 100;
 
   private static final int LINES = 3;
@@ -16,17 +16,15 @@ public final class LastWords {
   private LastWords() {}
 
   /**
-   * One line.
+   * Returns a one-line message about a node that died unexpectedly.
    *
-   * @param how as in "n1 <i>ended with exit code 3</i>"
-   * @param lines the end of its log
+   * @param how how the node ended, such as "ended with exit code 3"
+   * @param lines the last lines of its log
    */
   public static String of(String node, String how, List<String> lines) {
     var words =
-        lines.isEmpty()
-            ? "it printed nothing"
-            : "its last words: " + String.join(" | ", brief(lines));
-    return node + " died though nobody killed it: it " + how + "; " + words;
+        lines.isEmpty() ? "its log is empty" : "its log ends: " + String.join(" | ", brief(lines));
+    return node + " died unexpectedly: it " + how + "; " + words;
   }
 
   /** Returns the last lines of a log, without the frames of stack traces, which hide the cause. */

@@ -2,10 +2,10 @@ package dev.ordeal.harness.cluster;
 
 import java.util.Optional;
 
-/** Tells who leads, where the system under test can tell. */
+/** The capability to find the current leader, for systems that report one. */
 @FunctionalInterface
 public interface Leadership {
 
-  /** The node that leads now, if one does and says so. */
+  /** Returns the node that currently reports itself as the leader, if there is one. */
   Optional<Node> leader();
 }

@@ -2,24 +2,24 @@ package dev.ordeal.harness.cluster;
 
 import java.util.function.Consumer;
 
-/** The lines that nodes print, told as they come. */
+/** The capability to follow the log output of nodes as it is written. */
 public interface Logs {
 
-  /** Somebody who is told of lines. */
+  /** A subscription to the log of a node. */
   interface Following extends AutoCloseable {
 
-    /** Is told no more from now on. Idempotent. */
+    /** Ends the subscription. Idempotent. */
     @Override
     void close();
   }
 
   /**
-   * Follows what a node prints from now on, over all its starts, until it is closed or the cluster
-   * is. What the harness itself notes in the node's log is left out.
+   * Subscribes to the lines that a node prints from now on, across restarts, until the subscription
+   * or the cluster is closed. Lines that the harness itself adds to the log are left out.
    *
-   * @param line is given each whole line in order, without its end: in virtual time within the
-   *     event that prints it, else soon, on a thread of the backend's; it must neither block nor
-   *     throw
+   * @param line receives each complete line in order, without its line break. In virtual time, it
+   *     is called during the event that prints the line; otherwise, shortly afterwards on a backend
+   *     thread. It must not block or throw.
    */
   Following follow(Node node, Consumer<String> line);
 }

@@ -10,46 +10,54 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * On which machines the nodes of a cluster run, where there are several: those of a swarm, or those
- * that {@link Backend#machine} speaks of.
+ * The capability to find out which machine each node runs on, if there are several machines. They
+ * are the hosts of a swarm, or were declared with {@link Backend#machine}.
  */
 public interface Machines {
 
-  /** The names of the nodes of each machine that has any, by its name. */
+  /** Returns a map from the name of each machine that hosts nodes to the names of those nodes. */
   SortedMap<String, Set<String>> nodes();
 
-  /** Who runs where, in words: {@code e1: n1 n3, e2: n2}. */
+  /** Returns the placement as text, such as {@code e1: n1 n3, e2: n2}. */
   default String words() {
     return nodes().entrySet().stream()
         .map(machine -> machine.getKey() + ": " + String.join(" ", machine.getValue()))
         .collect(Collectors.joining(", "));
   }
 
-  /** The names of those that were down when the cluster began, and have no nodes. */
+  /**
+   * Returns the names of the machines that were down when the cluster started, and host no nodes.
+   */
   default List<String> down() {
     return List.of();
   }
 
-  /** The first machine that went away by itself, with the nodes on it: nobody can tell of them. */
+  /**
+   * Returns the first machine that became unreachable without an injected fault, if any. The state
+   * of its nodes is unknown.
+   */
   default Optional<Lost> lost() {
     return Optional.empty();
   }
 
-  /** Whether all of them answer just now; one that goes on being silent is lost before long. */
+  /**
+   * Returns whether all machines currently respond. A machine that stays silent is soon reported by
+   * {@link #lost}.
+   */
   default boolean areAllThere() {
     return true;
   }
 
   /**
-   * A machine that went away.
+   * A machine that became unreachable.
    *
-   * @param machine its name
-   * @param heard when it last answered, as {@link System#nanoTime} has it
-   * @param why how it shows
+   * @param machine the name of the machine
+   * @param heard the time of its last response, as a {@link System#nanoTime} value
+   * @param why the symptom by which the loss was detected
    */
   record Lost(String machine, long heard, String why) {}
 
-  /** Machines that stay. */
+  /** Returns a fixed placement of nodes, whose machines are never lost. */
   static Machines of(Map<String, Set<String>> nodes) {
     var copy = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
     return () -> copy;

@@ -4,33 +4,36 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who takes part in the system under test, where it can change while it runs. A node that is no
- * member may well have a process. Given to a backend by {@link Backend#membership}, since only who
- * knows the system can say.
+ * The capability to add nodes to the system under test, and to remove them, while it runs. A node
+ * that is not a member may still have a running process. Membership changes are specific to each
+ * system, so you implement this interface and pass it to {@link Backend#membership}.
  *
- * <p>Each verb asks the system for a change; it may return before the change is in force. In
- * virtual time none may wait for an answer: time passes only after they return.
+ * <p>{@link #join} and {@link #leave} request a change, and may return before it takes effect. In
+ * virtual time, no method may wait for a response, because time advances only after it returns.
  */
 public interface Membership {
 
-  /** The names of the members, as the system says now. */
+  /** Returns the names of the current members, as the system reports them. */
   Set<String> members();
 
   /**
-   * Asks the system to take a node in. Idempotent.
+   * Requests that the system add a node. Idempotent.
    *
-   * @throws IllegalStateException with the cause, if it refuses
+   * @throws IllegalStateException if the system rejects the request; the message gives the reason
    */
   void join(Node node);
 
   /**
-   * Asks the system to let a node go; its process stays. Idempotent.
+   * Requests that the system remove a node. The node's process keeps running. Idempotent.
    *
-   * @throws IllegalStateException with the cause, if it refuses
+   * @throws IllegalStateException if the system rejects the request; the message gives the reason
    */
   void leave(Node node);
 
-  /** Whether a node itself says that it is a member, if it can be asked and says. */
+  /**
+   * Returns whether a node considers itself a member, or empty if that cannot be determined. The
+   * default is empty.
+   */
   default Optional<Boolean> claims(Node node) {
     return Optional.empty();
   }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A backend whose clusters can tell and change who takes part; see {@link Backend#membership}. */
+/** Adds the {@link Membership} capability to a backend; see {@link Backend#membership}. */
 final class MembershipBackend extends ForwardingBackend {
   private final Function<? super List<Node>, ? extends Membership> membership;
 
@@ -19,7 +19,8 @@ final class MembershipBackend extends ForwardingBackend {
       return new Members(opened, membership.apply(opened.nodes()));
     } catch (RuntimeException failure) {
       opened.close();
-      throw new SetupFailure("the membership of the cluster: " + failure.getMessage(), failure);
+      throw new SetupFailure(
+          "cannot create the Membership of the cluster: " + failure.getMessage(), failure);
     }
   }
 

@@ -6,92 +6,97 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The links between nodes, and from clients to nodes, which a nemesis may disturb. What is imposed
- * stays until it is lifted, each alone; where several meet on a link, a cut wins over all else,
- * delays add up and the narrowest width counts. Each verb returns when it is in force. Safe for use
- * by one thread at a time.
+ * The capability to inject network faults into the links between nodes, and from clients to nodes.
+ *
+ * <p>Each fault stays active until it is healed, independently of the others. If several affect one
+ * link, a cut overrides all others, delays add up, and the lowest bandwidth limit applies. Each
+ * method returns when its change has taken effect. Only one thread at a time may use an instance.
  */
 public interface Network {
-  /** The name of all clients together, as the origin of a {@link Link}. */
+  /** The name that stands for all clients as the source of a {@link Link}. */
   String CLIENTS = "clients";
 
   /** How a cut link behaves. */
   enum Cut {
-    /** Bytes vanish, connections stay: nobody is told. */
+    /** Data is dropped silently, and connections stay open. */
     BLACKHOLE,
-    /** Connections drop and new ones are refused: the sender is told. */
+    /** Connections are closed and new ones are refused, so the sender gets an error. */
     REFUSE
   }
 
   /**
-   * What can be done to a link. The proxies of real nodes must know a new kind ({@code LinkState}),
-   * simulated links ({@code simulated.Links}), and the probe that tells whether it bites ({@code
-   * LinkProbe}).
+   * A kind of fault on a link. A new kind must be implemented in the proxies of real nodes ({@code
+   * LinkState}), in the simulated network ({@code simulated.Links}), and in the probe that confirms
+   * it ({@code LinkProbe}).
    */
   sealed interface Disturbance {
 
-    /** Nothing gets through. */
+    /** Cuts the link, so that no data gets through. */
     record Severed(Cut style) implements Disturbance {}
 
-    /** What travels is delayed by latency, plus or minus jitter. */
+    /** Delays traffic by the latency, plus or minus the jitter. */
     record Slowed(Duration latency, Duration jitter) implements Disturbance {}
 
-    /** No more than so many bytes a second get through. */
+    /** Limits the bandwidth to the given number of bytes per second. */
     record Narrowed(long bytesPerSecond) implements Disturbance {
 
-      /** Refuses a width that lets nothing through: that is a cut. */
+      /**
+       * Creates a bandwidth limit.
+       *
+       * @throws IllegalArgumentException if {@code bytesPerSecond} is less than 1
+       */
       public Narrowed {
         if (bytesPerSecond < 1) {
           throw new IllegalArgumentException(
-              "a link of "
+              "bytesPerSecond must be at least 1, but was "
                   + bytesPerSecond
-                  + " bytes/s: at least 1; cut it to let nothing through");
+                  + "; to block all traffic, cut the link instead");
         }
       }
     }
 
-    /** Its connections are reset, and so are new ones as long as it lasts. */
+    /** Resets existing connections, and new ones for as long as the fault is active. */
     record Resetting() implements Disturbance {}
   }
 
-  /** Something that was imposed. */
+  /** A handle for an active network fault. */
   interface Imposed {
 
     /**
-     * Takes it back, and only it. Idempotent.
+     * Heals this fault, and no other. Idempotent.
      *
-     * @throws IllegalStateException if it is still in force afterwards
+     * @throws IllegalStateException if the fault is still active afterwards
      */
     void lift();
   }
 
-  /** Why links cannot be disturbed like this here; empty if they can. */
+  /** Returns why this network does not support the given kind of fault, or empty if it does. */
   default Optional<String> objection(Disturbance disturbance) {
     return Optional.empty();
   }
 
-  /** Why these links cannot be disturbed like this here; empty if they can. */
+  /** Returns why the fault cannot be injected into the given links, or empty if it can. */
   default Optional<String> objection(Set<Link> links, Disturbance disturbance) {
     return objection(disturbance);
   }
 
-  /** Disturbs these links until it is lifted. */
+  /** Injects a fault into the given links. It stays active until the returned handle is lifted. */
   Imposed impose(Set<Link> links, Disturbance disturbance);
 
-  /** Cuts every link of the grudge: no node hears those it holds a grudge against. */
+  /** Creates a network partition by cutting every link of the grudge. */
   default Imposed cut(Grudge grudge, Cut style) {
     return impose(grudge.links(), new Disturbance.Severed(style));
   }
 
-  /** Delays what travels each link of the grudge by latency, plus or minus jitter. */
+  /** Delays the traffic on every link of the grudge by the latency, plus or minus the jitter. */
   default Imposed slow(Grudge grudge, Duration latency, Duration jitter) {
     return impose(grudge.links(), new Disturbance.Slowed(latency, jitter));
   }
 
   /**
-   * Lifts all that was imposed.
+   * Heals all network faults.
    *
-   * @throws IllegalStateException if something is still in force afterwards
+   * @throws IllegalStateException if a fault is still active afterwards
    */
   void heal();
 }

@@ -3,30 +3,34 @@ package dev.ordeal.harness.cluster;
 import dev.ordeal.harness.client.Rpc;
 import java.net.InetSocketAddress;
 
-/** One member of a cluster. */
+/** A node of a cluster, as clients see it. */
 public interface Node {
 
-  /** Its name, unique in the cluster: {@code n1}, {@code n2}, ... */
+  /** Returns the name, which is unique in the cluster: {@code n1}, {@code n2} and so on. */
   String name();
 
   /**
-   * Where a client reaches it; stays the same over crashes and restarts.
+   * Returns the address to which clients connect. It does not change when the node restarts.
    *
-   * @throws UnsupportedOperationException for a simulated node, which only {@link #rpc} reaches
+   * @throws UnsupportedOperationException for a simulated node, which only {@link #rpc} can reach
    */
   InetSocketAddress address();
 
-  /** The same as text, {@code 127.0.0.1:4001}, for clients that want to be told so. */
+  /** Returns {@link #address()} as a host and port, which prints as {@code 127.0.0.1:4001}. */
   default HostPort hostPort() {
     return new HostPort(address().getHostString(), address().getPort());
   }
 
-  /** Where a client reaches the port of this name, if its backend was asked for one. */
+  /**
+   * Returns the address at which clients reach an additional named port of this node.
+   *
+   * @throws IllegalArgumentException if the backend has no port with this name
+   */
   default InetSocketAddress address(String port) {
     throw new IllegalArgumentException(
-        name() + " has no port called " + port + ": name it to the backend");
+        name() + " has no port named " + port + ": declare the port on the backend");
   }
 
-  /** A new connection that speaks newline-delimited JSON messages, on any backend. */
+  /** Returns a new connection for newline-delimited JSON messages. It works on every backend. */
   Rpc rpc();
 }

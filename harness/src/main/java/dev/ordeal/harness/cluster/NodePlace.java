@@ -5,14 +5,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a node must be told to take its place in a cluster.
+ * The values that a node needs in order to start and to join its cluster.
  *
- * @param name its name: {@code n1}
- * @param listen where it must listen, for clients and peers alike
- * @param peers for each other node, the address at which this node, and only this node, reaches it:
- *     a proxy that the nemesis can cut
- * @param data the folder for what it must not forget, as the node sees it
- * @param ports the same of each further port that its backend was asked for, by name
+ * @param name the name of the node, such as {@code n1}
+ * @param listen the address on which the node must listen, for both clients and peers
+ * @param peers for each other node, the address that this node must use to reach it; each address
+ *     is a proxy for this node alone, which the nemesis can cut
+ * @param data the folder for durable data, as the node sees it
+ * @param ports the addresses for each additional port that was declared on the backend, by name
  */
 public record NodePlace(
     String name,
@@ -22,36 +22,44 @@ public record NodePlace(
     SortedMap<String, Port> ports) {
 
   /**
-   * A further port.
+   * The addresses for an additional named port.
    *
-   * @param listen where the node must listen
-   * @param peers where it reaches this port of each other node
+   * @param listen the address on which the node must listen
+   * @param peers for each other node, the address at which this node reaches that port
    */
   public record Port(HostPort listen, SortedMap<String, HostPort> peers) {
 
-    /** Copies its parts. */
+    /** Creates a port with an unmodifiable copy of the peers. */
     public Port {
       peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
     }
   }
 
-  /** Copies its parts. */
+  /** Creates an instance with unmodifiable copies of the maps. */
   public NodePlace {
     peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
     ports = Collections.unmodifiableSortedMap(new TreeMap<>(ports));
   }
 
-  /** The place of a node with one port. */
+  /** Creates an instance for a node without additional ports. */
   public NodePlace(String name, HostPort listen, SortedMap<String, HostPort> peers, String data) {
     this(name, listen, peers, data, new TreeMap<>());
   }
 
-  /** Where it must listen at the port of this name. */
+  /**
+   * Returns the address on which the node must listen for the named port.
+   *
+   * @throws IllegalArgumentException if there is no such port
+   */
   public HostPort listen(String port) {
     return port(port).listen();
   }
 
-  /** Where it reaches the port of this name of each other node. */
+  /**
+   * Returns, for each other node, the address at which this node reaches the named port.
+   *
+   * @throws IllegalArgumentException if there is no such port
+   */
   public SortedMap<String, HostPort> peers(String port) {
     return port(port).peers();
   }
@@ -61,44 +69,47 @@ public record NodePlace(
     if (found == null) {
       throw new IllegalArgumentException(
           name
-              + " has no port called "
+              + " has no port named "
               + port
               + ", only "
               + ports.keySet()
-              + ": name it to the backend");
+              + ": declare the port on the backend");
     }
     return found;
   }
 
   /**
-   * A text of the user's, such as an argument or a configuration, with what it leaves open: {@code
-   * ${name}}, {@code ${number}} (that of n2 is 2), {@code ${data}}, {@code ${host}}, {@code
-   * ${port}}, {@code ${address}} (both) and {@code ${addresses}} (of all nodes, between commas).
-   * The last four can be those of another node, {@code ${n1.host}}, or of a further port, {@code
-   * ${peer.port}} and {@code ${n1.peer.port}}.
+   * Replaces the placeholders in a text, such as an argument or a configuration file, with the
+   * values of this node. The placeholders are {@code ${name}}, {@code ${number}} (2 for n2), {@code
+   * ${data}}, {@code ${host}}, {@code ${port}}, {@code ${address}} (host and port) and {@code
+   * ${addresses}} (those of all nodes, separated by commas). The last four can refer to another
+   * node, as in {@code ${n1.host}}, or to a named port, as in {@code ${peer.port}} and {@code
+   * ${n1.peer.port}}.
    *
-   * @throws SetupFailure if it leaves something else open, with what there is
+   * @throws SetupFailure if a placeholder is unknown; the message lists the valid ones
    */
   public String fill(String text) {
     return new PlaceText(this).fill(text);
   }
 
-  /** The peers as {@code n2=127.0.0.1:4002,n3=127.0.0.1:4003}. */
+  /** Returns the peers in the form {@code n2=127.0.0.1:4002,n3=127.0.0.1:4003}. */
   public String peersText() {
     return text(peers);
   }
 
-  /** The same for the port of this name. */
+  /** Returns the peers' addresses for the named port, formatted like {@link #peersText()}. */
   public String peersText(String port) {
     return text(peers(port));
   }
 
-  /** The peers and this node itself, as many programs want to be told who their cluster is. */
+  /**
+   * Returns the addresses of the peers and of this node, by name. Many servers expect such a list.
+   */
   public SortedMap<String, HostPort> all() {
     return with(listen, peers);
   }
 
-  /** The same for the port of this name. */
+  /** Returns the addresses of the peers and of this node for the named port, by node name. */
   public SortedMap<String, HostPort> all(String port) {
     return with(listen(port), peers(port));
   }
@@ -109,12 +120,15 @@ public record NodePlace(
     return all;
   }
 
-  /** All of them as {@code n1=127.0.0.1:4001,n2=127.0.0.1:4002,n3=127.0.0.1:4003}. */
+  /**
+   * Returns the addresses of all nodes in the form {@code
+   * n1=127.0.0.1:4001,n2=127.0.0.1:4002,n3=127.0.0.1:4003}.
+   */
   public String allText() {
     return text(all());
   }
 
-  /** The same for the port of this name. */
+  /** Returns the addresses of all nodes for the named port, formatted like {@link #allText()}. */
   public String allText(String port) {
     return text(all(port));
   }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What texts leave open for the place of a node; see {@link NodePlace#fill}. */
+/** Replaces the placeholders in a text with the values of a node; see {@link NodePlace#fill}. */
 final class PlaceText {
   private static final Pattern OPEN = Pattern.compile("\\$\\{([^}]*)}");
 
@@ -37,7 +37,9 @@ final class PlaceText {
     };
   }
 
-  /** As in {@code host}, {@code n2.host}, {@code peer.host} and {@code n2.peer.host}. */
+  /**
+   * Resolves {@code host}, {@code n2.host}, {@code peer.host}, {@code n2.peer.host} and the like.
+   */
   private Optional<String> address(Deque<String> words) {
     var node = Optional.ofNullable(taken(words, place.all())).orElse(place.name());
     var port = taken(words, place.ports());
@@ -56,17 +58,19 @@ final class PlaceText {
     };
   }
 
-  /** The first word, if it is one of these and not the last. */
+  /** Removes and returns the first segment, if it is a known key and not the last segment. */
   private static @Nullable String taken(Deque<String> words, Map<String, ?> known) {
     return words.size() > 1 && known.containsKey(words.element()) ? words.remove() : null;
   }
 
   private SetupFailure unknown(String open) {
     return new SetupFailure(
-        "%s says nothing of %s: there are ${name}, ${number}, ${data}, ${host}, ${port}, ${address}"
+        ("unknown placeholder %s for %s: use ${name}, ${number}, ${data}, ${host}, ${port},"
+                    + " ${address}")
                 .formatted(open, place.name())
-            + " and ${addresses}, the last four also of another node or port, as ${n1.host},"
-            + " ${peer.host} or ${n1.peer.host}; the nodes are %s, the ports %s"
+            + " or ${addresses}. The last four can refer to another node or port, as in"
+            + " ${n1.host}, ${peer.host} or ${n1.peer.host};"
+            + " the nodes are %s, and the ports are %s"
                 .formatted(place.all().keySet(), place.ports().keySet()));
   }
 }

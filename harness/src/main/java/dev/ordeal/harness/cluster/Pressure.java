@@ -3,18 +3,23 @@ package dev.ordeal.harness.cluster;
 import java.util.Optional;
 
 /**
- * Takes from nodes what they live on. Every verb returns when it is in force, and throws {@link
- * IllegalStateException} with a clear message when it cannot be.
+ * The capability to starve nodes of CPU time, memory or file descriptors. Each method returns when
+ * its change has taken effect, and throws {@link IllegalStateException} if the change cannot be
+ * made.
  */
 public interface Pressure {
 
-  /** What a node can be starved of. */
+  /** A resource that can be limited. */
   enum Resource {
-    /** Processor time; what is left is a share of one processor, between 0 and 1. */
+    /** CPU time. The limit is a fraction of one processor, between 0 and 1. */
     CPU("processor time"),
-    /** Memory; what is left is how many bytes a node may take beyond what it has. */
+    /**
+     * Memory. The limit is the number of bytes that a node may use in addition to its current use.
+     */
     MEMORY("memory"),
-    /** File descriptors; what is left is how many a node may open beyond those that it has. */
+    /**
+     * File descriptors. The limit is the number that a node may open in addition to those it has.
+     */
     FILES("file descriptors");
 
     private final String words;
@@ -23,35 +28,39 @@ public interface Pressure {
       this.words = words;
     }
 
-    /** In words: {@code processor time}. */
+    /** Returns the name of this resource for messages, such as {@code processor time}. */
     public String words() {
       return words;
     }
   }
 
-  /** Pressure on a node. */
+  /** A handle for an active resource limit on a node. */
   @FunctionalInterface
   interface Pressed {
 
-    /** Takes it off again; whatever else weighs on the node stays. Idempotent. */
+    /** Removes this limit. Other limits on the node remain. Idempotent. */
     void lift();
   }
 
   /**
-   * What the kernel says of a node and a resource.
+   * A node's use of a resource, as the kernel reports it.
    *
-   * @param used how much of it the node has: bytes, or file descriptors
-   * @param limit how much it may have; {@link Long#MAX_VALUE} if as much as it likes
-   * @param heldBack how often it was held back, as far as the kernel counts that
+   * @param used the current use, in bytes or file descriptors
+   * @param limit the limit in the same unit; {@link Long#MAX_VALUE} if there is none
+   * @param heldBack how often the node was throttled or denied, if the kernel counts that
    */
   record Reading(long used, long limit, long heldBack) {}
 
-  /** Why a node cannot be starved of something, in words; empty if it can. */
+  /** Returns why the resource cannot be limited for a node, or empty if it can. */
   Optional<String> obstacle(Resource resource, Node node);
 
-  /** Leaves a running node no more than this of a resource, in the unit of the resource. */
+  /**
+   * Limits a resource of a running node.
+   *
+   * @param left how much remains available, in the unit that the {@link Resource} describes
+   */
   Pressed press(Node node, Resource resource, double left);
 
-  /** What the kernel says; empty where it says nothing. */
+  /** Returns a node's use of a resource, or empty if the kernel does not report it. */
   Optional<Reading> read(Node node, Resource resource);
 }

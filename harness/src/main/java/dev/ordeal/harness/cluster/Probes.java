@@ -8,34 +8,35 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Looks whether links and nodes answer, on the way that the system itself takes and past whatever
- * was done to them: the evidence that a fault bites does not rest on the word of who injected it.
+ * The capability to test whether links and nodes respond. A probe takes the same path as the
+ * system's own traffic, so it confirms that a fault has taken effect independently of the code that
+ * injected the fault.
  */
 public interface Probes {
-  /** How long a probe waits for its answer, unless somebody says. */
+  /** The default timeout of a probe: 250 ms. */
   Duration PATIENCE = Duration.ofMillis(250);
 
-  /** How a probe ended. */
+  /** The outcome of a probe. */
   enum Answer {
-    /** It came back. */
+    /** A response arrived. */
     ANSWERED,
-    /** Nothing came back within the time that the probe waits. */
+    /** No response arrived within the timeout. */
     SILENT,
     /** The connection was refused. */
     REFUSED,
-    /** The connection was made, and broken off without the answer. */
+    /** The connection was established, but was closed before a response arrived. */
     RESET
   }
 
   /**
-   * What a probe saw.
+   * The result of a probe.
    *
-   * @param answer how it ended
-   * @param after how long that took
+   * @param answer the outcome
+   * @param after how long the probe took
    */
   record Reply(Answer answer, Duration after) {
 
-    /** In words: {@code answered in 0.4 ms}, {@code silent for 250 ms}. */
+    /** Returns a description such as {@code answered in 0.4 ms} or {@code silent for 250 ms}. */
     public String words() {
       var millis = after.toNanos() / 1e6;
       var word = answer.name().toLowerCase(java.util.Locale.ROOT);
@@ -49,21 +50,21 @@ public interface Probes {
     }
   }
 
-  /** Why it would not be seen that these links are disturbed like this; empty if it would. */
+  /** Returns why probes could not detect the fault on these links, or empty if they could. */
   default Optional<String> objection(Collection<Link> links, Disturbance disturbance) {
     return Optional.empty();
   }
 
   /**
-   * Sends something over each of these links, all at once, and waits for the answers.
+   * Probes the given links concurrently, and waits for the responses.
    *
-   * @param bytes how much to send, at least: what a narrow link makes wait
-   * @param patience how long to wait for each answer
-   * @return the replies, without those of links that cannot be probed from here
+   * @param bytes the minimum number of bytes to send; a larger probe reveals a bandwidth limit
+   * @param patience the timeout for each response
+   * @return the result for each link, except for links that cannot be probed from the test
    */
   Map<Link, Reply> links(Collection<Link> links, int bytes, Duration patience);
 
-  /** The same with the usual {@link #PATIENCE}. */
+  /** Probes the given links concurrently, with the default timeout {@link #PATIENCE}. */
   default Map<Link, Reply> links(Collection<Link> links, int bytes) {
     return links(links, bytes, PATIENCE);
   }
@@ -76,6 +77,6 @@ public interface Probes {
     return true;
   }
 
-  /** Asks a node itself, past every link. */
+  /** Probes a node directly, bypassing the links and their faults. */
   Reply node(Node node);
 }

@@ -6,52 +6,54 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * The life of each node's process. Every verb is idempotent, returns when it is in force, and
- * throws {@link IllegalStateException} with a clear message when it cannot be.
+ * The capability to kill, stop, pause and restart the process of each node. Each of these methods
+ * is idempotent, returns when its change has taken effect, and throws {@link IllegalStateException}
+ * if the change cannot be made.
  */
 public interface Processes {
 
-  /** What can be done to a node's process. */
+  /** The kinds of process fault. */
   enum Deed {
-    /** {@link #kill}, and {@link #start} after it. */
+    /** {@link #kill}, healed by {@link #start}. */
     KILL,
-    /** {@link #stop}, and {@link #start} after it. */
+    /** {@link #stop}, healed by {@link #start}. */
     STOP,
-    /** {@link #pause}, and {@link #resume} after it. */
+    /** {@link #pause}, healed by {@link #resume}. */
     PAUSE
   }
 
-  /** Why that cannot be done here, in words; empty if it can. */
+  /** Returns why this backend does not support the given kind of fault, or empty if it does. */
   default Optional<String> objection(Deed deed) {
     return Optional.empty();
   }
 
-  /** Ends a node at once, as SIGKILL does; what it has not synced may be lost. */
+  /** Kills a node immediately, as SIGKILL does. Data that it has not fsynced may be lost. */
   void kill(Node node);
 
   /**
-   * Kills these nodes together, as a loss of power does: none lives on long enough to see that
-   * another one is dead.
+   * Kills the given nodes simultaneously, as a power loss does. None of them survives long enough
+   * to notice that another has died.
    */
   default void killTogether(Collection<Node> nodes) {
     nodes.forEach(this::kill);
   }
 
-  /** How a node ended that was asked to. */
+  /** How a node ended after {@link #stop}. */
   enum Ending {
-    /** It did as it was asked, or did not run. */
+    /** The node shut down by itself, or was not running. */
     BY_ITSELF,
-    /** It did not within {@link #PATIENCE}, and was killed. */
+    /** The node did not shut down within {@link #PATIENCE}, and was killed. */
     KILLED
   }
 
-  /** How long a node has that is asked to end. */
+  /** The grace period that {@link #stop} gives a node to shut down: 10 seconds. */
   Duration PATIENCE = Duration.ofSeconds(10);
 
   /**
-   * Asks a node to end, as SIGTERM does, waits for it, and kills it if it takes longer than {@link
-   * #PATIENCE}; a paused one is resumed for it. What it has written is not lost, synced or not. A
-   * backend that can only kill, kills.
+   * Shuts a node down gracefully, as SIGTERM does, and waits for it to end. A paused node is
+   * resumed first. A node that takes longer than {@link #PATIENCE} is killed. No written data is
+   * lost, whether fsynced or not. The default implementation, for backends without a graceful
+   * shutdown, calls {@link #kill}.
    */
   default Ending stop(Node node) {
     kill(node);
@@ -84,13 +86,13 @@ public interface Processes {
     }
   }
 
-  /** Stops all threads of a node, as SIGSTOP does; its connections stay. */
+  /** Suspends all threads of a node, as SIGSTOP does. Its connections stay open. */
   void pause(Node node);
 
-  /** Lets a paused node go on. */
+  /** Resumes a paused node. */
   void resume(Node node);
 
-  /** Whether the node's process exists; a paused one does. */
+  /** Returns whether the node's process exists. A paused process counts as alive. */
   boolean alive(Node node);
 
   /**

@@ -7,70 +7,88 @@ import dev.ordeal.harness.cluster.Network.Disturbance.Severed;
 import java.util.Optional;
 
 /**
- * What a probe asks a node, so that its answer, or its silence, says whether it is reached.
+ * The request that a probe sends to a node, and the response that it expects. Probes confirm that a
+ * fault has taken effect by testing whether the node is reachable.
  *
  * <pre>{@code
  * ProcessBackend.of(3, place -> List.of("redis-server", ...))
  *     .probe(Question.redis())
  * }</pre>
  *
- * <p>Ours is one line of JSON, which nodes that speak {@link Node#rpc} answer. Any other server has
- * heard it too if it says something or hangs up, but may complain of it in its log.
+ * <p>The default request is one line of JSON, to which nodes that support {@link Node#rpc} respond.
+ * Any other server also counts as reachable if it sends any data or closes the connection, but it
+ * may log an error about the request.
  *
- * @param says what is sent, each character one byte; may be empty
- * @param answer what must come back, anywhere in what the node says; any byte, or the end of the
- *     connection, if this is empty
+ * @param says the bytes to send, one per character; may be empty
+ * @param answer the bytes that the response must contain; if absent, any byte or the end of the
+ *     connection counts as a response
  */
 public record Question(String says, Optional<String> answer) {
   private static final Question OURS =
       new Question("{\"src\":\"ordeal\",\"body\":{\"type\":\"probe\"}}\r\n\r\n", Optional.empty());
 
-  /** Refuses what is no bytes, and an answer that every silence would be. */
+  /**
+   * Creates a probe request.
+   *
+   * @throws IllegalArgumentException if {@code says} has a character above 255, or {@code answer}
+   *     is an empty string
+   */
   public Question {
     if (says.chars().anyMatch(c -> c > 0xff)) {
-      throw new IllegalArgumentException("a probe says bytes: no character above 255");
+      throw new IllegalArgumentException(
+          "a probe request consists of bytes, so it must not have a character above 255");
     }
     if (answer.filter(String::isEmpty).isPresent()) {
       throw new IllegalArgumentException(
-          "the answer expected is empty: leave it out if any answer will do");
+          "the expected response must not be empty: omit it to accept any response");
     }
   }
 
-  /** The line that is asked if nobody says otherwise. */
+  /** Returns the default probe, which sends one line of JSON and accepts any response. */
   public static Question ours() {
     return OURS;
   }
 
-  /** This, to which any answer is one. */
+  /**
+   * Returns a probe that sends these bytes, one per character, and accepts any response.
+   *
+   * @throws IllegalArgumentException if the string is empty, or has a character above 255
+   */
   public static Question saying(String bytes) {
     if (bytes.isEmpty()) {
-      throw new IllegalArgumentException("a probe that says nothing is Question.none()");
+      throw new IllegalArgumentException(
+          "bytes must not be empty: use Question.none() for a probe that sends nothing");
     }
     return new Question(bytes, Optional.empty());
   }
 
   /**
-   * Nothing: the probe connects and hangs up, and the node answers if it hangs up too. That leaves
-   * no trace in most servers, and sees nodes that are gone or stand still, and links that refuse or
-   * reset. It does not see links that swallow bytes, are slow or narrow, since it has no bytes: a
-   * trial with such faults does not start.
+   * Returns a probe that sends no data. It connects and closes its side, and the node counts as
+   * reachable if it closes the connection too. Most servers do not log this.
+   *
+   * <p>This probe detects nodes that are down or paused, and links that refuse or reset
+   * connections. It cannot detect links that drop data, add latency or limit bandwidth, so a trial
+   * with such faults does not start.
    */
   public static Question none() {
     return new Question("", Optional.empty());
   }
 
-  /** A GET of a path, which any server that speaks HTTP answers somehow. */
+  /**
+   * Returns a probe that sends an HTTP GET for the path, and accepts a response with any status.
+   */
   public static Question http(String path) {
     return saying("GET " + path + " HTTP/1.1\r\nHost: node\r\n\r\n").answered("HTTP/1.");
   }
 
-  /** A PING of Redis, Valkey or a sentinel. */
+  /** Returns a probe that sends PING to Redis, Valkey or Sentinel, and expects PONG. */
   public static Question redis() {
     return saying("PING\r\n").answered("PONG");
   }
 
   /**
-   * Whether PostgreSQL speaks TLS: it answers by one letter, and notes nothing.
+   * Returns a probe that sends an SSLRequest to PostgreSQL. The server responds with one byte and
+   * logs nothing.
    *
    * @see <a href="https://www.postgresql.org/docs/current/protocol-message-formats.html">SSLRequest
    *     </a>
@@ -79,17 +97,21 @@ public record Question(String says, Optional<String> answer) {
     return saying("\0\0\0\b\u0004\u00d2\u0016/");
   }
 
-  /** The header of AMQP 0-9-1, which RabbitMQ answers by the first frame. */
+  /** Returns a probe that sends the AMQP 0-9-1 header, to which RabbitMQ responds with a frame. */
   public static Question amqp() {
     return saying("AMQP\0\0\t\1");
   }
 
-  /** The same, but only this is an answer to it. */
+  /**
+   * Returns a copy of this probe that accepts only a response that contains these bytes.
+   *
+   * @throws IllegalArgumentException if the string is empty
+   */
   public Question answered(String bytes) {
     return new Question(says, Optional.of(bytes));
   }
 
-  /** Why it does not see links that are disturbed like this; empty if it does. */
+  /** Returns why this probe cannot detect the given network fault, or empty if it can. */
   public Optional<String> objection(Disturbance disturbance) {
     boolean isSeenWithoutBytes =
         disturbance instanceof Resetting
@@ -97,8 +119,9 @@ public record Question(String says, Optional<String> answer) {
     return !equals(none()) || isSeenWithoutBytes
         ? Optional.empty()
         : Optional.of(
-            "its probe, Question.none(), has no bytes that could be lost or late, so that every run"
-                + " would be inconclusive; have it ask what nodes answer,"
-                + " .probe(Question.saying(...).answered(...)), or have links refuse or reset");
+            "its probe, Question.none(), sends no data that could be lost or delayed, so every run"
+                + " would be inconclusive. Use a probe that gets a response,"
+                + " .probe(Question.saying(...).answered(...)), or a fault that refuses or resets"
+                + " connections");
   }
 }

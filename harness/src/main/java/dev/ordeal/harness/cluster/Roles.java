@@ -9,22 +9,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What nodes are there for, where they are not all alike; given to a backend by {@link
- * Backend#role} and {@link Backend#clientsAt}.
+ * The roles of the nodes in a heterogeneous cluster, as declared with {@link Backend#role} and
+ * {@link Backend#clientsAt}.
  *
- * @param nodes the names of the nodes that have a role, by role
- * @param clientsAt roles and nodes that clients connect to; all nodes if it is empty
+ * @param nodes maps each role to the names of its nodes
+ * @param clientsAt the roles and nodes to which clients connect; empty means all nodes
  */
 public record Roles(Map<String, Set<String>> nodes, Set<String> clientsAt) {
   static final Roles NONE = new Roles(Map.of(), Set.of());
 
-  /** Copies its parts. */
+  /** Creates an instance with unmodifiable copies of its arguments. */
   public Roles {
     nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
     clientsAt = Collections.unmodifiableSet(new LinkedHashSet<>(clientsAt));
   }
 
-  /** The nodes of a cluster that clients connect to. */
+  /** Returns the nodes of a cluster to which clients connect. */
   public static List<Node> serving(Cluster cluster) {
     var all = cluster.nodes();
     return cluster
@@ -52,9 +52,9 @@ public record Roles(Map<String, Set<String>> nodes, Set<String> clientsAt) {
   }
 
   /**
-   * Sees that the nodes it speaks of are there.
+   * Checks that every node and role that is referenced exists.
    *
-   * @throws SetupFailure naming one that is not
+   * @throws SetupFailure if one does not
    */
   void require(List<String> known) {
     nodes.forEach(
@@ -69,7 +69,7 @@ public record Roles(Map<String, Set<String>> nodes, Set<String> clientsAt) {
     for (String place : clientsAt) {
       if (!known.contains(place) && !nodes.containsKey(place)) {
         throw new SetupFailure(
-            "clients are to connect to "
+            "clientsAt names "
                 + place
                 + ", which is neither one of the nodes "
                 + known
@@ -79,7 +79,7 @@ public record Roles(Map<String, Set<String>> nodes, Set<String> clientsAt) {
     }
   }
 
-  /** As in {@code sentinel: n4 n5 n6, clients at n1}. */
+  /** Returns a description such as {@code sentinel: n4 n5 n6, clients at n1}. */
   String words() {
     var words =
         nodes.entrySet().stream()

@@ -3,14 +3,12 @@ package dev.ordeal.harness.cluster;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A backend whose nodes are not all alike; see {@link Backend#role} and {@link Backend#machine}.
- */
+/** Adds roles and machines to a backend; see {@link Backend#role} and {@link Backend#machine}. */
 final class RolesBackend extends ForwardingBackend {
   private final Backend inner;
   private final Roles roles;
 
-  /** Machines are to their nodes what roles are to theirs. */
+  /** The nodes of each machine, stored in the same structure as the nodes of each role. */
   private final Roles machines;
 
   private RolesBackend(Backend inner, Roles roles, Roles machines) {

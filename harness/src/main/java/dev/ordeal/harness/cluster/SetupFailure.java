@@ -1,15 +1,20 @@
 package dev.ordeal.harness.cluster;
 
-/** A cluster could not be brought up; the message names the cause and the cure. */
+/**
+ * Thrown when a cluster cannot be started or prepared, or does not support the faults of a trial.
+ * The message gives the cause and a hint for fixing it.
+ */
 public class SetupFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Names the cause and the cure. */
+  /** Creates an exception whose message gives the cause and a hint for fixing it. */
   public SetupFailure(String message) {
     super(message);
   }
 
-  /** Names the cause and the cure. */
+  /**
+   * Creates an exception with a message that includes a hint, and with the underlying exception.
+   */
   public SetupFailure(String message, Throwable cause) {
     super(message, cause);
   }

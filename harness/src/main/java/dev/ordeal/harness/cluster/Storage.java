@@ -2,17 +2,17 @@ package dev.ordeal.harness.cluster;
 
 import java.util.Optional;
 
-/** What nodes must not forget. */
+/** The capability to erase the durable data of nodes. */
 public interface Storage {
 
   /**
-   * Deletes all durable data of a node, so that it starts as a new one would.
+   * Deletes all durable data of a node, so that it next starts like a new node.
    *
-   * @throws IllegalStateException if its process exists, or something cannot be deleted
+   * @throws IllegalStateException if the node's process still exists, or the data cannot be deleted
    */
   void erase(Node node);
 
-  /** Whether a node has durable data; empty if the backend cannot tell. */
+  /** Returns whether a node has durable data, or empty if the backend cannot determine that. */
   default Optional<Boolean> hasData(Node node) {
     return Optional.empty();
   }

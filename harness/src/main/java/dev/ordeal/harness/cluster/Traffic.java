@@ -5,35 +5,41 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Over which links of a {@link Network} the system itself speaks: its nodes to each other, its
- * clients to its nodes. What {@link Probes} say does not count. A fault of links that nobody uses
- * meets nothing, however well a probe sees it.
+ * The capability to observe which links of a {@link Network} the system under test uses, between
+ * nodes and from clients to nodes. The traffic of {@link Probes} is not counted. A network fault on
+ * unused links tests nothing, even if a probe confirms it.
  */
 public interface Traffic {
 
-  /** Listens from so long ago on; from now on, where nobody kept the past. */
+  /**
+   * Starts observing traffic from the given time in the past. If the backend keeps no record of
+   * past traffic, the observation starts now.
+   */
   Ear since(Duration ago);
 
-  /** The links over which anything was said since the cluster was opened, as far as was heard. */
+  /** Returns the links on which any traffic was observed since the cluster was opened. */
   Set<Link> ever();
 
-  /** Whether nodes could speak past the network, so that one that is silent may do so. */
+  /**
+   * Returns whether nodes could bypass the {@link Network}. If so, a node without observed traffic
+   * may still be communicating.
+   */
   boolean isAvoidable();
 
   /**
-   * Between whom there is, just now, a connection that no disturbance of the network reaches, from
-   * who dialled to who was dialled. Of none where nobody can see that.
+   * Returns the current connections that bypass the {@link Network} and its faults, as links from
+   * the initiator to the acceptor. The set is empty if the backend cannot detect such connections.
    */
   default Set<Link> pastTheNetwork() {
     return Set.of();
   }
 
-  /** What was heard since a moment. */
+  /** An observation of the traffic since a point in time. */
   interface Ear {
 
     /**
-     * The links over which something was said since then, or was tried to be said if a cut swallows
-     * it. Of a link that refuses connections nobody knows who was refused.
+     * Returns the links that have carried traffic since the observation started, including traffic
+     * that a cut dropped. Attempts on a link that refuses connections cannot be observed.
      */
     Set<Link> heard();
   }

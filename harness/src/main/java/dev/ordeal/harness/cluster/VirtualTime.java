@@ -1,17 +1,24 @@
 package dev.ordeal.harness.cluster;
 
-/** The clock of a simulated cluster: time passes only when the next event is run. */
+/** The clock of a simulated cluster. Time advances only when the next event is run. */
 public interface VirtualTime {
 
-  /** Nanoseconds of virtual time since the cluster was opened. */
+  /** Returns the nanoseconds of virtual time since the cluster was opened. */
   long now();
 
   /**
-   * Runs the next event that is due no later than {@code limit} (nanoseconds), moving the clock to
-   * it; if there is none, moves the clock to {@code limit} and returns false.
+   * Advances the clock to the next event and runs it, if it is due no later than {@code limit}.
+   * Otherwise, advances the clock to {@code limit}.
+   *
+   * @param limit a virtual time, in nanoseconds
+   * @return whether an event was run
    */
   boolean runNext(long limit);
 
-  /** Runs {@code task} as an event at {@code time} (nanoseconds; at once if that is past). */
+  /**
+   * Schedules a task as an event.
+   *
+   * @param time the virtual time in nanoseconds; a time in the past means immediately
+   */
   void at(long time, Runnable task);
 }

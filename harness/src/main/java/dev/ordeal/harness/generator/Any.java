@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several generators at once: whichever has had an operation due for longest; a draw decides
- * between several. So what comes late, because the process was busy, still comes in order.
+ * Runs several generators concurrently, and emits the operation that has been due the longest. Ties
+ * are broken at random. Operations that were delayed by a busy process therefore keep their order.
  */
 record Any(List<Generator> parts, long count) implements Generator {
 
@@ -33,7 +33,7 @@ record Any(List<Generator> parts, long count) implements Generator {
     return after == null ? this : new Any(after, count);
   }
 
-  /** One question to all parts. */
+  /** One round of polling all parts. */
   private final class Poll {
     private final Context context;
     private final List<Generator> after = new ArrayList<>(parts.size());
@@ -71,7 +71,7 @@ record Any(List<Generator> parts, long count) implements Generator {
         return;
       }
       due = chosen != null && emit.op().time() == chosen.op().time() ? due + 1 : 1;
-      // The n-th of those that are due as long wins with a chance of 1/n: so each with the same.
+      // Reservoir sampling: the n-th of the tied operations wins with probability 1/n.
       if (due == 1 || Draws.below(Draws.draw(context.draw(count), at), due) == 0) {
         chosen = emit;
         chosenAt = at;

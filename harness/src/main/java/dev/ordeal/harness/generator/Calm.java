@@ -2,12 +2,14 @@ package dev.ordeal.harness.generator;
 
 import java.time.Duration;
 
-/** No operation until the nemesis did nothing for a while, but not for ever. */
+/**
+ * Emits nothing until the nemesis has been idle for a given time, or twice that time has passed.
+ */
 record Calm(long nanos, long begun) implements Generator {
   private static final long NOT_BEGUN = Long.MAX_VALUE;
 
-  /** Where faults follow upon each other, there is no calm to wait for. */
-  private static final int PATIENCE = 2;
+  /** Limits the wait to this multiple of the time, because faults may follow without a gap. */
+  private static final int MAX_WAIT_FACTOR = 2;
 
   static Calm of(Duration time) {
     return new Calm(time.toNanos(), NOT_BEGUN);
@@ -19,7 +21,7 @@ record Calm(long nanos, long begun) implements Generator {
       return new Calm(nanos, context.time()).next(context);
     }
     long calm = Math.max(begun, context.disturbed()) + nanos;
-    long end = Math.min(calm, begun + PATIENCE * nanos);
+    long end = Math.min(calm, begun + MAX_WAIT_FACTOR * nanos);
     return context.time() >= end ? Nothing.EXHAUSTED : new Pending(end, this);
   }
 }

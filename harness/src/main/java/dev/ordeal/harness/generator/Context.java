@@ -5,14 +5,14 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * What a generator may know.
+ * The state of a run that is visible to a generator.
  *
  * @param time nanoseconds since the trial began
- * @param processes all live processes, the nemesis among them as -1 if it takes part
- * @param free those of them that may begin an operation now
- * @param seed the seed of the trial, salted by the path of combinators that led here
- * @param disturbed when the nemesis last began or ended something, as {@code time} is told; 0 if it
- *     never did
+ * @param processes all live processes, including the nemesis as -1 if there is one
+ * @param free the processes that can start an operation now
+ * @param seed the seed of the trial, salted by the path of combinators that leads to this generator
+ * @param disturbed when the nemesis last started or completed an operation, in nanoseconds since
+ *     the trial began; 0 if it never did
  * @param finalPhase present while the final generator of a trial runs
  */
 public record Context(
@@ -28,22 +28,25 @@ public record Context(
     this(time, processes, free, seed, disturbed, Optional.empty());
   }
 
-  /** As long as the nemesis did nothing. */
+  /** Creates a context in which the nemesis has not acted yet. */
   public Context(long time, ProcessSet processes, ProcessSet free, long seed) {
     this(time, processes, free, seed, 0);
   }
 
   /**
-   * A random source that depends on nothing but the seed and {@code counter}.
+   * Returns a random number generator that depends only on the seed and {@code counter}.
    *
-   * <p>A generator that draws keeps the counter and moves it on with each op it emits: so asking
-   * again draws the same, and nothing that happens elsewhere changes what is drawn.
+   * <p>A generator should store the counter and increment it with each operation that it emits.
+   * Repeated calls to {@link Generator#next} then produce the same values, regardless of other
+   * events.
    */
   public RandomGenerator random(long counter) {
     return new SplittableRandom(draw(counter));
   }
 
-  /** The same for another generator below this one: what they draw is independent. */
+  /**
+   * Returns a context for a nested generator, whose random numbers are independent of this one's.
+   */
   public Context salted(long salt) {
     return new Context(time, processes, free, Draws.draw(seed, ~salt), disturbed, finalPhase);
   }

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.generator;
 
 /**
- * Random numbers without a state: hashes of a seed and a counter.
+ * Stateless random numbers, computed as hashes of a seed and a counter.
  *
  * <p>The hash is the finaliser of SplitMix64 (Steele, Lea, Flood: Fast Splittable Pseudorandom
  * Number Generators, OOPSLA 2014).
@@ -11,17 +11,19 @@ final class Draws {
 
   private Draws() {}
 
-  /** A number that looks independent of those of all other seeds and counters. */
+  /** Returns a pseudorandom number for a seed and a counter. */
   static long draw(long seed, long counter) {
     return mix(mix(seed + GOLDEN) ^ counter * GOLDEN);
   }
 
-  /** A uniform number from 0, below {@code bound}, made of a draw. */
+  /**
+   * Maps a random number uniformly to the range from 0 (inclusive) to {@code bound} (exclusive).
+   */
   static int below(long draw, int bound) {
     return (int) ((draw >>> 32) * bound >>> 32);
   }
 
-  /** A uniform number from 0, up to and with {@code most}, made of a draw. */
+  /** Maps a random number uniformly to the range from 0 to {@code most}, both inclusive. */
   static long upTo(long draw, long most) {
     return most == Long.MAX_VALUE ? draw >>> 1 : Math.floorMod(draw, most + 1);
   }

@@ -4,12 +4,12 @@ import dev.ordeal.history.Op;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A copy of a generator for each process; a fresh one for a process that replaces another. */
+/** Runs a separate copy of a generator for each process. A replacement process gets a new copy. */
 final class EachProcess implements Generator {
 
   /**
-   * The copy of one process. It hears of nothing but its own process, so until that process does
-   * something its answer stands, and it need not be asked before {@code notBefore}.
+   * The generator of one process. It receives only the events of that process, so until the next
+   * such event it need not be polled before {@code notBefore}.
    */
   private record Copy(int process, Generator generator, long notBefore) {}
 
@@ -34,7 +34,7 @@ final class EachProcess implements Generator {
     @Nullable Copy[] after = Arrays.copyOf(copies, all.slotCount());
     long wake = Long.MAX_VALUE;
     boolean over = free.size() == all.size();
-    // Who is asked first must vary, or some processes would starve the others.
+    // Vary the process that is polled first, or some processes would starve the others.
     int start = Draws.below(context.draw(count), Math.max(1, after.length));
     for (int i = 0; i < after.length; i++) {
       int slot = start + i < after.length ? start + i : start + i - after.length;

@@ -3,10 +3,10 @@ package dev.ordeal.harness.generator;
 import dev.ordeal.history.Op;
 import java.util.random.RandomGenerator;
 
-/** Operations without end, each made of its number, the context and random numbers. */
+/** An infinite generator that builds each operation from its index, the context and randomness. */
 record Endless(Maker maker, long count) implements Generator {
 
-  /** Makes the op of a number. */
+  /** Builds the operation with a given index. */
   @FunctionalInterface
   interface Maker {
     Op make(RandomGenerator random, Context context, long count);

@@ -3,14 +3,14 @@ package dev.ordeal.harness.generator;
 import dev.ordeal.history.Op;
 import java.util.function.Predicate;
 
-/** Those operations of a generator that meet a condition. */
+/** Emits only those operations of a generator that match a condition. */
 record Filter(Generator generator, Predicate<Op> condition) implements Generator {
-  private static final int PATIENCE = 100_000;
+  private static final int MAX_REJECTIONS = 100_000;
 
   @Override
   public Next next(Context context) {
     Generator current = generator;
-    for (int tries = 0; tries < PATIENCE; tries++) {
+    for (int tries = 0; tries < MAX_REJECTIONS; tries++) {
       Next next = current.next(context);
       if (next instanceof Pending pending) {
         return new Pending(pending.wake(), new Filter(pending.rest(), condition));
@@ -24,8 +24,8 @@ record Filter(Generator generator, Predicate<Op> condition) implements Generator
       current = emit.rest();
     }
     throw new IllegalStateException(
-        "a filter refused %d operations in a row: widen its condition, or end what it filters"
-            .formatted(PATIENCE));
+        "a filter rejected %d operations in a row: relax its condition, or limit its generator"
+            .formatted(MAX_REJECTIONS));
   }
 
   @Override

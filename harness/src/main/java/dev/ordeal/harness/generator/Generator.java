@@ -7,131 +7,160 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Says which operation comes next: pure, immutable, and repeatable from the seed in its context.
+ * Decides which operation to invoke next. A generator is immutable, has no side effects, and is
+ * deterministic for the seed in its context.
  *
- * <p>Asking again neither changes nor postpones the answer; only taking the emitted op and going on
- * with the rest does. To write one, implement {@link #next}; to build one, see {@link Generators}.
+ * <p>Calling {@link #next} repeatedly neither changes nor postpones the result. The generator
+ * advances only when the caller takes the emitted operation and continues with the returned rest.
+ * Most generators are built from {@link Generators} and the methods of this interface. To write
+ * your own, implement {@link #next}.
  */
 @FunctionalInterface
 public interface Generator {
 
-  /** What comes next, as seen at the context's time and with its free processes. */
+  /**
+   * Returns the next step for the time and the free processes of the context: an operation to
+   * invoke, a request to wait, or the end of the generator.
+   */
   Next next(Context context);
 
   /**
-   * The generator after an event: an invocation that was emitted, or a completion.
+   * Returns the state of this generator after an event, which is an invocation or a completion. The
+   * default ignores the event.
    *
-   * @param context as it is after the event
+   * @param context the context after the event
    */
   default Generator update(Context context, Op event) {
     return this;
   }
 
-  /** Does this again and again, with new random choices each time. */
+  /** Returns a generator that repeats this one indefinitely, with new random choices each time. */
   default Generator repeat() {
     return new Repeat(this, this, 0, Long.MAX_VALUE);
   }
 
-  /** Does this {@code times} times. */
+  /** Returns a generator that runs this one {@code times} times. */
   default Generator repeat(long times) {
     return times == 0 ? Generators.nothing() : new Repeat(this, this, 0, times);
   }
 
-  /** The first {@code most} operations of this. */
+  /** Returns a generator that emits at most the first {@code most} operations of this one. */
   default Generator limit(long most) {
     return new Limit(this, most);
   }
 
   /**
-   * The operations of this that begin less than {@code limit} after it is first asked. Those that
-   * are open then go on.
+   * Returns a generator that ends after the given time, counted from when it is first polled.
+   * Operations that are in flight at that point continue.
    */
   default Generator timeLimit(Duration limit) {
     return TimeLimit.of(this, limit);
   }
 
   /**
-   * Spaces operations at random, {@code mean} apart on average: each begins 0 to twice {@code mean}
-   * after the one before, whichever process ran it.
+   * Returns a generator that spaces the operations of this one at random. The gap between two
+   * invocations, across all processes, is uniformly distributed from 0 to twice {@code mean}.
    */
   default Generator stagger(Duration mean) {
     return Spacing.random(this, mean);
   }
 
-  /** Begins {@code perSecond} operations a second on average, spaced at random. */
+  /**
+   * Returns a generator that invokes {@code perSecond} operations per second on average, across all
+   * processes. They are spaced at random, as by {@link #stagger}.
+   */
   default Generator rate(double perSecond) {
     return stagger(Duration.ofNanos(Math.round(1e9 / perSecond)));
   }
 
-  /** Lets each operation begin {@code gap} after the one before, whichever process ran it. */
+  /**
+   * Returns a generator that waits for {@code gap} between two invocations, across all processes.
+   */
   default Generator delay(Duration gap) {
     return Spacing.fixed(this, gap);
   }
 
-  /** Does this, waits until every operation is completed, and goes on with {@code next}. */
+  /**
+   * Returns a generator that runs this one, waits until all operations have completed, and then
+   * runs {@code next}.
+   */
   default Generator then(Generator next) {
     return Generators.sequence(this, next.synchronize());
   }
 
-  /** Waits until every operation is completed, and does this. */
+  /** Returns a generator that waits until all operations have completed, and then runs this one. */
   default Generator synchronize() {
     return new Synchronize(this);
   }
 
-  /** Lets clients alone do this. */
+  /** Returns a generator that runs this one on client processes only. */
   default Generator onClients() {
     return new Restricted(Part.CLIENTS, this);
   }
 
-  /** Lets the nemesis alone do this. */
+  /** Returns a generator that runs this one on the nemesis process only. */
   default Generator onNemesis() {
     return new Restricted(Part.NEMESIS, this);
   }
 
-  /** Lets the nemesis alone do this, which hears of what clients do too. */
+  /**
+   * Returns a generator that runs this one on the nemesis process only, but also passes it the
+   * events of clients.
+   */
   default Generator onNemesisHearingAll() {
     return new Restricted(Part.NEMESIS, this, true);
   }
 
-  /** Does this again and again until one of its operations is ok. */
+  /**
+   * Returns a generator that repeats this one until one of its operations completes as {@code ok}.
+   */
   default Generator untilOk() {
     return new UntilOk(repeat(), Numbers.NONE);
   }
 
   /**
-   * Does this until one of its operations is ok, then lets the process that ran it go on with what
-   * {@code next} makes of the completion. If none is ok, it ends with this.
+   * Returns a generator that runs this one until one of its operations completes as {@code ok}. The
+   * process that ran that operation then continues with the generator that {@code next} returns for
+   * the completion. If no operation succeeds, it ends when this generator does.
    *
-   * <p>Made for {@link Generators#eachProcess}, where each process follows its own completions.
+   * <p>This method is meant for {@link Generators#eachProcess}, where each process reacts to its
+   * own completions.
    *
-   * @param next a pure function
+   * @param next a function without side effects
    */
   default Generator whenOk(Function<Op, Generator> next) {
     return new WhenOk(this, next, Numbers.NONE);
   }
 
-  /** Does this until an event, be it of this or of another generator, meets the condition. */
+  /**
+   * Returns a generator that runs this one until an event matches the condition. The event may
+   * belong to another generator.
+   */
   default Generator stopWhen(Predicate<Op> event) {
     return new StopWhen(this, event);
   }
 
-  /** Those operations of this that meet the condition. */
+  /**
+   * Returns a generator that emits only the operations that match the condition. It throws {@link
+   * IllegalStateException} if 100,000 operations in a row do not match.
+   */
   default Generator filter(Predicate<Op> condition) {
     return new Filter(this, condition);
   }
 
   /**
-   * This with each operation changed.
+   * Returns a generator that applies a function to each operation of this one.
    *
-   * @param change a pure function; it may change {@code f} and value, not process and time
+   * @param change a function without side effects; it may change {@code f} and the value, but not
+   *     the process or the time
    */
   default Generator map(UnaryOperator<Op> change) {
     return new Mapped(this, change);
   }
 
-  /** An answer of a generator. */
+  /** The result of {@link Generator#next}: {@link Emit}, {@link Pending} or {@link Exhausted}. */
   sealed interface Next {
-    /** The same, but with this made of the generator that is asked next, if there is one. */
+    /** Returns this result with the function applied to its remaining generator, if it has one. */
     default Next withRest(UnaryOperator<Generator> change) {
       if (this instanceof Emit emit) {
         return new Emit(emit.op(), change.apply(emit.rest()));
@@ -143,22 +172,23 @@ public interface Generator {
   }
 
   /**
-   * An operation to begin.
+   * An operation to invoke.
    *
-   * @param op an invoke with its process set to a free process and its time to when it should begin
-   *     (nanoseconds since the trial began; at once if that is past)
-   * @param rest the generator once this op is taken
+   * @param op an invocation whose process is free and whose time is when it should start, in
+   *     nanoseconds since the trial began; a time in the past means immediately
+   * @param rest the generator to continue with once the operation is invoked
    */
   record Emit(Op op, Generator rest) implements Next {}
 
   /**
-   * Nothing yet: ask again after the next event, or at {@code wake} at the latest.
+   * Indicates that no operation is ready yet. The generator is polled again after the next event,
+   * or at {@code wake} at the latest.
    *
-   * @param wake nanoseconds since the trial began; {@link Long#MAX_VALUE} if only an event helps
-   * @param rest the generator to ask then
+   * @param wake nanoseconds since the trial began; {@link Long#MAX_VALUE} to wait only for an event
+   * @param rest the generator to poll next
    */
   record Pending(long wake, Generator rest) implements Next {}
 
-  /** Nothing any more. */
+  /** Indicates that the generator has no more operations. */
   record Exhausted() implements Next {}
 }

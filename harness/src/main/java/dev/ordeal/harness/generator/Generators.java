@@ -11,132 +11,174 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Where generators begin: operations, and ways to combine several generators into one. */
+/** Factory methods that create generators and combine several generators into one. */
 public final class Generators {
 
   private Generators() {}
 
-  /** No operation. */
+  /** Returns a generator that emits no operations. */
   public static Generator nothing() {
     return Nothing.INSTANCE;
   }
 
-  /** Invokes {@code f} without input, once, on any free process. */
+  /** Returns a generator that invokes {@code f} once, without input, on any free process. */
   public static Generator invoke(String f) {
     return once(Op.invoke(f));
   }
 
-  /** Invokes {@code f} with an input, once, on any free process. */
+  /** Returns a generator that invokes {@code f} once, with the given input, on any free process. */
   public static Generator invoke(String f, @Nullable Object value) {
     return once(Op.invoke(f, value));
   }
 
-  /** This operation, once, on any free process. */
+  /**
+   * Returns a generator that invokes the given operation once, on any free process.
+   *
+   * @throws IllegalArgumentException if the operation is not an invocation
+   */
   public static Generator once(Op op) {
     return new Once(op);
   }
 
-  /** Endless operations made of the numbers 0, 1, 2, ... */
+  /**
+   * Returns an infinite generator that builds its operations from the numbers 0, 1, 2 and so on.
+   */
   public static Generator forEach(LongFunction<Op> op) {
     return new Endless((random, context, count) -> op.apply(count), 0);
   }
 
-  /** Endless operations made of random numbers that the trial's seed decides. */
+  /**
+   * Returns an infinite generator that builds its operations from random numbers, which are derived
+   * from the seed of the trial.
+   */
   public static Generator fromSeed(Function<RandomGenerator, Op> op) {
     return new Endless((random, context, count) -> op.apply(random), 0);
   }
 
-  /** Endless operations made of random numbers that the trial's seed decides, and the context. */
+  /**
+   * Returns an infinite generator that builds its operations from the context and from random
+   * numbers, which are derived from the seed of the trial.
+   */
   public static Generator fromSeed(BiFunction<RandomGenerator, Context, Op> op) {
     return new Endless((random, context, count) -> op.apply(random, context), 0);
   }
 
-  /** One after the other, without waiting for what is open in between. */
+  /**
+   * Returns a generator that runs the parts in order. It does not wait for operations in flight
+   * between two parts; see {@link #phases}.
+   */
   public static Generator sequence(Generator... parts) {
     return parts.length == 1 ? parts[0] : new Sequence(List.of(parts), 0);
   }
 
-  /** One after the other; each waits until every operation before it is completed. */
+  /**
+   * Returns a generator that runs the phases in order. Each phase starts only after all earlier
+   * operations have completed.
+   */
   public static Generator phases(Generator... phases) {
     return sequence(Stream.of(phases).map(Generator::synchronize).toArray(Generator[]::new));
   }
 
-  /** One after the other, and round again. */
+  /** Returns a generator that runs the parts in order, and repeats that indefinitely. */
   public static Generator cycle(Generator... parts) {
     return sequence(parts).repeat();
   }
 
-  /** No operation for a while. */
+  /** Returns a generator that emits nothing, and ends after the given time. */
   public static Generator sleep(Duration time) {
     return Sleep.of(time);
   }
 
   /**
-   * No operation until the nemesis has neither begun nor ended anything for a while: so what a
-   * process holds outlasts whatever befalls it. Where that never comes, for twice as long.
+   * Returns a generator that emits nothing, and ends when the nemesis has been idle for the given
+   * time, or after twice that time at the latest. Use it to make a process hold something, such as
+   * a lock, until a fault is over.
    */
   public static Generator calm(Duration time) {
     return Calm.of(time);
   }
 
-  /** All at once: at any time the operation that has been due for longest, whoever has it. */
+  /**
+   * Returns a generator that runs the parts concurrently. It always emits the operation that has
+   * been due the longest.
+   */
   public static Generator any(Generator... parts) {
     return new Any(List.of(parts), 0);
   }
 
-  /** Each operation from one of these, all as likely, until all are exhausted. */
+  /**
+   * Returns a generator that takes each operation from a part chosen uniformly at random, until all
+   * parts are exhausted.
+   */
   public static Generator mix(Generator... parts) {
     return mix(Stream.of(parts).map(part -> weighted(1, part)).toArray(Weighted[]::new));
   }
 
-  /** Each operation from one of these, as likely as its weight says, until all are exhausted. */
+  /**
+   * Returns a generator that takes each operation from a part chosen at random in proportion to its
+   * weight, until all parts are exhausted.
+   */
   public static Generator mix(Weighted... parts) {
     return Mix.of(List.of(parts));
   }
 
-  /** A part of a {@link #mix(Weighted...)}. */
+  /**
+   * Returns a weighted part for {@link #mix(Weighted...)}.
+   *
+   * @throws IllegalArgumentException if the weight is not positive
+   */
   public static Weighted weighted(int weight, Generator generator) {
     return new Weighted(weight, generator);
   }
 
   /**
-   * A generator and how often a mix draws it.
+   * A generator with its weight in a {@linkplain #mix(Weighted...) mix}.
    *
-   * @param weight its share, relative to the weights of the others; above 0
+   * @param weight how often the generator is chosen, relative to the other weights; must be
+   *     positive
    */
   public record Weighted(int weight, Generator generator) {
-    /** Refuses weights that would never be drawn. */
+    /**
+     * Creates a weighted part.
+     *
+     * @throws IllegalArgumentException if the weight is not positive
+     */
     public Weighted {
       if (weight <= 0) {
-        throw new IllegalArgumentException("a weight must be above 0, and is " + weight);
+        throw new IllegalArgumentException("weight must be positive, but was " + weight);
       }
     }
   }
 
-  /** What clients do. */
+  /** Returns a generator that runs the given one on client processes only. */
   public static Generator clients(Generator generator) {
     return generator.onClients();
   }
 
-  /** What the nemesis does. */
+  /** Returns a generator that runs the given one on the nemesis process only. */
   public static Generator nemesis(Generator generator) {
     return generator.onNemesis();
   }
 
   /**
-   * A copy of the generator for each process, which alone sees and runs it; a process that takes a
-   * retired one's place begins with a fresh copy. Ends when every process is free and at its end.
+   * Returns a generator that runs a separate copy of the given one on each process. A copy sees
+   * only the events of its own process. When a process is replaced after an indeterminate
+   * operation, its successor starts with a new copy. The generator ends when all copies are
+   * exhausted and all processes are free.
    */
   public static Generator eachProcess(Generator generator) {
     return new EachProcess(generator);
   }
 
-  /** Gives the first {@code clients} client processes a generator of their own. */
+  /**
+   * Reserves the first {@code clients} client processes for the given generator. Finish with {@link
+   * Reserved#rest}. The run fails if more processes are reserved than the trial has.
+   */
   public static Reserved reserve(int clients, Generator generator) {
     return new Reserved(List.of(), 0).reserve(clients, generator);
   }
 
-  /** Client processes given to generators; {@link #rest} says what the others do. */
+  /** A builder that assigns client processes to generators; see {@link Generators#reserve}. */
   public static final class Reserved {
     private final List<Generator> parts;
     private final int taken;
@@ -146,12 +188,14 @@ public final class Generators {
       this.taken = taken;
     }
 
-    /** Gives the next {@code clients} client processes a generator of their own. */
+    /** Reserves the next {@code clients} client processes for the given generator. */
     public Reserved reserve(int clients, Generator generator) {
       return with(taken + clients, generator);
     }
 
-    /** Gives all other client processes this generator. */
+    /**
+     * Assigns all remaining client processes to the given generator, and returns the combination.
+     */
     public Generator rest(Generator generator) {
       return new Any(with(Integer.MAX_VALUE, generator).parts, 0);
     }

@@ -2,7 +2,7 @@ package dev.ordeal.harness.generator;
 
 import dev.ordeal.history.Op;
 
-/** The first operations of a generator. */
+/** Emits at most a given number of operations from a generator. */
 record Limit(Generator generator, long left) implements Generator {
 
   @Override

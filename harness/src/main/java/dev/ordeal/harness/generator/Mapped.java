@@ -3,7 +3,7 @@ package dev.ordeal.harness.generator;
 import dev.ordeal.history.Op;
 import java.util.function.UnaryOperator;
 
-/** A generator with each operation changed. */
+/** Applies a function to each operation of a generator. */
 record Mapped(Generator generator, UnaryOperator<Op> change) implements Generator {
 
   @Override

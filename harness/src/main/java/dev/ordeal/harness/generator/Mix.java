@@ -4,7 +4,7 @@ import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Each operation from a part that a draw chooses; exhausted parts have no weight. */
+/** Takes each operation from a part chosen at random by weight. Exhausted parts get weight 0. */
 record Mix(List<Generator> parts, int[] weights, int total, long count) implements Generator {
 
   static Mix of(List<Generators.Weighted> weighted) {

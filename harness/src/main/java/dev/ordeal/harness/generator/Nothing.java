@@ -1,6 +1,6 @@
 package dev.ordeal.harness.generator;
 
-/** No operation. */
+/** The generator that emits no operations. */
 record Nothing() implements Generator {
   static final Nothing INSTANCE = new Nothing();
   static final Exhausted EXHAUSTED = new Exhausted();

@@ -2,7 +2,7 @@ package dev.ordeal.harness.generator;
 
 import dev.ordeal.history.Op;
 
-/** One operation, on any free process. */
+/** Emits one operation, on any free process. */
 record Once(Op op) implements Generator {
 
   Once {
@@ -12,12 +12,14 @@ record Once(Op op) implements Generator {
   static Op requireInvoke(Op op) {
     if (op.type() != Op.Type.INVOKE) {
       throw new IllegalArgumentException(
-          "a generator emits invokes, not " + op + ": make it with Op.invoke(f, value)");
+          "a generator must emit invocations, but emitted "
+              + op
+              + ": create the operation with Op.invoke(f, value)");
     }
     return op;
   }
 
-  /** The op as begun now by a free process. */
+  /** Returns the op with the current time and a free process chosen at random. */
   static Op placed(Op op, Context context, long draw) {
     return new Op(
         Op.UNPLACED,

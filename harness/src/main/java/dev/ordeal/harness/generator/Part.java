@@ -2,15 +2,15 @@ package dev.ordeal.harness.generator;
 
 import dev.ordeal.history.Op;
 
-/** Some of the processes of a context. */
+/** Selects a subset of the processes of a context. */
 sealed interface Part {
   Part CLIENTS = new Clients();
   Part NEMESIS = new Nemesis();
 
-  /** Those of the processes that belong to it. */
+  /** Returns those of the given processes that belong to this subset. */
   ProcessSet of(ProcessSet processes);
 
-  /** Whether a process, live or retired, belongs to it. */
+  /** Returns whether a process, live or retired, belongs to this subset. */
   boolean includes(int process, ProcessSet processes);
 
   /** All clients. */
@@ -39,7 +39,7 @@ sealed interface Part {
     }
   }
 
-  /** One process, and not the one that takes its place. */
+  /** One process, without its successors. */
   record One(int number) implements Part {
     @Override
     public ProcessSet of(ProcessSet processes) {
@@ -52,13 +52,14 @@ sealed interface Part {
     }
   }
 
-  /** The clients in some slots, and those that take their places. */
+  /** The clients in a range of slots, including their successors. */
   record Slots(int from, int to) implements Part {
     @Override
     public ProcessSet of(ProcessSet processes) {
       if (to != Integer.MAX_VALUE && to > processes.concurrency()) {
         throw new IllegalStateException(
-            "a generator reserves %d client processes, but the concurrency is %d: raise it"
+            ("a generator reserves %d client processes, but the concurrency is only %d: increase"
+                    + " it")
                 .formatted(to, processes.concurrency()));
       }
       return processes.slots(from, to);

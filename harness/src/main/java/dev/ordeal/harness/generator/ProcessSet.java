@@ -6,10 +6,10 @@ import java.util.stream.IntStream;
 /**
  * An immutable set of live processes.
  *
- * <p>Each process has a slot that never changes: process number modulo concurrency for a client,
- * one more for the nemesis. A process that retires leaves its slot to a fresh one, numbered old
- * plus concurrency, or plus a multiple of it. A set is one bit a slot, so that making one costs
- * nanoseconds.
+ * <p>Each process has a fixed slot. The slot of a client is its process number modulo the
+ * concurrency, and the nemesis has one extra slot. A process retires after an indeterminate
+ * operation. Its successor takes over the slot, with a number that is higher by a multiple of the
+ * concurrency. A set stores one bit per slot, so creating one takes nanoseconds.
  */
 public final class ProcessSet {
   private static final int NEMESIS = -1;
@@ -25,10 +25,10 @@ public final class ProcessSet {
   }
 
   /**
-   * The processes that a trial begins with.
+   * Returns the processes with which a trial starts.
    *
-   * @param clients how many clients: they are numbered from 0
-   * @param nemesis whether the nemesis, number -1, takes part
+   * @param clients the number of clients, which are numbered from 0
+   * @param nemesis whether to include the nemesis, whose number is -1
    */
   public static ProcessSet of(int clients, boolean nemesis) {
     int slots = clients + (nemesis ? 1 : 0);
@@ -37,12 +37,12 @@ public final class ProcessSet {
     return none.between(0, slots, true);
   }
 
-  /** How many slots clients have: the concurrency of the trial, whatever this set holds. */
+  /** Returns the number of client slots, regardless of which processes are in this set. */
   public int concurrency() {
     return clients;
   }
 
-  /** Whether it holds no process. */
+  /** Returns whether this set contains no process. */
   public boolean isEmpty() {
     for (long word : bits) {
       if (word != 0) {
@@ -52,7 +52,7 @@ public final class ProcessSet {
     return true;
   }
 
-  /** How many processes it holds. */
+  /** Returns the number of processes in this set. */
   public int size() {
     int size = 0;
     for (long word : bits) {
@@ -61,17 +61,23 @@ public final class ProcessSet {
     return size;
   }
 
-  /** Whether it holds this process. */
+  /** Returns whether this set contains the given process. */
   public boolean contains(int process) {
     int slot = slot(process);
     return has(slot) && numbers[slot] == process;
   }
 
-  /** One of its processes, each as likely as any other if {@code draw} is uniform. */
+  /**
+   * Returns the process that a random number selects. If {@code draw} is uniformly distributed, all
+   * processes in this set are equally likely.
+   *
+   * @throws IllegalStateException if this set is empty
+   */
   public int pick(long draw) {
     int size = size();
     if (size == 0) {
-      throw new IllegalStateException("no process to pick: ask isEmpty() first");
+      throw new IllegalStateException(
+          "cannot pick a process from an empty set: check isEmpty() first");
     }
     int skip = size == 1 ? 0 : Draws.below(draw, size);
     int slot = next(0);
@@ -81,33 +87,35 @@ public final class ProcessSet {
     return numbers[slot];
   }
 
-  /** Its processes, by slot: clients first, then the nemesis. */
+  /** Returns the process numbers in slot order: clients first, then the nemesis. */
   public IntStream stream() {
     return IntStream.range(0, numbers.length).filter(this::has).map(slot -> numbers[slot]);
   }
 
-  /** Those of its processes that are clients. */
+  /** Returns the client processes in this set. */
   public ProcessSet clients() {
     return clients == numbers.length ? this : between(0, clients, false);
   }
 
-  /** The nemesis alone, if it is in here. */
+  /** Returns a set with only the nemesis, or an empty set if this set does not contain it. */
   public ProcessSet nemesis() {
     return between(clients, numbers.length, false);
   }
 
-  /** This process alone, if it is in here. */
+  /** Returns a set with only the given process, or an empty set if this set does not contain it. */
   public ProcessSet only(int process) {
     int slot = slot(process);
     return contains(process) ? between(slot, slot + 1, false) : between(0, 0, false);
   }
 
-  /** Those of its clients whose slot is at least {@code from} and below {@code to}. */
+  /**
+   * Returns the clients in this set whose slot is at least {@code from} and less than {@code to}.
+   */
   public ProcessSet slots(int from, int to) {
     return between(from, Math.min(to, clients), false);
   }
 
-  /** This set and a process that lives. */
+  /** Returns a copy of this set that includes the given live process. */
   public ProcessSet with(int process) {
     long[] copy = bits.clone();
     int slot = slot(process);
@@ -115,7 +123,7 @@ public final class ProcessSet {
     return new ProcessSet(numbers, clients, copy);
   }
 
-  /** This set without a process. */
+  /** Returns a copy of this set without the given process. */
   public ProcessSet without(int process) {
     long[] copy = bits.clone();
     int slot = slot(process);
@@ -123,22 +131,35 @@ public final class ProcessSet {
     return new ProcessSet(numbers, clients, copy);
   }
 
-  /** This set after a client retired, with its successor in its place. */
+  /**
+   * Returns a copy of this set in which a retired client is replaced by its successor, whose number
+   * is higher by the concurrency.
+   */
   public ProcessSet afterRetirementOf(int process) {
     return afterRetirementOf(process, process + clients);
   }
 
-  /** The same with a successor of this number, which has the same slot. */
+  /**
+   * Returns a copy of this set in which a retired client is replaced by the given successor.
+   *
+   * @throws IllegalArgumentException if the successor has a different slot
+   */
   public ProcessSet afterRetirementOf(int process, int successor) {
     if (slot(successor) != slot(process)) {
-      throw new IllegalArgumentException(successor + " cannot take the place of " + process);
+      throw new IllegalArgumentException(
+          "successor "
+              + successor
+              + " must have the same slot as the process that it replaces, "
+              + process);
     }
     int[] copy = numbers.clone();
     copy[slot(process)] = successor;
     return new ProcessSet(copy, clients, bits);
   }
 
-  /** These processes, as live in {@code roster}: the same slots, with their present numbers. */
+  /**
+   * Returns a set with the same slots as this one, but with the process numbers of {@code roster}.
+   */
   public ProcessSet renumberedAs(ProcessSet roster) {
     return new ProcessSet(roster.numbers, clients, bits);
   }
@@ -159,7 +180,7 @@ public final class ProcessSet {
     return slot < numbers.length && (bits[slot >> 6] & 1L << slot) != 0;
   }
 
-  /** The first slot from {@code slot} on that is in here, or the number of slots. */
+  /** Returns the first slot in this set at or after {@code slot}, or else the number of slots. */
   int next(int slot) {
     int word = slot >> 6;
     if (word >= bits.length) {

@@ -2,7 +2,7 @@ package dev.ordeal.harness.generator;
 
 import dev.ordeal.history.Op;
 
-/** A generator from its beginning, whenever it comes to its end. */
+/** Restarts a generator whenever it is exhausted, up to a given number of rounds. */
 record Repeat(Generator fresh, Generator current, long round, long rounds) implements Generator {
 
   @Override
@@ -11,7 +11,7 @@ record Repeat(Generator fresh, Generator current, long round, long rounds) imple
     if (!(next instanceof Exhausted)) {
       return next.withRest(rest -> rest == current ? this : new Repeat(fresh, rest, round, rounds));
     }
-    // A generator that ends before it did anything will not do better the next time.
+    // Stop if a fresh generator is exhausted at once, because it would be every time.
     return current == fresh || round + 1 == rounds
         ? next
         : new Repeat(fresh, fresh, round + 1, rounds).next(context);

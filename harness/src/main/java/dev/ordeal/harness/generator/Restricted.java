@@ -3,7 +3,8 @@ package dev.ordeal.harness.generator;
 import dev.ordeal.history.Op;
 
 /**
- * A generator that uses only a part of the processes, and knows of no others unless it hears all.
+ * Runs a generator on a subset of the processes. The generator receives only the events of that
+ * subset, unless {@code hearsAll} is set.
  */
 record Restricted(Part part, Generator generator, boolean hearsAll) implements Generator {
 

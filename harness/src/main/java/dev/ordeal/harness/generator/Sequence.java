@@ -4,7 +4,7 @@ import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One generator after the other. */
+/** Runs several generators in order. */
 record Sequence(List<Generator> parts, int done) implements Generator {
 
   @Override

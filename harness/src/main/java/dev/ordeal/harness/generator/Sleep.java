@@ -2,7 +2,7 @@ package dev.ordeal.harness.generator;
 
 import java.time.Duration;
 
-/** No operation for a while. */
+/** Emits nothing, and ends after a given time. */
 record Sleep(long nanos, long end) implements Generator {
   private static final long NOT_BEGUN = Long.MAX_VALUE;
 

@@ -4,9 +4,10 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 
 /**
- * A generator's operations, none of which begins sooner than some time after the one before. The
- * time runs from the emission, not from the question: else asking often would put it off for ever.
- * In between, the generator is not asked: else what it learns of time would depend on who asks.
+ * Enforces a fixed or random gap between the operations of a generator. The gap is measured from
+ * the last emission rather than the last poll, or frequent polling would postpone the next
+ * operation forever. The inner generator is not polled during the gap, so its view of time does not
+ * depend on how often this one is polled.
  */
 record Spacing(Generator generator, long nanos, boolean random, long notBefore, long count)
     implements Generator {
@@ -32,14 +33,14 @@ record Spacing(Generator generator, long nanos, boolean random, long notBefore, 
     if (emit.op().time() > context.time()) {
       return new Pending(emit.op().time(), this);
     }
-    // What ends with this op ends now, not a gap later.
+    // If this is the last op, end now rather than one gap later.
     boolean last = emit.rest().next(context.salted(BELOW)) instanceof Exhausted;
     return new Emit(emit.op(), last ? Nothing.INSTANCE : after(emit, context));
   }
 
   private Spacing after(Emit emit, Context context) {
     long gap = random ? Draws.upTo(context.draw(count), 2 * nanos) : nanos;
-    // A thread that woke late shall not lower the rate: at random, a little may be caught up.
+    // With random gaps, catch up a little, so that a late wake-up does not lower the rate.
     long begun = random ? Math.max(notBefore, context.time() - nanos) : context.time();
     return new Spacing(emit.rest(), nanos, random, begun + gap, count + 1);
   }

@@ -3,7 +3,7 @@ package dev.ordeal.harness.generator;
 import dev.ordeal.history.Op;
 import java.util.function.Predicate;
 
-/** A generator that ends with an event. */
+/** Runs a generator until an event matches a condition. */
 record StopWhen(Generator generator, Predicate<Op> event) implements Generator {
 
   @Override

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.generator;
 
-/** A generator that begins when every process is free. */
+/** Starts a generator when all processes are free. */
 record Synchronize(Generator generator) implements Generator {
 
   @Override

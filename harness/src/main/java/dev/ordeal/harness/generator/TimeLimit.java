@@ -3,7 +3,7 @@ package dev.ordeal.harness.generator;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 
-/** The operations of a generator that begin before its time is up. */
+/** Emits the operations of a generator that start before a time limit. */
 record TimeLimit(Generator generator, long limit, long end) implements Generator {
   private static final long NOT_BEGUN = Long.MAX_VALUE;
 

@@ -2,7 +2,7 @@ package dev.ordeal.harness.generator;
 
 import dev.ordeal.history.Op;
 
-/** A generator that ends when one of its operations is ok. */
+/** Runs a generator until one of its operations completes as ok. */
 record UntilOk(Generator generator, Numbers open) implements Generator {
 
   @Override

@@ -3,7 +3,7 @@ package dev.ordeal.harness.generator;
 import dev.ordeal.history.Op;
 import java.util.function.Function;
 
-/** A generator whose first ok completion decides what its process does next. */
+/** Runs a generator until its first ok completion, which determines what that process does next. */
 record WhenOk(Generator generator, Function<Op, Generator> next, Numbers open)
     implements Generator {
   private static final long BEFORE = 0;
@@ -31,7 +31,7 @@ record WhenOk(Generator generator, Function<Op, Generator> next, Numbers open)
         : updated == generator ? this : new WhenOk(updated, next, open);
   }
 
-  /** A generator that draws other numbers than the one before it. */
+  /** Gives a generator random numbers that are independent of those of its predecessor. */
   private record Salted(long salt, Generator generator) implements Generator {
     @Override
     public Next next(Context context) {

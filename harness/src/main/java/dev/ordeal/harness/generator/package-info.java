@@ -1,8 +1,8 @@
 /**
- * Generators: pure, seeded descriptions of which operation comes next.
+ * Generators: immutable, deterministic descriptions of which operation to invoke next.
  *
- * <p>{@link dev.ordeal.harness.generator.Generators} begins one, the methods of {@link
- * dev.ordeal.harness.generator.Generator} shape it:
+ * <p>Create one with {@link dev.ordeal.harness.generator.Generators}, and refine it with the
+ * methods of {@link dev.ordeal.harness.generator.Generator}:
  *
  * <pre>{@code
  * eachProcess(
@@ -13,10 +13,10 @@
  *     .timeLimit(Duration.ofSeconds(30))
  * }</pre>
  *
- * <p>The design is that of jepsen.generator: a generator is a value that is asked for the next op
- * and answers the op and the generator after it, so that it can be tested without a cluster. Here,
- * randomness is a value too: what a generator draws is a hash of the trial's seed, the path of
- * combinators to it, and its own count of emitted ops.
+ * <p>The design follows jepsen.generator. A generator is a value that returns the next operation
+ * together with the remaining generator, so it can be tested without a cluster. In Ordeal,
+ * randomness is stateless too: each random number is a hash of the trial's seed, the path of
+ * combinators to the generator, and the number of operations that it has emitted.
  */
 @NullMarked
 package dev.ordeal.harness.generator;

@@ -4,7 +4,7 @@ import dev.ordeal.history.Op;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One operation on its way through an actor. */
+/** An operation in flight, and the actor that executes it. */
 final class Call {
   final Actor actor;
   final Op op;
@@ -15,7 +15,7 @@ final class Call {
     this.op = op;
   }
 
-  /** Performs it on this thread; the answer holds what went wrong with the client, if anything. */
+  /** Executes the operation on the current thread. The result holds any error of the client. */
   Answer perform() {
     mark(Thread.currentThread());
     try {
@@ -25,7 +25,7 @@ final class Call {
     }
   }
 
-  /** The answer that holds this completion, or what was thrown instead. */
+  /** Returns a result that holds the supplied completion, or the exception thrown instead. */
   Answer answer(Supplier<Op> completion) {
     try {
       return new Answer(this, completion.get(), null);
@@ -38,7 +38,7 @@ final class Call {
     thread = performer;
   }
 
-  /** Interrupts the thread that performs it, if one does. */
+  /** Interrupts the thread that is executing the operation, if there is one. */
   synchronized void interrupt() {
     if (thread != null) {
       thread.interrupt();
@@ -46,10 +46,10 @@ final class Call {
   }
 
   /**
-   * What came of a call.
+   * The result of a call.
    *
    * @param completion the completion, if there is no failure
-   * @param failure why the trial cannot go on, such as a client that breaks its contract
+   * @param failure an error that aborts the trial, such as a client that violates its contract
    */
   record Answer(Call call, @Nullable Op completion, @Nullable Throwable failure) {}
 }

@@ -81,12 +81,12 @@ final class ClientActor implements Actor {
     }
     Client opened = connector.connect(node);
     if (opened == null) {
-      throw new ClientContractException("the connector answered null for " + node.name());
+      throw new ClientContractException("the connector returned null for " + node.name());
     }
     client = opened;
     if (closed) {
       close();
-      throw new IllegalStateException("the trial is over");
+      throw new IllegalStateException("the trial has ended");
     }
     return opened;
   }
@@ -113,7 +113,8 @@ final class ClientActor implements Actor {
     try {
       open.close();
     } catch (Throwable thrown) {
-      problems.accept("a client of " + node.name() + " did not close: " + Completions.text(thrown));
+      problems.accept(
+          "a client of " + node.name() + " could not be closed: " + Completions.text(thrown));
     }
   }
 

@@ -1,10 +1,13 @@
 package dev.ordeal.harness.interpreter;
 
-/** A client answered what no client may answer; the message names the client and the answer. */
+/**
+ * Thrown when a client or a connector violates its contract, for example by returning null. Unlike
+ * other exceptions from a client, it aborts the trial instead of being recorded as an outcome.
+ */
 public final class ClientContractException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 
-  /** Names the client, the op and the answer. */
+  /** Creates an exception whose message describes the violation of the contract. */
   public ClientContractException(String message) {
     super(message);
   }

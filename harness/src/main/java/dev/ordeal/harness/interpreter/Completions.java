@@ -7,25 +7,25 @@ import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what clients answer and throw into completions. */
+/** Converts the return values and exceptions of clients to completions. */
 final class Completions {
 
   private Completions() {}
 
-  /** The answer itself, if a client may answer it. */
+  /** Returns a client's result after checking that it is a completion of the given op. */
   static Op checked(Op op, @Nullable Op answer, Object client) {
     if (answer == null
         || answer.type() == Op.Type.INVOKE
         || answer.process() != op.process()
         || !answer.f().equals(op.f())) {
       throw new ClientContractException(
-          "the client %s answered %s to %s: it must answer op.ok(..), op.fail(..) or op.info(..)"
+          "the client %s returned %s for %s: it must return op.ok(..), op.fail(..) or op.info(..)"
               .formatted(client.getClass().getName(), answer, op));
     }
     return answer;
   }
 
-  /** What a throw says: certainly not, if the exception is definite; else nobody knows. */
+  /** Returns {@code fail} for a definite {@link RpcException}, and {@code info} for any other. */
   static Op thrown(Op op, Throwable thrown) {
     Throwable cause = ThrownText.unwrapped(thrown);
     if (cause instanceof VirtualMachineError fatal) {
@@ -40,7 +40,7 @@ final class Completions {
         : op.info(failureCause, text(cause));
   }
 
-  /** An exception in one line. */
+  /** Formats an exception as one line. */
   static String text(Throwable thrown) {
     return ThrownText.of(thrown);
   }

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open nemesis calls that leave the nemesis free to begin others. An exclusive call may begin
- * beside them, but completes after them, so that nothing of a fault follows the final heal.
+ * Tracks the nemesis calls in flight that allow others to start. An exclusive call may start
+ * alongside them, but completes after them, so that no part of a fault follows the final heal.
  */
 final class ConcurrentCalls {
 

@@ -25,10 +25,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs generators on clients and the nemesis, and journals what happened: a well-formed history.
+ * Executes the operations of generators on the clients and the nemesis, and records them as a
+ * well-formed history.
  *
- * <p>{@link #run} may be called several times, for the phases of a trial: clock, journal, processes
- * and open clients go on. All but {@link #progress} is for one thread at a time.
+ * <p>{@link #run} may be called once for each phase of a trial. The clock, the journal, the
+ * processes and the open clients carry over between calls. Only {@link #progress} is thread-safe.
  */
 public final class Interpreter implements AutoCloseable {
   private static final int PROBLEMS = 2;
@@ -59,27 +60,29 @@ public final class Interpreter implements AutoCloseable {
     this.open = new Call[actors.length];
   }
 
-  /** Begins a trial in real time: worker threads call the clients. */
+  /** Creates an interpreter that runs in real time, and calls the clients on worker threads. */
   public static Interpreter inRealTime(Setup setup) {
     return new Interpreter(setup, new RealPace());
   }
 
   /**
-   * Begins a trial in virtual time: the thread that calls {@link #run} does everything. Clients
-   * that take time must be {@link dev.ordeal.harness.client.AsyncClient}s; what others, and the
-   * nemesis, do takes a tenth of a millisecond.
+   * Creates an interpreter that runs in virtual time, entirely on the thread that calls {@link
+   * #run}. A client that waits for anything must be an {@link
+   * dev.ordeal.harness.client.AsyncClient}. An operation of any other client, or of the nemesis,
+   * takes 0.1 ms of virtual time.
    */
   public static Interpreter inVirtualTime(Setup setup, VirtualTime time) {
     return new Interpreter(setup, new VirtualPace(time));
   }
 
   /**
-   * Runs a generator to its end and waits for what is then open. An operation that is still open
-   * after the time for stragglers is recorded as info, and its thread and client are given up.
+   * Runs a generator until it is exhausted, and then waits for the operations in flight. An
+   * operation that exceeds {@link Setup#stragglers} is recorded as {@code info}, and its thread and
+   * client are abandoned.
    *
-   * @throws InterruptedException promptly, if this thread is interrupted; operations stay open
-   * @throws ClientContractException if a client answers what no client may answer
-   * @throws IllegalStateException if the generator waits for what cannot come
+   * @throws InterruptedException promptly if this thread is interrupted; operations stay in flight
+   * @throws ClientContractException if a client violates its contract
+   * @throws IllegalStateException if the generator waits for an event that cannot occur
    */
   public void run(Generator generator) throws InterruptedException {
     long seed = new Context(0, processes, free, setup.seed()).salted(runs++).seed();
@@ -88,7 +91,7 @@ public final class Interpreter implements AutoCloseable {
       if (Thread.interrupted()) {
         throw new InterruptedException("the trial was interrupted");
       }
-      // Answers first: one that waits for its time would seem concurrent with what begins next.
+      // Record completions first, or a finished op would seem concurrent with the next one.
       current = takeSignals(takeAnswers(current, seed), seed);
       long now = pace.now();
       Generator.Next next = current.next(context(now, free, seed));
@@ -109,10 +112,11 @@ public final class Interpreter implements AutoCloseable {
   }
 
   /**
-   * Runs the final generator of a trial like {@link #run}, for at most the recovery time. Open
-   * operations may use what is left of that time, even if it exceeds the time for stragglers.
+   * Runs the final generator of a trial like {@link #run}, for at most the recovery time.
+   * Operations in flight may use the rest of that time, even if it exceeds {@link
+   * Setup#stragglers}.
    *
-   * @param history what has happened so far, for {@link Context#finalPhase}
+   * @param history the events so far, for {@link Context#finalPhase}
    */
   public void runFinalPhase(Generator generator, History history, Duration recovery)
       throws InterruptedException {
@@ -124,19 +128,21 @@ public final class Interpreter implements AutoCloseable {
     }
   }
 
-  /** What a generator may know; a nemesis that is not free is still at it. */
+  /** Returns the context for a generator. A busy nemesis counts as acting right now. */
   private Context context(long now, ProcessSet unoccupied, long seed) {
     boolean busy =
         setup.nemesis().isPresent() && (!unoccupied.contains(Op.NEMESIS) || !concurrent.isEmpty());
     return new Context(now, processes, unoccupied, seed, busy ? now : disturbed, finalPhase);
   }
 
-  /** Takes what somebody sees happen, for the history and the generator; see {@link Signals}. */
+  /**
+   * Returns the channel that adds external events to the history and passes them to the generator.
+   */
   public Signals signals() {
     return (f, value) -> pace.tell(Op.invoke(f, value).withProcess(Op.NEMESIS));
   }
 
-  /** How far it has come; safe to call from any thread. */
+  /** Returns the current operation counts. Safe to call from any thread. */
   public Progress progress() {
     return counter.progress();
   }
@@ -146,7 +152,7 @@ public final class Interpreter implements AutoCloseable {
     int process = op.process();
     if (op.type() != Op.Type.INVOKE || !free.contains(process)) {
       throw new IllegalStateException(
-          "a generator emitted %s, but only an invoke by a free process can begin; free: %s"
+          "a generator must emit an invocation on a free process, but emitted %s; free: %s"
               .formatted(op, free));
     }
     Op invoke = journal(op, now);
@@ -195,7 +201,7 @@ public final class Interpreter implements AutoCloseable {
     return complete(answer, slot, generator, seed);
   }
 
-  /** What was seen happen waits for the nemesis to be free, since it is told as an op of its. */
+  /** Records pending signals. They are recorded as nemesis ops, so they wait until it is free. */
   private Generator takeSignals(Generator generator, long seed) {
     for (var signal = pace.pollSignal(); signal != null; signal = pace.pollSignal()) {
       signals.add(signal);
@@ -251,8 +257,8 @@ public final class Interpreter implements AutoCloseable {
   private void awaitAnswer(long wake) throws InterruptedException {
     if (opened == 0 && wake == Long.MAX_VALUE) {
       throw new IllegalStateException(
-          "the generator waits for an event, but no operation is open that could cause one: end"
-              + " it, or give it a time limit");
+          "the generator waits for an event, but no operation is in flight that could cause one:"
+              + " end the generator, or give it a time limit");
     }
     await(wake);
   }
@@ -277,7 +283,7 @@ public final class Interpreter implements AutoCloseable {
     setup.journal().flush();
   }
 
-  /** When nobody asks for more ops. */
+  /** Records pending completions and signals after the generator is exhausted. */
   private void takeAll(long seed) {
     takeSignals(takeAnswers(Generators.nothing(), seed), seed);
   }
@@ -285,10 +291,12 @@ public final class Interpreter implements AutoCloseable {
   private void abandon(Call call) {
     int process = call.op.process();
     String why =
-        "no answer within "
+        "no response within "
             + setup.stragglers().toMillis() / 1e3
-            + " s of the end of its phase"
-            + (process == Op.NEMESIS ? "" : ": give the client a time-out, as Outcomes.within");
+            + " s after the end of its phase"
+            + (process == Op.NEMESIS
+                ? ""
+                : ": give the client a timeout, for example with Outcomes.within");
     opened--;
     pace.abandon(call);
     if (concurrent.remove(call)) {
@@ -335,7 +343,7 @@ public final class Interpreter implements AutoCloseable {
         .toList();
   }
 
-  /** Closes all clients and ends all threads, within the time for stragglers. Idempotent. */
+  /** Closes all clients and stops all threads, within {@link Setup#stragglers}. Idempotent. */
   @Override
   public void close() {
     if (!closed) {
@@ -345,7 +353,9 @@ public final class Interpreter implements AutoCloseable {
     }
   }
 
-  /** What went wrong as clients closed, and broke nothing: the first of it, and how much more. */
+  /**
+   * Returns the first two errors that occurred while closing clients, and a count of any others.
+   */
   public List<String> problems() {
     var all = List.copyOf(closingProblems);
     return all.size() <= PROBLEMS
@@ -353,7 +363,7 @@ public final class Interpreter implements AutoCloseable {
         : Stream.concat(
                 all.stream().limit(PROBLEMS),
                 Stream.of(
-                    "clients had " + (all.size() - PROBLEMS) + " more problems as they closed"))
+                    "closing the clients caused " + (all.size() - PROBLEMS) + " more problems"))
             .toList();
   }
 }

@@ -4,7 +4,7 @@ import dev.ordeal.history.Op;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The nemesis process: whatever comes of an op is an info. */
+/** The nemesis process. Each of its operations completes as {@code info}, even if it throws. */
 record NemesisActor(Setup.NemesisCall call) implements Actor {
 
   @Override

@@ -2,16 +2,16 @@ package dev.ordeal.harness.interpreter;
 
 import dev.ordeal.history.Op;
 
-/** Where an interpreter writes down what happens, on the thread that runs it. */
+/** Receives the events that an interpreter records. Called on the interpreter's thread. */
 @FunctionalInterface
 public interface OpLog {
 
-  /** Takes each op, in order. */
+  /** Appends an invocation or a completion. Events arrive in history order. */
   void add(Op op);
 
   /**
-   * Makes what was added safe; comes before anybody acts on it: before a client or the nemesis sees
-   * an invocation, and before the interpreter waits.
+   * Writes out the events added so far. Called before a client or the nemesis sees an invocation,
+   * and before the interpreter waits. The default does nothing.
    */
   default void flush() {}
 }

@@ -6,40 +6,43 @@ import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How time passes for an interpreter, and who performs its calls. Used by one thread at a time. */
+/**
+ * The clock and the execution strategy of an interpreter: real time or virtual time. Used by one
+ * thread at a time.
+ */
 interface Pace {
 
-  /** Nanoseconds since the trial began. */
+  /** Returns the nanoseconds since the trial began. */
   long now();
 
-  /** Hands a call to whoever performs it; its answer can be polled later. */
+  /** Starts a call. Its result is later available from {@link #poll}. */
   void begin(Call call);
 
-  /** The next answer, if one is there. */
+  /** Returns the result of the next finished call, or null if there is none. */
   Call.@Nullable Answer poll();
 
-  /** Keeps what somebody saw happen, until it is polled; safe to call from any thread. */
+  /** Queues a signal for {@link #pollSignal}. Safe to call from any thread. */
   void tell(Op signal);
 
-  /** What somebody saw happen next, if there is something. */
+  /** Returns the next queued signal, or null if there is none. */
   @Nullable Op pollSignal();
 
   /**
-   * Waits until an answer or a signal is there, or at most until {@code wake}.
+   * Waits until a result or a signal is available, or at most until {@code wake}.
    *
    * @param wake nanoseconds since the trial began
    */
   void await(long wake) throws InterruptedException;
 
-  /** Gives up a call that is not answered in time. */
+  /** Abandons a call that did not finish in time. */
   void abandon(Call call);
 
   /** Closes the actor of a retired process, without waiting for it. */
   void retire(Actor actor);
 
   /**
-   * Closes these actors and ends all threads, waiting no longer than the bound; says what has not
-   * ended by then.
+   * Closes the actors and stops all threads, waiting no longer than {@code bound}. Returns a
+   * description of a client that is still blocked, if there is one.
    */
   Optional<String> close(Collection<Actor> actors, Collection<Call> open, Duration bound);
 }

@@ -1,18 +1,18 @@
 package dev.ordeal.harness.interpreter;
 
 /**
- * How far an interpreter has come.
+ * A snapshot of the operation counts of an interpreter.
  *
- * @param time nanoseconds since the trial began, at the last event
- * @param invoked client operations begun
- * @param ok of these, how many happened
- * @param fail of these, how many certainly did not happen
- * @param info of these, how many nobody knows of
- * @param faults nemesis operations begun
+ * @param time the time of the last event, in nanoseconds since the trial began
+ * @param invoked the number of client operations that were invoked
+ * @param ok the number of those that succeeded
+ * @param fail the number of those that definitely did not take effect
+ * @param info the number of those that are indeterminate
+ * @param faults the number of nemesis operations that were invoked
  */
 public record Progress(long time, long invoked, long ok, long fail, long info, long faults) {
 
-  /** Client operations that are open. */
+  /** Returns the number of client operations in flight. */
   public long open() {
     return invoked - ok - fail - info;
   }

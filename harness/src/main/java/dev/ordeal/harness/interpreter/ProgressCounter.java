@@ -5,7 +5,7 @@ import dev.ordeal.history.Op.Type;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Counts what one thread journals, for any thread that wants to know how far it has come. */
+/** Counts the recorded events. One thread writes the counts, and any thread may read them. */
 final class ProgressCounter {
   private final AtomicLongArray byType = new AtomicLongArray(Type.values().length);
   private final AtomicLong faults = new AtomicLong();

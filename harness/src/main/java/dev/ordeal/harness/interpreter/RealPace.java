@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The time on the wall, and threads that block in clients. */
+/** Runs an interpreter in real time, with worker threads that may block in clients. */
 final class RealPace implements Pace {
   private final long origin = System.nanoTime();
   private final Workers workers = new Workers();
@@ -78,7 +78,7 @@ final class RealPace implements Pace {
       }
       waiting.set(null);
       if (Thread.interrupted()) {
-        throw new InterruptedException("interrupted while operations were open");
+        throw new InterruptedException("interrupted while operations were in flight");
       }
     }
   }
@@ -118,20 +118,20 @@ final class RealPace implements Pace {
     return workers.busyPlace().map(place -> held(bound, place));
   }
 
-  /** That a client has not ended. */
+  /** Returns the message for a client that is still blocked after the run. */
   static String held(Duration bound, String place) {
-    return "a client did not end within "
+    return "a client did not finish within "
         + bound.toMillis() / 1e3
-        + " s of the end, and holds a thread in "
+        + " s after the run, and is blocked in "
         + place
-        + ": bound what it waits for";
+        + ": add a timeout to that call";
   }
 
   interface Wait {
     void within(long nanos) throws InterruptedException;
   }
 
-  /** What was begun must be ended, also by a thread that was told to hurry. */
+  /** Waits despite interrupts, because cleanup must finish, and restores the interrupt status. */
   static void uninterruptibly(long end, Wait wait) {
     boolean interrupted = false;
     while (true) {

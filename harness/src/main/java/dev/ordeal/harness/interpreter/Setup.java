@@ -9,16 +9,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an interpreter works with.
+ * The configuration of an {@link Interpreter}.
  *
- * @param connector opens the client of a process, when its first operation begins
- * @param nodes process p talks to the node at p modulo their number
- * @param concurrency how many client processes live at any time
- * @param seed decides what generators draw
- * @param journal is given each op
- * @param nemesis carries out nemesis ops; without one, generators find no nemesis process
- * @param stragglers how long operations may stay open after their generator's end, and how long
- *     closing may take
+ * @param connector opens the client of a process when its first operation starts
+ * @param nodes the nodes that clients use; process p connects to the node at index p modulo their
+ *     number
+ * @param concurrency the number of client processes that are live at any time
+ * @param seed the seed for the random choices of generators
+ * @param journal receives each invocation and completion
+ * @param nemesis executes nemesis operations; if empty, there is no nemesis process
+ * @param stragglers how long operations may stay in flight after their generator is exhausted, and
+ *     how long closing may take
  */
 public record Setup(
     Client.Connector connector,
@@ -29,20 +30,25 @@ public record Setup(
     Optional<NemesisCall> nemesis,
     Duration stragglers) {
 
-  /** Refuses a setup in which nobody could do anything. */
+  /**
+   * Creates a configuration.
+   *
+   * @throws IllegalArgumentException if there are no nodes, or the concurrency is less than 1
+   */
   public Setup {
     nodes = List.copyOf(nodes);
     if (nodes.isEmpty() || concurrency < 1) {
       throw new IllegalArgumentException(
-          "needs at least one node and one client process, has %d and %d"
+          "at least one node and one client are required, but there were %d and %d"
               .formatted(nodes.size(), concurrency));
     }
   }
 
   /**
-   * Who follows on a process that retires: another one at the same node, if every node has clients.
-   * Else those whose operations end as info would go from node to node, while those that are
-   * refused stay, until all had gathered where nobody serves them.
+   * Returns the number of the process that replaces a retired one. If every node has clients, the
+   * successor stays on the same node. Otherwise, processes with indeterminate operations would move
+   * from node to node while those with failed operations stayed, until all were on an unavailable
+   * node.
    */
   int successorOf(int process) {
     int successor = process + concurrency;
@@ -52,35 +58,39 @@ public record Setup(
     return successor;
   }
 
-  /** Without a nemesis, and with five seconds for stragglers. */
+  /** Returns a configuration without a nemesis, in which {@link #stragglers} is 5 seconds. */
   public static Setup of(
       Client.Connector connector, List<Node> nodes, int concurrency, long seed, OpLog journal) {
     var stragglers = Duration.ofSeconds(5);
     return new Setup(connector, nodes, concurrency, seed, journal, Optional.empty(), stragglers);
   }
 
-  /** The same with a nemesis. */
+  /** Returns a copy of this configuration with the given nemesis. */
   public Setup withNemesis(NemesisCall call) {
     return new Setup(connector, nodes, concurrency, seed, journal, Optional.of(call), stragglers);
   }
 
-  /** The same with another time for stragglers. */
+  /** Returns a copy of this configuration with the given value of {@link #stragglers}. */
   public Setup withStragglers(Duration time) {
     return new Setup(connector, nodes, concurrency, seed, journal, nemesis, time);
   }
 
-  /** Carries out the ops of the nemesis. */
+  /** Executes the operations of the nemesis. */
   @FunctionalInterface
   public interface NemesisCall {
 
     /**
-     * Does what the op says and answers what was done: plain data, the value of the info. What it
-     * throws is recorded, and the trial goes on.
+     * Executes a nemesis operation. An exception is recorded in the history, and the trial
+     * continues.
+     *
+     * @return a description of what was done, as plain data; it becomes the value of the {@code
+     *     info} completion
      */
     @Nullable Object invoke(Op op) throws Exception;
 
     /**
-     * Returns whether the nemesis may begin other ops while this one is open. The default is no.
+     * Returns whether the nemesis may start other operations while the given one is in flight. The
+     * default is false.
      */
     default boolean isConcurrent(Op op) {
       return false;

@@ -12,18 +12,18 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Time that passes only when the next event of a simulation is run; one thread does everything. */
+/** Runs an interpreter on one thread in virtual time, which advances from event to event. */
 final class VirtualPace implements Pace {
-  /** A wait without an end is given up then: no client of a simulation needs that long. */
+  /** The virtual time after which an unbounded wait fails. No simulated client needs that long. */
   private static final long HORIZON = Duration.ofHours(1).toNanos();
 
   /**
-   * What a call takes that is answered in place, such as a refused one: as much as on loopback. If
-   * it took nothing, clients that try again at once would stop the clock for ever.
+   * The duration of a call that completes immediately, such as a refused one; about one loopback
+   * round trip. With a duration of zero, clients that retry at once would stop the clock forever.
    */
   private static final long SHORTEST = Duration.ofNanos(100_000).toNanos();
 
-  /** More events than this at one moment are a loop without an end; in trials it is a few. */
+  /** More events than this at one instant mean an infinite loop. Normally there are only a few. */
   private static final long MOST_AT_ONCE = 10_000_000;
 
   private final VirtualTime time;
@@ -84,12 +84,12 @@ final class VirtualPace implements Pace {
     }
     if (isQuiet() && wake == Long.MAX_VALUE && time.now() >= limit) {
       throw new IllegalStateException(
-          "no operation was completed for an hour of virtual time, and the generator waits for"
-              + " one: give the clients' requests a time-out, or the generator a time limit");
+          "no operation completed for an hour of virtual time, and the generator is waiting for"
+              + " one: give the clients' requests a timeout, or give the generator a time limit");
     }
   }
 
-  /** Lets the next event happen, and sees to it that time does not stand still over that. */
+  /** Runs the next event, and fails if virtual time has stopped advancing. */
   private boolean runNext(long limit) {
     boolean isMore = time.runNext(limit);
     long now = time.now();
@@ -97,9 +97,9 @@ final class VirtualPace implements Pace {
     moment = now;
     if (atThisMoment > MOST_AT_ONCE || !isMore && now < limit) {
       throw new IllegalStateException(
-          "the cluster's clock must move, and stands still at %.3f s after %d events: whatever"
+          "virtual time is stuck at %.3f s after %d events: every response and every retry"
                   .formatted((now - origin) / 1e9, atThisMoment)
-              + " answers or tries again must take some time");
+              + " must take some virtual time");
     }
     return isMore;
   }

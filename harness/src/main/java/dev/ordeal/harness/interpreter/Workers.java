@@ -11,12 +11,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Threads that run tasks which may block, with as few wake-ups as that allows.
+ * A thread pool for tasks that may block, which wakes as few threads as possible.
  *
  * <p>Waking a thread costs more than a short task. So no thread is woken while another one is
- * searching for tasks; a searcher that finds one and leaves others behind wakes its successor (the
- * scheduler of Go does the same). A thread that blocks thus never holds up a task, and short tasks
- * are run by few threads. There are never more threads than tasks at one time.
+ * searching for tasks; a searcher that takes a task and leaves others in the queue wakes a
+ * successor, as Go's scheduler does. A blocked thread therefore never delays a task, and few
+ * threads run all short tasks. There are never more threads than concurrent tasks.
  */
 final class Workers {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -25,7 +25,7 @@ final class Workers {
   private final Set<Worker> all = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  /** Runs a task as soon as a thread can. */
+  /** Runs a task as soon as a thread is available. */
   void submit(Runnable task) {
     tasks.add(task);
     wake();
@@ -50,7 +50,7 @@ final class Workers {
     worker.thread.start();
   }
 
-  /** Ends every thread: idle ones now, busy ones when their task lets them. */
+  /** Stops all threads: idle ones immediately, and busy ones when their task ends. */
   void close(long nanos) throws InterruptedException {
     closed = true;
     all.forEach(worker -> worker.thread.interrupt());
@@ -61,7 +61,7 @@ final class Workers {
     }
   }
 
-  /** Where a thread is that has not ended, if one has not. */
+  /** Returns the current stack frame of a thread that is still running, if there is one. */
   Optional<String> busyPlace() {
     return all.stream()
         .map(worker -> worker.thread.getStackTrace())
@@ -70,10 +70,10 @@ final class Workers {
         .findFirst();
   }
 
-  /** The innermost line that is not of the JDK. */
+  /** Returns the innermost stack frame that does not belong to the JDK. */
   static String place(StackTraceElement[] stack) {
     if (stack.length == 0) {
-      return "its end";
+      return "an unknown location";
     }
     return Arrays.stream(stack)
         .filter(frame -> !frame.getClassName().matches("(java|jdk|sun)\\..*"))
@@ -110,7 +110,7 @@ final class Workers {
     private void rest() {
       awake = false;
       idle.addFirst(this);
-      // A task that came after the last look found this thread still searching, and woke nobody.
+      // A task submitted after the last poll saw this thread as searching, and woke no thread.
       if (searching.decrementAndGet() == 0 && !tasks.isEmpty()) {
         wake();
       }

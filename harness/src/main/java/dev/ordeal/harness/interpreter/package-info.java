@@ -1,9 +1,10 @@
 /**
- * The interpreter: the one loop that runs a generator's operations on clients and the nemesis.
+ * The interpreter: the event loop that executes a generator's operations on the clients and the
+ * nemesis.
  *
- * <p>One thread owns the clock, the context and the generator. The loop is the same in real time,
- * where worker threads call blocking clients, and in virtual time, where one thread does
- * everything; only the pace differs.
+ * <p>One thread owns the clock, the context and the generator. The same loop runs in real time,
+ * where worker threads call blocking clients, and in virtual time, where a single thread does
+ * everything.
  */
 @NullMarked
 package dev.ordeal.harness.interpreter;

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.MediaType;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The page of a run beside the report of its test. JUnit takes files since 5.12: with an older one
- * what is called here is not there, and the failure itself names the page.
+ * Attaches the HTML report of a run to the JUnit report of its test. Attachments require JUnit
+ * 5.12. With an older version nothing is attached, but the failure message still names the report.
  */
 final class AttachedPage {
   private AttachedPage() {}
@@ -26,7 +26,7 @@ final class AttachedPage {
             file -> Files.copy(page, file, StandardCopyOption.REPLACE_EXISTING));
       } catch (LinkageError | RuntimeException refused) {
         System.getLogger(AttachedPage.class.getName())
-            .log(System.Logger.Level.DEBUG, "JUnit does not take " + page, refused);
+            .log(System.Logger.Level.DEBUG, "cannot attach the HTML report " + page, refused);
       }
     }
   }

@@ -8,23 +8,24 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.StringJoiner;
 
-/** What runs the tests of this JVM, and how it is told to run one of them again. */
+/** The build tool that runs the tests in this JVM. Creates the command that reruns one test. */
 interface Build {
 
-  /** What a build may say itself: what stands before {@code Class#method}. */
+  /** The system property that overrides the command: the text before {@code Class#method}. */
   String SAID = "ordeal.again";
 
-  /** A command for a POSIX shell that runs a test again, with these system properties in force. */
+  /** Returns a POSIX shell command that reruns a test with the given system properties. */
   String again(TestName test, Map<String, String> settings);
 
-  /** The one that runs this JVM's tests. */
+  /** Detects the build tool that runs the tests in this JVM. */
   static Build here() {
     String said = System.getProperty(SAID, "");
     return said.isEmpty() ? of(System.getProperties(), System.getenv()) : said(said);
   }
 
   /**
-   * The one whose JVM is told this; an IDE runs tests as the build in the project's folder does.
+   * Detects the build tool from a JVM's properties and environment. In an IDE, the build file in
+   * the project directory decides.
    */
   static Build of(Properties jvm, Map<String, String> environment) {
     Path folder = Path.of(jvm.getProperty("basedir", jvm.getProperty("user.dir", "")));
@@ -48,11 +49,11 @@ interface Build {
     return test.type().getName()
         + "#"
         + test.method()
-        + ", as it was run now, with the JVM's options"
+        + ", run the same way, with the JVM options"
         + properties(withInvocation(test, settings));
   }
 
-  /** Build tools select methods; which invocation of one, the extension does. */
+  /** Adds the invocation number, because build tools can select only whole test methods. */
   static Map<String, String> withInvocation(TestName test, Map<String, String> settings) {
     var all = new LinkedHashMap<String, String>();
     if (!test.invocation().isEmpty()) {
@@ -62,7 +63,7 @@ interface Build {
     return all;
   }
 
-  /** As options of Maven or a JVM, each after a space. */
+  /** Formats the settings as {@code -D} options, each preceded by a space. */
   static String properties(Map<String, String> settings) {
     var options = new StringJoiner(" ", " ", "");
     settings.forEach((name, value) -> options.add("-D" + name + "=" + Shell.quote(value)));

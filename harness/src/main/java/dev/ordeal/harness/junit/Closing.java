@@ -5,8 +5,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
 /**
- * What every JUnit closes that finds it in a store. From 5.13 on that is an {@link AutoCloseable};
- * before, it is a {@code CloseableResource}, which is deprecated since and may be missing one day.
+ * Creates a resource that any JUnit version closes with its store. Since 5.13, JUnit closes an
+ * {@link AutoCloseable}. Earlier versions need a {@code CloseableResource}, which is now deprecated
+ * and may be removed.
  */
 final class Closing {
   private static final String CLOSEABLE_RESOURCE = Store.class.getName() + "$CloseableResource";
@@ -27,7 +28,7 @@ final class Closing {
               }
               case "equals" -> proxy == arguments[0];
               case "hashCode" -> System.identityHashCode(proxy);
-              default -> "what closes a cluster";
+              default -> "a resource that closes a cluster";
             });
   }
 

@@ -22,7 +22,7 @@ final class ContainersCondition implements ExecutionCondition {
     return decide(wish, ContainerEngine::problem);
   }
 
-  /** Asks for the engine's problem only where it matters: the first question takes seconds. */
+  /** Queries the container engine only if necessary, because the first query takes seconds. */
   static ConditionEvaluationResult decide(String wish, Supplier<Optional<String>> problem) {
     return switch (wish) {
       case "required" -> ConditionEvaluationResult.enabled("containers are required");
@@ -30,17 +30,17 @@ final class ContainersCondition implements ExecutionCondition {
       case "", "auto" -> whereAnEngineAnswers(problem.get());
       default ->
           throw new IllegalArgumentException(
-              SETTING + " must be required, auto or off, and is '" + wish + "'");
+              SETTING + " must be required, auto or off, but was '" + wish + "'");
     };
   }
 
   private static ConditionEvaluationResult whereAnEngineAnswers(Optional<String> problem) {
     return problem
         .map(ContainersCondition::skipped)
-        .orElseGet(() -> ConditionEvaluationResult.enabled("a container engine answers"));
+        .orElseGet(() -> ConditionEvaluationResult.enabled("a container engine is available"));
   }
 
-  /** Build tools count skipped tests, but do not print why: so it is said once, aloud. */
+  /** Logs the reason once, because build tools count skipped tests but do not print why. */
   private static ConditionEvaluationResult skipped(String problem) {
     if (SAID.compareAndSet(false, true)) {
       System.getLogger(RequiresContainers.class.getName())

@@ -16,10 +16,10 @@ final class FaketimeCondition implements ExecutionCondition {
             .getConfigurationParameter("ordeal.clocks")
             .orElseGet(() -> System.getProperty("ordeal.clocks", "auto"));
     if (wish.equals("required")) {
-      return ConditionEvaluationResult.enabled("clocks are required");
+      return ConditionEvaluationResult.enabled("ordeal.clocks is required");
     }
     try {
-      return ConditionEvaluationResult.enabled("libfaketime is " + Faketime.library());
+      return ConditionEvaluationResult.enabled("libfaketime was found at " + Faketime.library());
     } catch (SetupFailure missing) {
       return ConditionEvaluationResult.disabled(String.valueOf(missing.getMessage()));
     }

@@ -11,26 +11,26 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
- * Gradle. It hands no {@code -D} on to the JVM of the tests, but the environment; and it runs a
- * test that was green again only if its last result is cleaned away.
+ * Creates the Gradle command that reruns a test. Gradle passes environment variables to the test
+ * JVM, but not {@code -D} options. It reruns a passed test only after its last result is cleaned.
  *
- * @param command {@code ./gradlew} where there is one
- * @param project the folder of the project, seen from the root of the build; empty if it is that
+ * @param command {@code ./gradlew} if there is a wrapper, or else {@code gradle}
+ * @param project the project directory, relative to the root of the build; empty for the root
  * @param task the task that runs the tests
  */
 record GradleBuild(String command, String project, String task) implements Build {
-  /** The system property that each JVM has which runs tests for Gradle. */
+  /** The system property that Gradle sets in every test JVM. */
   static final String WORKER = "org.gradle.test.worker";
 
-  /** Ends in {@code build/tmp/TASK/work}. */
+  /** A system property whose value ends in {@code build/tmp/TASK/work}. */
   private static final String WORK = "org.gradle.internal.worker.tmpdir";
 
-  /** Whether Gradle builds what is in this folder. */
+  /** Returns whether the folder contains a Gradle build or settings file. */
   static boolean isIn(Path folder) {
     return hasAny(folder, "build.gradle", "build.gradle.kts") || isRoot(folder);
   }
 
-  /** The build of the project in this folder, as told by the JVM of its tests. */
+  /** Detects the build of the project in a folder from the properties of its test JVM. */
   static GradleBuild of(Path folder, Properties jvm) {
     Path project = folder.toAbsolutePath().normalize();
     Path root = project;

@@ -12,29 +12,29 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /**
- * Maven, with its Surefire or its Failsafe plugin.
+ * Creates the Maven command that reruns a test with Surefire or Failsafe.
  *
- * @param command {@code ./mvnw} where there is one
- * @param module the folder of the module, seen from that where the build began; empty if it is that
- * @param integration whether Failsafe runs the tests; empty if that cannot be told
+ * @param command {@code ./mvnw} if there is a wrapper, or else {@code mvn}
+ * @param module the module directory, relative to the root of the build; empty for the root
+ * @param integration whether Failsafe runs the tests; empty if unknown
  */
 record MavenBuild(String command, String module, Optional<Boolean> integration) implements Build {
-  /** The folder where Maven's script found the build to begin. */
+  /** The environment variable in which Maven's launcher stores the root of the build. */
   private static final String START = "MAVEN_PROJECTBASEDIR";
 
   private static final int POM_BYTES = 4 << 20;
 
-  /** Maven 4 says subproject. */
+  /** Matches a module in a POM. Maven 4 calls it a subproject. */
   private static final Pattern MODULE =
       Pattern.compile("<(module|subproject)>\\s*([^<]+?)\\s*</\\1>");
 
-  /** Of the arguments of a test JVM, the file that tells it what to do. */
+  /** Finds the plugin's configuration file in the arguments of a test JVM. */
   private static final Pattern ORDERS = Pattern.compile(" (surefire[^_ ]\\S*) surefire_\\S+$");
 
-  /** What Failsafe runs, and Surefire does not, unless somebody says otherwise. */
+  /** The class names that Failsafe runs by default, and Surefire does not. */
   private static final Pattern INTEGRATION = Pattern.compile("IT.*|.*IT|.*ITCase");
 
-  /** The build of the module in this folder, as told by the JVM of its tests. */
+  /** Detects the build of the module in a folder from the properties of its test JVM. */
   static MavenBuild of(Path folder, Properties jvm, Map<String, String> environment) {
     Path module = folder.toAbsolutePath().normalize();
     Path start = Path.of(environment.getOrDefault(START, "/")).normalize();
@@ -49,7 +49,7 @@ record MavenBuild(String command, String module, Optional<Boolean> integration) 
     return new MavenBuild(hasWrapper ? "./mvnw" : "mvn", within, isIntegration(module, jvm));
   }
 
-  /** Both plugins start the same JVM; but each has its own folder for reports. */
+  /** Both plugins start the same kind of JVM, so only the report directory tells them apart. */
   private static Optional<Boolean> isIntegration(Path module, Properties jvm) {
     var orders = ORDERS.matcher(jvm.getProperty("sun.java.command", ""));
     if (!orders.find()) {
@@ -63,7 +63,7 @@ record MavenBuild(String command, String module, Optional<Boolean> integration) 
     }
   }
 
-  /** Whether the pom in one folder names the other, or a pom in it, as a module. */
+  /** Returns whether the POM in {@code above} lists {@code module}, or a POM in it, as a module. */
   private static boolean builds(Path above, Path module) {
     Path pom = above.resolve("pom.xml");
     try {
@@ -102,7 +102,7 @@ record MavenBuild(String command, String module, Optional<Boolean> integration) 
     return words + Build.properties(Build.withInvocation(test, settings));
   }
 
-  /** Names in other languages than Java may hold what means something to the plugins. */
+  /** Masks the plugins' pattern characters, which other JVM languages allow in method names. */
   private static String pattern(String method) {
     return method.replaceAll("[,+!#*%|()\\[\\]]", "?");
   }

@@ -11,18 +11,18 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 
 /**
- * A cluster that was injected: that of a test, or of all tests of a class.
+ * A cluster that the extension has opened for one test, or for all tests of a class.
  *
- * @param folder where its logs and data lie
+ * @param folder the run folder that holds its logs and data
  */
 record OpenCluster(Cluster cluster, RunFolder folder) {
 
-  /** That of the test, or of its class, if there is one. */
+  /** Returns the cluster of the current test or of its class, if there is one. */
   static Optional<OpenCluster> in(Store store) {
     return Optional.ofNullable(store.get(OpenCluster.class, OpenCluster.class));
   }
 
-  /** Opens one where the trial would run; it closes with the store. */
+  /** Opens a cluster on the trial's backend. JUnit closes it together with the store. */
   static OpenCluster open(Trial trial, Store store) {
     Backend backend =
         trial
@@ -30,8 +30,8 @@ record OpenCluster(Cluster cluster, RunFolder folder) {
             .orElseThrow(
                 () ->
                     new ParameterResolutionException(
-                        "a Cluster parameter needs to know its backend: register the extension"
-                            + " with OrdealExtension.on(backend)"));
+                        "a Cluster parameter requires a backend: register the extension with"
+                            + " OrdealExtension.on(backend)"));
     RunFolder folder = trial.store().create(trial.name(), Instant.now());
     Cluster cluster = backend.open(new Site(trial.seed(), folder.logs(), folder.data()));
     store.put(Closing.class, Closing.of(cluster::close));

@@ -21,26 +21,28 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Injects a {@link Trial}, ready but for its workload, and the {@link Cluster} it runs on, if a
- * test method wants to touch it as well.
+ * A JUnit 5 extension that injects a {@link Trial} into a test method. The test only has to add a
+ * workload. A test that needs direct access to the nodes can also declare a {@link Cluster}
+ * parameter.
  *
  * <pre>{@code
  * @RegisterExtension static final OrdealExtension ORDEAL = OrdealExtension.on(backend);
  *
- * @Test void keeps_its_promise(Trial trial) {
+ * @Test void survives_partitions(Trial trial) {
  *   trial.workload(LOCK).faults(partition(HALVES).every(ofSeconds(5))).run().assertValid();
  * }
  * }</pre>
  *
- * <p>The trial is named after the test method. Its seed is {@code -Dordeal.seed} or fresh; it is
- * printed, published as a report entry, and part of every failure. A run that the test method did
- * not assert is asserted to be valid: it cannot be forgotten. With
- * {@code @ExtendWith(OrdealExtension.class)} the trial has no backend yet.
+ * <p>The trial is named after the test method. Its seed is {@code -Dordeal.seed}, or else random.
+ * The seed is printed, published as a report entry, and included in every failure message. If the
+ * test calls no assertion on a run, the extension asserts that the run is valid. With
+ * {@code @ExtendWith(OrdealExtension.class)}, the test must set the backend itself.
  *
- * <p>Each test has a trial and a cluster of its own, each invocation of a parameterized or repeated
- * one too; {@code @BeforeEach} and {@code @AfterEach} may ask for the same. A {@link Cluster} that
- * {@code @BeforeAll} asks for is that of all trials of the class, and closes after its last test.
- * Of several extensions the innermost counts: a nested class may have a backend of its own.
+ * <p>Each test has its own trial and cluster, as does each invocation of a parameterized or
+ * repeated test. {@code @BeforeEach} and {@code @AfterEach} methods receive those of their test. If
+ * a {@code @BeforeAll} method declares a {@link Cluster} parameter, all trials of the class share
+ * that cluster, and it is closed after the last test. If several extensions are registered, the
+ * innermost one applies, so a nested class can have its own backend.
  */
 public final class OrdealExtension
     implements ParameterResolver,
@@ -53,7 +55,7 @@ public final class OrdealExtension
 
   private final @Nullable Backend backend;
 
-  /** Injects trials that say themselves where they run. */
+  /** Creates an extension without a backend. Each test sets one with {@link Trial#on(Backend)}. */
   public OrdealExtension() {
     this(null);
   }
@@ -62,7 +64,7 @@ public final class OrdealExtension
     this.backend = backend;
   }
 
-  /** Injects trials on this backend; a fresh cluster for each. */
+  /** Returns an extension whose trials run on the given backend, each on a new cluster. */
   public static OrdealExtension on(Backend backend) {
     return new OrdealExtension(backend);
   }
@@ -77,7 +79,10 @@ public final class OrdealExtension
     takeOver(context);
   }
 
-  /** JUnit refuses parameters that two resolve; it calls the innermost extension last. */
+  /**
+   * Makes this the active extension. JUnit rejects a parameter that two extensions resolve, and
+   * calls the innermost extension last.
+   */
   private void takeOver(ExtensionContext context) {
     context.getStore(NAMESPACE).put(OrdealExtension.class, this);
   }
@@ -97,7 +102,7 @@ public final class OrdealExtension
       return ofClass(parameter, context, isCluster);
     }
     var session = session(context);
-    // A test that wants both wants the trial on that very cluster, in whichever order it asks.
+    // If a test declares both parameters, in either order, the trial must run on that cluster.
     boolean wantsCluster =
         Stream.of(context.getRequiredTestMethod(), parameter.getDeclaringExecutable())
             .flatMap(method -> Stream.of(method.getParameterTypes()))
@@ -106,20 +111,20 @@ public final class OrdealExtension
     return cluster != null && isCluster ? cluster : session.trial();
   }
 
-  /** What belongs to no test. */
+  /** Resolves a parameter of a constructor or of a {@code @BeforeAll} method. */
   private Object ofClass(ParameterContext parameter, ExtensionContext context, boolean isCluster) {
     boolean isConstructor = parameter.getDeclaringExecutable() instanceof Constructor;
     if (isCluster && !isConstructor) {
       return classCluster(context);
     }
     throw new ParameterResolutionException(
-        "a %s belongs to one test, and %s to none: take it as a parameter of the test method"
+        "a %s cannot be injected into %s: declare it as a parameter of the test method"
                 .formatted(
                     isCluster ? "Cluster" : "Trial", isConstructor ? "a constructor" : "@BeforeAll")
             + " or of @BeforeEach");
   }
 
-  /** All trials of the class run on it, one after the other. */
+  /** Returns the cluster that all trials of the class share, one after the other. */
   private Cluster classCluster(ExtensionContext context) {
     var store = context.getStore(NAMESPACE);
     var named = Trial.named(context.getRequiredTestClass().getSimpleName());
@@ -153,14 +158,17 @@ public final class OrdealExtension
     }
   }
 
-  /** Build tools select methods, but not one invocation of a parameterized or repeated test. */
+  /**
+   * Skips the invocations of a parameterized or repeated test that {@code -Dordeal.invocation} does
+   * not select. Build tools can select only whole methods.
+   */
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     var asked = Settings.find(TestName.INVOCATION).orElse("");
     var own = context.getTestMethod().map(method -> TestName.invocation(context)).orElse("");
     return asked.isEmpty() || own.isEmpty() || (asked + ".").startsWith(own + ".")
-        ? ConditionEvaluationResult.enabled("it is asked for")
+        ? ConditionEvaluationResult.enabled("this invocation is selected")
         : ConditionEvaluationResult.disabled(
-            "-D" + TestName.INVOCATION + "=" + asked + " asks for another invocation");
+            "-D" + TestName.INVOCATION + "=" + asked + " selects another invocation");
   }
 }

@@ -10,8 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that needs a container engine: where there is none it is skipped, and says why; under
- * {@code -Dordeal.containers=required} it runs, and fails.
+ * Marks a test that needs a container engine. If no engine is available, the test is skipped and
+ * the reason is logged. With {@code -Dordeal.containers=required}, it runs and fails instead. With
+ * {@code -Dordeal.containers=off}, it is always skipped.
  */
 @Documented
 @Inherited

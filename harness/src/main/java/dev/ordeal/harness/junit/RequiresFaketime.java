@@ -9,8 +9,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that sets the clocks of real nodes wrong: where libfaketime is missing it is skipped, and
- * says why; under {@code -Dordeal.clocks=required} it runs, and fails.
+ * Marks a test that injects clock skew into real nodes, which needs libfaketime. If the library is
+ * missing, the test is skipped with that reason. With {@code -Dordeal.clocks=required}, it runs and
+ * fails instead.
  */
 @Documented
 @Inherited

@@ -5,12 +5,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Which test runs.
+ * Identifies the running test.
  *
- * @param type the class that it runs in, which may have inherited it
- * @param method the name of its method
- * @param invocation which one it is of a parameterized or repeated test, from 1 on, as in {@code
- *     2}; {@code 1.2} where the class is a template as well; empty of any other test
+ * @param type the test class, which may have inherited the method
+ * @param method the name of the test method
+ * @param invocation the 1-based invocation of a parameterized or repeated test, such as {@code 2},
+ *     or {@code 1.2} if the class is a template too; empty for any other test
  */
 record TestName(Class<?> type, String method, String invocation) {
   /** The system property that picks one invocation of a parameterized or repeated test. */
@@ -18,7 +18,7 @@ record TestName(Class<?> type, String method, String invocation) {
 
   private static final Pattern INVOCATIONS = Pattern.compile("-template-invocation:#(\\d+)]");
 
-  /** The test of a context that has a method. */
+  /** Returns the name of the test in a context, which must have a test method. */
   static TestName of(ExtensionContext context) {
     return new TestName(
         context.getRequiredTestClass(),
@@ -34,13 +34,13 @@ record TestName(Class<?> type, String method, String invocation) {
         .collect(Collectors.joining("."));
   }
 
-  /** The class with those around it, as the JVM names it, without its package. */
+  /** Returns the binary name of the class without its package, such as {@code Outer$Inner}. */
   String nested() {
     return type.getName().substring(type.getPackageName().length()).replaceFirst("^\\.", "");
   }
 
   /**
-   * What a trial is called: {@code Outer.Inner.method}, and {@code -2} for the second invocation.
+   * Returns the trial name: {@code Outer.Inner.method}, plus {@code -2} for a second invocation.
    */
   String trial() {
     return nested().replace('$', '.')

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.opentest4j.TestAbortedException;
 
-/** The trial of one test, and what became of it. */
+/** Holds the trial of one test and collects its runs, so that none goes unasserted. */
 final class TestSession implements Trial.Observer {
   private final ExtensionContext context;
   private final Store store;
@@ -37,19 +37,19 @@ final class TestSession implements Trial.Observer {
     context.publishReportEntry(Trial.SEED_PROPERTY, Long.toString(trial.seed()));
   }
 
-  /** The trial that a test gets: from now on it is settled where it runs. */
+  /** Returns the trial to inject. After this call, its cluster can no longer change. */
   Trial trial() {
     injected = true;
     return trial;
   }
 
-  /** The cluster that a test touches itself; its trial runs on the same. */
+  /** Returns the cluster to inject, and makes the trial run on it. */
   Cluster cluster() {
     if (cluster == null) {
       if (injected) {
         throw new ParameterResolutionException(
-            "the Trial was injected before its Cluster, and runs on another one: take both as"
-                + " parameters of the same method, or the Cluster first");
+            "the Trial was injected before the Cluster, so it would run on a different cluster:"
+                + " declare both as parameters of the same method, or inject the Cluster first");
       }
       var open = OpenCluster.open(trial, store);
       cluster = open.cluster();
@@ -70,10 +70,11 @@ final class TestSession implements Trial.Observer {
     context.publishReportEntry("ordeal.outcome", run.outcome().name());
   }
 
-  /** The test method is over: a trial that was injected must have run. */
+  /** Called after the test method. Fails the test if an injected trial was never run. */
   void afterTest(Optional<Throwable> thrown) {
     if (thrown.isEmpty() && injected && !begun) {
-      throw new AssertionError("the injected trial was never run: call .run(), or drop it");
+      throw new AssertionError(
+          "the injected trial was never run: call .run(), or remove the parameter");
     }
     settle(thrown);
   }

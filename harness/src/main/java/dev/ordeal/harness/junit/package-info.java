@@ -1,4 +1,7 @@
-/** The JUnit 5 extension: a trial, and the cluster it runs on, as parameters of a test method. */
+/**
+ * The JUnit 5 extension, which injects a trial and its cluster into test methods, and annotations
+ * that skip tests whose prerequisites are missing.
+ */
 @NullMarked
 package dev.ordeal.harness.junit;
 

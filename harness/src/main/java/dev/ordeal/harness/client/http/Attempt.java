@@ -6,12 +6,12 @@ import dev.ordeal.history.Op;
 import java.util.Optional;
 
 /**
- * How a request ended that was sent once.
+ * The result of sending an HTTP request once.
  *
- * @param type what that says of a request that changes something
- * @param answer what came, if it came whole
- * @param code the status, or that of {@link dev.ordeal.harness.client.ErrorCodes}
- * @param text how it ended, for the history
+ * @param type the outcome, assuming that the request is a write
+ * @param answer the response, if it arrived completely
+ * @param code the HTTP status, or a code from {@link dev.ordeal.harness.client.ErrorCodes}
+ * @param text a description of the result, for the history
  */
 record Attempt(Op.Type type, Optional<HttpAnswer> answer, int code, String text) {
 
@@ -35,8 +35,8 @@ record Attempt(Op.Type type, Optional<HttpAnswer> answer, int code, String text)
         text + ", after it may have been sent once");
   }
 
-  /** The same, by another server than the first. */
+  /** Returns this result, marked as coming from the server that a redirect pointed to. */
   Attempt at(String server) {
-    return new Attempt(type, answer, code, text + ", sent on to " + server);
+    return new Attempt(type, answer, code, text + ", redirected to " + server);
   }
 }

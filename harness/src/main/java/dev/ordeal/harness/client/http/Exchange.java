@@ -57,7 +57,8 @@ record Exchange(HttpSettings settings, Statuses statuses, boolean isReadOnly) {
       var answer = new HttpAnswer(status, response.headers(), response.body());
       return new Attempt(statuses.of(status), Optional.of(answer), status, answer.toString());
     } catch (TimeoutException stalled) {
-      return cutShort(head.get(), new HttpTimeoutException("the answer did not end in time"));
+      return cutShort(
+          head.get(), new HttpTimeoutException("the response did not complete in time"));
     } catch (ExecutionException failure) {
       return cutShort(head.get(), ThrownText.unwrapped(failure));
     } finally {
@@ -66,8 +67,9 @@ record Exchange(HttpSettings settings, Statuses statuses, boolean isReadOnly) {
   }
 
   /**
-   * A rejection is definite by its status, even if its body breaks off or ends in trailers. The
-   * JDK's client cannot read trailers, and gRPC gateways send them.
+   * Classifies a response that was cut short. The status alone makes a rejection definite, even if
+   * the body is truncated or ends in trailers. The JDK's client cannot read trailers, and gRPC
+   * gateways send them.
    */
   private Attempt cutShort(@Nullable ResponseInfo head, Throwable thrown) {
     var attempt = unanswered(thrown);

@@ -7,7 +7,8 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * Clients of a service that speaks HTTP, which know how each operation ended. Immutable.
+ * An immutable builder of clients for an HTTP service. The clients classify each operation as
+ * {@code ok}, {@code fail} or {@code info} (indeterminate) from the result of its requests.
  *
  * <pre>{@code
  * Client.Connector connector =
@@ -19,23 +20,23 @@ import java.util.function.Function;
  * }</pre>
  *
  * <table>
- * <caption>What an ending means for a request that changes something</caption>
- * <tr><th>ending</th><th>means</th><th>because</th></tr>
- * <tr><td>refused, unresolved, never connected</td><td>fail</td>
+ * <caption>Outcome of a request that changes state</caption>
+ * <tr><th>result</th><th>outcome</th><th>reason</th></tr>
+ * <tr><td>connection refused, unknown host, connect timeout</td><td>fail</td>
  *     <td>nothing was sent; see {@link dev.ordeal.harness.client.Outcomes}</td></tr>
- * <tr><td>time-out, reset or closed after that</td><td>info</td>
- *     <td>the server may have read it, also on a connection that was used before (RFC 9110, 9.2.2:
- *     only a means to detect that it was never applied allows to repeat it)</td></tr>
+ * <tr><td>timeout, reset or close after connecting</td><td>info</td>
+ *     <td>the server may have read the request, even on a reused connection (RFC 9110, 9.2.2: it
+ *     may be repeated only if the client can detect that it was never applied)</td></tr>
  * <tr><td>2xx</td><td>ok</td><td>received, understood and accepted (RFC 9110, 15.3)</td></tr>
- * <tr><td>307, 308</td><td>fail</td><td>the same request is to be sent elsewhere (15.4.8,
+ * <tr><td>307, 308</td><td>fail</td><td>the same request must be sent elsewhere (15.4.8,
  *     15.4.9)</td></tr>
- * <tr><td>other 3xx</td><td>info</td><td>303 answers what was done (15.4.4), and 301 and 302 are
- *     used for it too (15.4.2, 15.4.3)</td></tr>
+ * <tr><td>other 3xx</td><td>info</td><td>303 points to the result of a completed request (15.4.4),
+ *     and 301 and 302 are used for that too (15.4.2, 15.4.3)</td></tr>
  * <tr><td>4xx</td><td>fail</td><td>the request cannot be fulfilled (15.5)</td></tr>
- * <tr><td>408</td><td>info</td><td>a time-out (15.5.9), and who gave up may be a proxy in front of
- *     the service</td></tr>
- * <tr><td>5xx</td><td>info</td><td>the server went wrong while it tried (15.6); if yours says 503
- *     only for what it did not begin, say {@code fail(503)}</td></tr>
+ * <tr><td>408</td><td>info</td><td>a timeout (15.5.9), which may come from a proxy in front of the
+ *     service</td></tr>
+ * <tr><td>5xx</td><td>info</td><td>the server failed while processing the request (15.6); use
+ *     {@code fail(503)} if your server sends 503 only before it starts processing</td></tr>
  * </table>
  *
  * <p>GET, HEAD, OPTIONS and TRACE are read-only (9.2.1), and so are {@link HttpCall#readOnly()}
@@ -43,9 +44,9 @@ import java.util.function.Function;
  * data, and so does a 404 once any request to that path, with any key, has succeeded. The read is
  * then ok, with the value null. Use {@code fail(404)} or {@code ok(404)} to override this.
  *
- * <p>Redirects are not followed unless {@link #following} says so, and no proxy of the machine's
- * settings is used. HTTP/1.1, with connections that are kept. Only read-only requests are repeated
- * without {@link #retrying}.
+ * <p>By default, the clients use HTTP/1.1 with persistent connections and ignore the system's proxy
+ * settings. They follow redirects only with {@link #following}. Without {@link #retrying}, only
+ * read-only requests may be repeated.
  */
 public final class Http {
   private final HttpSettings settings;
@@ -55,72 +56,106 @@ public final class Http {
   }
 
   /**
-   * Clients that give up after this time.
+   * Returns a builder of clients with the given timeout and default settings.
    *
-   * @param timeout how long an attempt waits for the head of the answer; its body may take as long
+   * @param timeout how long each attempt waits for the response headers; the body may take as long
    *     again
+   * @throws IllegalArgumentException if the timeout is not positive
    */
   public static Http within(Duration timeout) {
     return new Http(HttpSettings.within(timeout));
   }
 
-  /** The same clients, for which these statuses are answers: the operation happened. */
+  /**
+   * Returns a copy that treats the given HTTP statuses as {@code ok}: the operation took effect.
+   *
+   * @throws IllegalArgumentException if a status is not from 200 to 599
+   */
   public Http ok(int... statuses) {
     return new Http(settings.withStatuses(settings.statuses().ok(statuses)));
   }
 
-  /** The same clients, for which these statuses prove that the operation did not happen. */
+  /**
+   * Returns a copy that treats the given HTTP statuses as {@code fail}: the operation definitely
+   * did not take effect.
+   *
+   * @throws IllegalArgumentException if a status is not from 200 to 599
+   */
   public Http fail(int... statuses) {
     return new Http(settings.withStatuses(settings.statuses().fail(statuses)));
   }
 
-  /** The same clients, for which these statuses do not say whether the operation happened. */
+  /**
+   * Returns a copy that treats the given HTTP statuses as {@code info}: the operation may or may
+   * not have taken effect.
+   *
+   * @throws IllegalArgumentException if a status is not from 200 to 599
+   */
   public Http info(int... statuses) {
     return new Http(settings.withStatuses(settings.statuses().info(statuses)));
   }
 
-  /** The same clients, which send this header with every request. */
+  /**
+   * Returns a copy that sends the given header with every request.
+   *
+   * @throws IllegalArgumentException if the JDK's HTTP client does not allow the name or the value
+   */
   public Http header(String name, String value) {
-    // Refuses what no request may have, here rather than in the middle of a trial.
+    // Reject an invalid header now rather than in the middle of a trial.
     HttpRequest.newBuilder().header(name, value);
     return new Http(settings.withHeader(name, value));
   }
 
-  /** The same clients, which try again as real ones do. Without this, they never do. */
+  /**
+   * Returns a copy that retries requests by the given policy, as production clients do. The default
+   * is no retries.
+   */
   public Http retrying(Retries retries) {
     return new Http(settings.withRetries(retries));
   }
 
   /**
-   * The same clients, which send a request on if the answer is 307 or 308, as followers answer who
-   * know the leader; what is read-only also after 301, 302 and 303. It goes to the address that the
-   * node names: if that is not the one that clients were given, past the links of the trial.
+   * Returns a copy that follows up to five redirects per attempt, such as those from a follower to
+   * its leader. All requests follow 307 and 308; read-only requests also follow 301, 302 and 303.
+   * The request goes to the address in the {@code Location} header. If that is not the address that
+   * Ordeal gave to the clients, the request bypasses the network faults of the trial.
    */
   public Http following() {
     return new Http(settings.withFollowing());
   }
 
   /**
-   * The same clients, which send through this one: with credentials, or HTTP/2.
+   * Returns a copy that sends requests through the given client, for example to use credentials or
+   * HTTP/2.
    *
-   * @throws IllegalArgumentException if it follows redirects: when one of them fails, nobody knows
-   *     any more what became of the first request
+   * @throws IllegalArgumentException if the client follows redirects; a failed redirect would hide
+   *     the outcome of the first request
    */
   public Http through(HttpClient client) {
     if (client.followRedirects() != HttpClient.Redirect.NEVER) {
       throw new IllegalArgumentException(
-          "an HttpClient that follows redirects hides how the first request ended: build it with"
-              + " followRedirects(HttpClient.Redirect.NEVER), and let Http do so: following()");
+          "the HttpClient must not follow redirects, because that hides the outcome of the first"
+              + " request: build it with followRedirects(HttpClient.Redirect.NEVER), and use"
+              + " Http.following()");
     }
     return new Http(settings.withClient(client));
   }
 
-  /** The same clients, over TLS, through a client that trusts the certificates of the nodes. */
+  /**
+   * Returns a copy that uses HTTPS through the given client, which must trust the certificates of
+   * the nodes.
+   *
+   * @throws IllegalArgumentException if the client follows redirects
+   */
   public Http https(HttpClient client) {
     return new Http(through(client).settings.withScheme("https"));
   }
 
-  /** Opens clients for a workload; each process gets one that talks to its node. */
+  /**
+   * Returns a connector for a workload.
+   *
+   * @param client creates the client of one process from a session that is bound to its node
+   */
   public Client.Connector connector(Function<HttpSession, Client> client) {
     var routes = new KnownRoutes();
     return node -> {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a service answered. */
+/** The response to an {@link HttpCall}. */
 public final class HttpAnswer {
   private static final int BRIEF = 1_000;
 
@@ -47,7 +47,7 @@ public final class HttpAnswer {
     return missing + ": " + this;
   }
 
-  /** Its status, such as 200. */
+  /** Returns the HTTP status, such as 200. */
   public int status() {
     wasInspected = true;
     return status;
@@ -58,7 +58,7 @@ public final class HttpAnswer {
     return status() / 100 == 2;
   }
 
-  /** The first header of this name. */
+  /** Returns the first value of the given header, if it is present. */
   public Optional<String> header(String name) {
     return headers.firstValue(name);
   }
@@ -76,8 +76,9 @@ public final class HttpAnswer {
   }
 
   /**
-   * The body as a plain value: what its JSON says, whatever its content type; the text itself if it
-   * is no JSON; null if it is empty, or if a read found no data (404 or 410).
+   * Returns the body as a plain value. The body is parsed as JSON regardless of its content type;
+   * if it is not JSON, its text is returned. Returns null if the body is empty, or if a read found
+   * no data (404 or 410).
    */
   public @Nullable Object value() {
     wasInspected = true;
@@ -87,10 +88,10 @@ public final class HttpAnswer {
   }
 
   /**
-   * A field of the JSON object in the body; null if it has none of this name, or if a read found no
-   * data.
+   * Returns a field of the JSON object in the body. Returns null if there is no such field, or if a
+   * read found no data.
    *
-   * @throws IllegalStateException if the body is no JSON object
+   * @throws IllegalStateException if the body is not a JSON object
    */
   public @Nullable Object field(String name) {
     if (value() instanceof Map<?, ?> object) {
@@ -99,20 +100,22 @@ public final class HttpAnswer {
     if (isMissingData()) {
       return null;
     }
-    throw new IllegalStateException("no JSON object with a field " + name + ": " + this);
+    throw new IllegalStateException(
+        "cannot read the field " + name + ", because the body is not a JSON object: " + this);
   }
 
   /**
-   * What a JSON Pointer leads to in the body, such as {@code /users/0/name}; null if that leads
-   * nowhere.
+   * Returns the value at a JSON Pointer in the body, such as {@code /users/0/name}, or null if
+   * there is none.
    *
+   * @throws IllegalArgumentException if the pointer is not empty and does not start with a slash
    * @see <a href="https://www.rfc-editor.org/rfc/rfc6901">RFC 6901</a>
    */
   public @Nullable Object at(String pointer) {
     return PlainJson.at(value(), pointer);
   }
 
-  /** The status, and how the body begins. */
+  /** Returns the status and the start of the body, on one line. */
   @Override
   public String toString() {
     var line = body.strip().replaceAll("\\s+", " ");

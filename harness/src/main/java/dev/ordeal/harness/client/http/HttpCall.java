@@ -15,11 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One request, which is made ready and then sent, with its retries. */
+/**
+ * A mutable builder for one HTTP request. Configure it, and then send it, with any retries, by
+ * calling {@link #complete(Op)} or {@link #send}.
+ */
 public final class HttpCall {
   private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
 
-  /** The request was not carried out where it was sent. */
+  /** The redirects that guarantee that the first server did not execute the request. */
   private static final Set<Integer> NOT_HERE = Set.of(307, 308);
 
   private static final Set<Integer> MOVED = Set.of(301, 302, 303, 307, 308);
@@ -49,52 +52,58 @@ public final class HttpCall {
     settings.headers().forEach(request::setHeader);
   }
 
-  /** Sends a plain value as JSON. */
+  /** Sets the request body to a plain value, encoded as JSON. */
   public HttpCall json(@Nullable Object value) {
     return body(PlainJson.write(value), "application/json");
   }
 
-  /** Sends this text, of this content type. */
+  /** Sets the request body to the given text, with the given content type. */
   public HttpCall body(String text, String contentType) {
     body = BodyPublishers.ofString(text);
     return header("Content-Type", contentType);
   }
 
-  /** Sends this header too. */
+  /** Sets a request header, replacing any earlier value. */
   public HttpCall header(String name, String value) {
     request.setHeader(name, value);
     return this;
   }
 
-  /** Sends an {@code Idempotency-Key} that no other call has; retries send the same one. */
+  /** Sets the {@code Idempotency-Key} header to a random UUID. Retries send the same key. */
   public HttpCall idempotencyKey() {
     return idempotencyKey(UUID.randomUUID().toString());
   }
 
-  /** Sends this {@code Idempotency-Key}. */
+  /** Sets the {@code Idempotency-Key} header to the given key. */
   public HttpCall idempotencyKey(String key) {
     return header("Idempotency-Key", key);
   }
 
-  /** These statuses are answers here: the request was carried out, or found nothing to do. */
+  /**
+   * Treats the given statuses as {@code ok} for this request: it took effect, or there was nothing
+   * to do.
+   */
   public HttpCall ok(int... answers) {
     statuses = statuses.ok(answers);
     return this;
   }
 
-  /** These statuses prove here that nothing happened. */
+  /** Treats the given statuses as {@code fail} for this request: it did not take effect. */
   public HttpCall fail(int... answers) {
     statuses = statuses.fail(answers);
     return this;
   }
 
-  /** These statuses do not say here whether something happened. */
+  /** Treats the given statuses as {@code info} for this request: it may have taken effect. */
   public HttpCall info(int... answers) {
     statuses = statuses.info(answers);
     return this;
   }
 
-  /** It changes nothing, although it is a POST: so it fails whenever it was not answered. */
+  /**
+   * Declares that this request changes nothing, even if it is a POST. Without a successful
+   * response, it is then recorded as {@code fail} instead of {@code info}.
+   */
   public HttpCall readOnly() {
     readOnly = true;
     return this;
@@ -127,8 +136,11 @@ public final class HttpCall {
   }
 
   /**
-   * Sends it, and lets an answer say how the op ended: {@code answer -> op.ok(answer.field("id"))}.
-   * Without an answer, it ends by the rules of {@link Http}.
+   * Sends the request, and builds the completion from a successful response with the given
+   * function, such as {@code answer -> op.ok(answer.field("id"))}.
+   *
+   * @throws RpcException if the request does not succeed; the rules of {@link Http} then decide the
+   *     outcome
    */
   public Op complete(Op op, Function<HttpAnswer, Op> completion)
       throws RpcException, InterruptedException {
@@ -136,11 +148,11 @@ public final class HttpCall {
   }
 
   /**
-   * Sends it, for operations of several requests.
+   * Sends the request and returns the response. Use it for operations that make several requests.
    *
    * @throws RpcException unless the response is a success, or a read {@linkplain HttpAnswer#isFound
-   *     found no data}; definite if it certainly did not happen, its code the status, if there was
-   *     one
+   *     found no data}. The exception is definite if the request definitely did not take effect.
+   *     Its code is the HTTP status, if there was a response.
    */
   public HttpAnswer send() throws RpcException, InterruptedException {
     var exchange = new Exchange(settings, statuses, readOnly);
@@ -176,7 +188,7 @@ public final class HttpCall {
     return new Attempt(Op.Type.OK, missing, status, attempt.text());
   }
 
-  /** Sends it once, and on to where it belongs. */
+  /** Makes one attempt, and follows its redirects if that is enabled. */
   private Attempt attempt(Exchange exchange) throws InterruptedException {
     var target = uri;
     var attempt = exchange.attempt(request.uri(target), method, body);
@@ -206,7 +218,7 @@ public final class HttpCall {
       text.append(", at attempt ").append(again + 1);
     }
     if (isUnknown && last.isDefinite() && !readOnly) {
-      text.append("; an earlier one may have been carried out");
+      text.append("; an earlier attempt may have taken effect");
     }
     var cause = isUnknown && last.isDefinite() ? FailureCause.NO_RESPONSE : last.cause();
     return new RpcException(

@@ -15,7 +15,7 @@ import java.io.IOException;
  * something, a later failure makes the operation indeterminate instead of failed.
  */
 final class HttpProcess implements Client {
-  private static final String EARLIER = "; a request before it may have changed something";
+  private static final String EARLIER = "; an earlier request may have taken effect";
 
   private final HttpSession session;
   private final Client client;

@@ -6,7 +6,10 @@ import dev.ordeal.history.Op;
 import java.net.InetSocketAddress;
 import java.net.URI;
 
-/** The requests of one process to its node. */
+/**
+ * Creates the HTTP requests of one process to its node. A path must start with a slash and be
+ * URL-encoded.
+ */
 public final class HttpSession {
   private final HttpSettings settings;
   private final String server;
@@ -26,32 +29,37 @@ public final class HttpSession {
             + node.getPort();
   }
 
-  /** A GET of a path such as {@code /counter?exact=true}; read-only. */
+  /** Creates a read-only GET request for a path such as {@code /counter?exact=true}. */
   public HttpCall get(String path) {
     return request("GET", path);
   }
 
-  /** A POST to a path. */
+  /** Creates a POST request for the given path. */
   public HttpCall post(String path) {
     return request("POST", path);
   }
 
-  /** A PUT to a path. */
+  /** Creates a PUT request for the given path. */
   public HttpCall put(String path) {
     return request("PUT", path);
   }
 
-  /** A PATCH of a path. */
+  /** Creates a PATCH request for the given path. */
   public HttpCall patch(String path) {
     return request("PATCH", path);
   }
 
-  /** A DELETE of a path. */
+  /** Creates a DELETE request for the given path. */
   public HttpCall delete(String path) {
     return request("DELETE", path);
   }
 
-  /** A request of any method. */
+  /**
+   * Creates a request with the given HTTP method and path.
+   *
+   * @throws ClientContractException if the path does not start with a slash, or is not valid in a
+   *     URL
+   */
   public HttpCall request(String method, String path) {
     return new HttpCall(this, settings, method, uri(path));
   }
@@ -59,7 +67,7 @@ public final class HttpSession {
   private URI uri(String path) {
     if (!path.startsWith("/")) {
       throw new ClientContractException(
-          "'" + path + "' is no path of a node; it begins with a slash, as in /counter");
+          "'" + path + "' is not a valid path: it must start with a slash, as in /counter");
     }
     try {
       return URI.create(server + path);
@@ -67,9 +75,9 @@ public final class HttpSession {
       throw new ClientContractException(
           "'"
               + path
-              + "' is no path of a URL ("
+              + "' is not a valid URL path ("
               + malformed.getMessage()
-              + "): encode what comes from a value with URLEncoder");
+              + "): encode values with URLEncoder");
     }
   }
 

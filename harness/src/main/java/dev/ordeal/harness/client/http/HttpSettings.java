@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What all requests of a client have in common.
+ * The settings that all requests of a client share.
  *
- * @param timeout for the head of an answer, and again for the rest
- * @param client through which it is sent; the JVM's own if empty
- * @param following whether a request is sent on to where an answer says that it belongs
+ * @param timeout the timeout for the response headers, and again for the body
+ * @param client the client that sends the requests; if empty, the {@link SharedHttpClient}
+ * @param following whether redirects are followed
  */
 record HttpSettings(
     Duration timeout,
@@ -24,8 +24,7 @@ record HttpSettings(
 
   static HttpSettings within(Duration timeout) {
     if (timeout.isNegative() || timeout.isZero()) {
-      throw new IllegalArgumentException(
-          "no request is answered within " + timeout + ": give it some time, as ofSeconds(1)");
+      throw new IllegalArgumentException("timeout must be positive, but was " + timeout);
     }
     return new HttpSettings(
         timeout, Statuses.standard(), Retries.none(), Map.of(), "http", Optional.empty(), false);

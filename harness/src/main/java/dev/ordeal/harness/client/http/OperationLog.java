@@ -5,7 +5,7 @@ import dev.ordeal.history.Op;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the requests of one operation have done so far. Thread-safe. */
+/** Tracks whether the requests of one operation may have taken effect so far. Thread-safe. */
 final class OperationLog {
   private final @Nullable Object input;
   private boolean earlierMayHaveChanged;

@@ -13,21 +13,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Plain values as JSON, and back; whole numbers are long. */
+/** Converts between plain values and JSON. Integers are decoded as {@code Long}. */
 final class PlainJson {
-  /** An index of an array: no sign, no leading zeros, and no array is longer than that. */
+  /** An array index: no sign, no leading zeros, and at most nine digits. */
   private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,8}");
 
   private PlainJson() {}
 
-  /** What a text says; the value may be null. */
+  /** A parsed JSON value, which may be null. */
   record Read(@Nullable Object value) {}
 
   static String write(@Nullable Object value) {
     return GSON.toJson(PlainData.of(value));
   }
 
-  /** What the text says; empty if it is no JSON. */
+  /** Parses a text, or returns empty if it is not JSON. */
   static Optional<Read> read(String text) {
     try {
       var reader = StrictJson.reader(text, PlainData.MAX_DEPTH);
@@ -40,14 +40,16 @@ final class PlainJson {
     }
   }
 
-  /** What a pointer of RFC 6901 leads to; null if that leads nowhere. */
+  /** Returns the value at a JSON Pointer (RFC 6901), or null if there is none. */
   static @Nullable Object at(@Nullable Object value, String pointer) {
     if (pointer.isEmpty()) {
       return value;
     }
     if (!pointer.startsWith("/")) {
       throw new IllegalArgumentException(
-          "'" + pointer + "' is no JSON Pointer; it begins with a slash, as in /users/0/name");
+          "'"
+              + pointer
+              + "' is not a valid JSON Pointer: it must start with a slash, as in /users/0/name");
     }
     var found = value;
     for (String token : pointer.substring(1).split("/", -1)) {

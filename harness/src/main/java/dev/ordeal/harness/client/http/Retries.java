@@ -6,53 +6,64 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * When a client sends a request again, as part of the same operation. An operation of which one
- * attempt may have happened does not end as failed, whatever the last one came to.
+ * A policy for retrying an HTTP request within one operation. If any attempt may have taken effect,
+ * the operation is never recorded as {@code fail}, whatever the result of the last attempt.
  *
- * @param times how often it is sent again at most
- * @param pause how long to wait before each
- * @param evenIfSent whether also after a time-out or a lost connection, so that it may happen twice
- * @param statuses the answers after which it is sent again
+ * @param times the maximum number of retries
+ * @param pause the delay before each retry
+ * @param evenIfSent whether to retry after a timeout or a lost connection, in which case the
+ *     request may take effect twice
+ * @param statuses the HTTP statuses that trigger a retry
  */
 public record Retries(int times, Duration pause, boolean evenIfSent, Set<Integer> statuses) {
 
-  /** Those that {@code curl --retry} takes for transient. */
+  /** The statuses that {@code curl --retry} treats as transient. */
   private static final Set<Integer> TRANSIENT = Set.of(408, 429, 500, 502, 503, 504);
 
-  /** Copies the statuses. */
+  /**
+   * Creates a retry policy.
+   *
+   * @throws IllegalArgumentException if {@code times} or {@code pause} is negative
+   */
   public Retries {
     if (times < 0 || pause.isNegative()) {
       throw new IllegalArgumentException(
-          "a request cannot be sent again %d times, %s apart".formatted(times, pause));
+          "times and pause must not be negative, but were %d and %s".formatted(times, pause));
     }
     statuses = Set.copyOf(statuses);
   }
 
-  /** A request is sent once. */
+  /** Returns the policy that never retries. */
   static Retries none() {
     return new Retries(0, Duration.ZERO, false, Set.of());
   }
 
   /**
-   * So many more attempts, 100 ms apart, when there was no answer, or one of 408, 429, 500, 502,
-   * 503 and 504.
+   * Returns a policy that retries up to {@code times} times, 100 ms apart. It retries if there is
+   * no response, or if the status is 408, 429, 500, 502, 503 or 504.
+   *
+   * @throws IllegalArgumentException if {@code times} is negative
    */
   public static Retries upTo(int times) {
     return new Retries(times, Duration.ofMillis(100), true, TRANSIENT);
   }
 
-  /** The same with this pause before each. */
+  /**
+   * Returns a copy of this policy with the given delay before each retry. The default is 100 ms.
+   */
   public Retries pausing(Duration between) {
     return new Retries(times, between, evenIfSent, statuses);
   }
 
-  /** The same after these answers, instead of those after which it is by default. */
+  /**
+   * Returns a copy of this policy that retries after the given statuses instead of the defaults.
+   */
   public Retries after(int... answers) {
     return new Retries(
         times, pause, evenIfSent, Arrays.stream(answers).boxed().collect(Collectors.toSet()));
   }
 
-  /** The same, but never after a time-out or a lost connection. */
+  /** Returns a copy of this policy that does not retry after a timeout or a lost connection. */
   public Retries unlessSent() {
     return new Retries(times, pause, false, statuses);
   }

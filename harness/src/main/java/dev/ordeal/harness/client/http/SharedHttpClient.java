@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The JVM's one client: Java 17 cannot close one, so that each would leave a thread behind. Its
- * other threads end a second after their last task, and none keeps the JVM alive.
+ * Holds the one {@link HttpClient} that this JVM uses by default. Java 17 cannot close a client, so
+ * every additional one would leak a thread. Worker threads end after one idle second, and no thread
+ * keeps the JVM alive.
  */
 final class SharedHttpClient {
   private static final AtomicInteger THREADS = new AtomicInteger();
@@ -19,7 +20,7 @@ final class SharedHttpClient {
     return Holder.CLIENT;
   }
 
-  /** Made when it is first needed. */
+  /** Creates the client on first use. */
   private static final class Holder {
     static final HttpClient CLIENT =
         HttpClient.newBuilder()

@@ -4,11 +4,11 @@ import dev.ordeal.history.Op;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What each status says of the request that it answers; immutable. */
+/** An immutable mapping from HTTP statuses to outcomes. */
 record Statuses(Map<Integer, Op.Type> known) {
   private static final Statuses STANDARD = new Statuses(Map.of()).fail(307, 308).info(408);
 
-  /** RFC 9110; see the table of {@link Http}. */
+  /** Returns the mapping that follows RFC 9110; see the table in {@link Http}. */
   static Statuses standard() {
     return STANDARD;
   }
@@ -29,8 +29,7 @@ record Statuses(Map<Integer, Op.Type> known) {
     var more = new HashMap<>(known);
     for (int status : statuses) {
       if (status < 200 || status > 599) {
-        throw new IllegalArgumentException(
-            status + " is no status of an answer: those are 200 to 599");
+        throw new IllegalArgumentException("status must be from 200 to 599, but was " + status);
       }
       more.put(status, type);
     }

@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** A client whose exceptions end operations as a table says; opened anew after each, if it can. */
-final class JudgedClient implements Client {
+/**
+ * Wraps a blocking client and classifies its exceptions with an {@link Outcomes} table. If it has a
+ * way to reconnect, it replaces the client after an exception.
+ */
+final class ClassifyingClient implements Client {
   private static final int RELEASE_RETRIES = 3;
 
   private final Outcomes outcomes;
@@ -23,11 +26,11 @@ final class JudgedClient implements Client {
   private volatile boolean mayHoldLock;
 
   /**
-   * A client in the hands of a table.
+   * Wraps a client.
    *
-   * @param opening opens another one after an exception; null if the first is to stay
+   * @param opening opens a new client after an exception; null to keep using the first
    */
-  JudgedClient(Outcomes outcomes, Client client, @Nullable Callable<Client> opening) {
+  ClassifyingClient(Outcomes outcomes, Client client, @Nullable Callable<Client> opening) {
     this.outcomes = outcomes;
     this.client = client;
     this.opening = opening;
@@ -42,7 +45,7 @@ final class JudgedClient implements Client {
     try {
       open = client();
     } catch (Exception refused) {
-      return op.fail(FailureCause.NOT_SENT, "cannot connect again: " + ThrownText.of(refused));
+      return op.fail(FailureCause.NOT_SENT, "cannot reconnect: " + ThrownText.of(refused));
     }
     try {
       return tracked(outcomes.answered(op, open.invoke(op)));
@@ -74,7 +77,10 @@ final class JudgedClient implements Client {
     return completion;
   }
 
-  /** Closing the client may end its session and free the lock, which a fail would deny. */
+  /**
+   * Retries a failed release. Closing the client may end its session and free the lock, so the
+   * release can no longer be recorded as {@code fail} after that.
+   */
   private Op retryRelease(Client open, Op op, Op rejection) {
     Op last = rejection;
     for (int retry = 0; retry < RELEASE_RETRIES && last.type() == Op.Type.FAIL; retry++) {
@@ -104,14 +110,14 @@ final class JudgedClient implements Client {
     return open;
   }
 
-  /** It is broken already: that it does not close well says nothing new. */
+  /** Closes a client that has already failed, and ignores errors from closing it. */
   private void letGo() {
     holdsLock = false;
     mayHoldLock = false;
     try {
       closeOpen();
     } catch (IOException | RuntimeException broken) {
-      // What broke it is in the completion.
+      // The completion already records the original error.
     }
   }
 

@@ -4,12 +4,12 @@ import dev.ordeal.history.Op;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 
-/** A client that never blocks, whose exceptions end operations as a table says. */
-final class JudgedAsyncClient implements AsyncClient {
+/** Wraps an {@link AsyncClient} and classifies its exceptions with an {@link Outcomes} table. */
+final class ClassifyingAsyncClient implements AsyncClient {
   private final Outcomes outcomes;
   private final AsyncClient client;
 
-  JudgedAsyncClient(Outcomes outcomes, AsyncClient client) {
+  ClassifyingAsyncClient(Outcomes outcomes, AsyncClient client) {
     this.outcomes = outcomes;
     this.client = client;
   }
