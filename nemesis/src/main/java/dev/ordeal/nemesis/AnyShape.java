@@ -7,11 +7,11 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One of several shapes; see {@link Shape#oneOf}. */
+/** A random choice among several shapes; see {@link Shape#oneOf}. */
 record AnyShape(List<Shape> shapes) implements Shape {
   static final String OR = ",";
 
-  /** What is one of several itself counts as those. */
+  /** Flattens nested choices. */
   AnyShape {
     shapes =
         shapes.stream()

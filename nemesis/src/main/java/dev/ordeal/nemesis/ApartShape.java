@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.Grudge;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** One node by name against all others; see {@link Shape#apart}. */
+/** Isolates one named node from all others; see {@link Shape#apart}. */
 record ApartShape(String node) implements Shape {
   static final String REST = "|rest";
 

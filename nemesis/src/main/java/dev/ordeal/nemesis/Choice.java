@@ -3,20 +3,23 @@ package dev.ordeal.nemesis;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Which fault comes each time a {@link Cycle} wants one. */
+/**
+ * Selects the fault for each turn of a {@link Cycle}: a single {@link Fault}, a weighted {@link
+ * Mix}, or a {@link Rolling} fault.
+ */
 public sealed interface Choice permits Fault, Mix, Rolling {
 
-  /** As {@link Plan#parse} reads it. */
+  /** Returns this choice as plan text, in the form that {@link Plan#parse} reads. */
   String words();
 
-  /** Every fault that may come. */
+  /** Returns all faults that this choice can select. */
   List<Fault> faults();
 
   /**
-   * The fault of a turn.
+   * Returns the fault to inject in a turn of the cycle.
    *
-   * @param turn from 0
-   * @param random the draws of this turn
+   * @param turn the number of the turn, from 0
+   * @param random the source of randomness for this turn
    * @param nodes the names of the cluster's nodes, in order
    */
   Fault pick(long turn, RandomGenerator random, List<String> nodes);

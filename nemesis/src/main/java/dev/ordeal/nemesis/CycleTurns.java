@@ -24,7 +24,8 @@ record CycleTurns(Cycle cycle, List<String> nodes, Function<Fault, FaultOps> ops
   }
 
   /**
-   * Only cycles with a fixed rhythm start late, so no turn depends on a draw or on its predecessor.
+   * Only cycles with a fixed rhythm start late, so no turn depends on randomness or on its
+   * predecessor.
    */
   @Override
   public long first() {

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** The shapes that have a name; see {@link Shape}. */
+/** The predefined shapes; see the constants of {@link Shape}. */
 enum DrawnShape implements Shape {
   ISOLATE_ONE {
     @Override
@@ -25,7 +25,7 @@ enum DrawnShape implements Shape {
     }
   },
   ISOLATE_MACHINE {
-    /** Names alone do not tell who shares one. */
+    /** Cuts no links, because node names alone do not show which nodes share a machine. */
     @Override
     public Grudge grudge(List<String> nodes, RandomGenerator random) {
       return new Grudge(new TreeMap<>());
@@ -133,7 +133,7 @@ enum DrawnShape implements Shape {
     int size = order.size();
     int majority = size / 2 + 1;
     int behind = majority / 2;
-    // Three nodes on a ring would all hear each other: there, each hears only the one ahead.
+    // On a ring of three, all nodes would reach each other, so each receives only from the next.
     boolean closed = 2 * behind + 1 >= size;
     var deaf = new TreeMap<String, Set<String>>();
     for (int i = 0; i < size; i++) {

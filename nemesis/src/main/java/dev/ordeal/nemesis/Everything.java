@@ -3,8 +3,8 @@ package dev.ordeal.nemesis;
 import java.util.List;
 
 /**
- * All faults that a correct system withstands, in rounds. The next round starts when operations
- * succeed again, so the plan adapts to the system's recovery time.
+ * A plan that injects the faults that a correct system should tolerate, in rounds. The next round
+ * starts when operations succeed again, so the plan adapts to the system's recovery time.
  *
  * <p>Faults that the cluster does not support are left out, and the verdict lists them.
  *

@@ -23,14 +23,17 @@ final class EverythingRounds {
   private static final Fault STROBE = Fault.strobeClock(minority(), ofSeconds(5), ofMillis(100));
   private static final Fault PAUSE = Fault.pause(minority());
 
-  /** Restarts so short that a request from before one is served after it. */
+  /** A restart this short lets a request sent before the crash be served after it. */
   private static final Duration MOMENT = ofMillis(40);
 
   private static final Duration APART = ofMillis(560);
   private static final Duration HALF_ROUND = ofSeconds(5);
   private static final Duration SIMULATED_ROUND = HALF_ROUND.multipliedBy(2);
 
-  /** Simulated nodes restart at once, so one round holds all faults, and most of them often. */
+  /**
+   * Simulated nodes restart instantly, so one round contains all faults, most of them several
+   * times.
+   */
   static final List<Cycle> SIMULATED =
       List.of(
           every(HALF_ROUND, SLOW, 200, 2200),

@@ -25,18 +25,22 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * One kind of fault, as data: the function that injects it, the function that heals it, and what it
- * aims at. It does nothing by itself; a {@link Plan} says when.
+ * An immutable description of a fault: the operation that injects it, the operation that heals it,
+ * and its parameters. A fault does nothing by itself; a {@link Plan} defines when it is injected.
  *
- * @param inject the nemesis function that injects it: {@code partition}, {@code kill}, {@code
- *     pause}
- * @param heal the nemesis function that takes it back
- * @param aim whom or what it hits, as the value of the nemesis op
+ * <p>After each injection, a probe checks that the fault took effect. If so, the fault is
+ * <em>confirmed</em>. A run is inconclusive if no fault of some kind in its plan is confirmed.
+ *
+ * @param inject the name of the nemesis operation that injects the fault, such as {@code partition}
+ *     or {@code kill}
+ * @param heal the name of the nemesis operation that heals the fault
+ * @param aim the targets and other parameters, which become the value of the nemesis operation
  */
 public record Fault(String inject, String heal, Map<String, String> aim) implements Choice {
 
   /**
-   * Copies the aim, in its order. For a built-in kind, normalizes the values and adds defaults.
+   * Copies the parameters, keeping their order. For a built-in kind, normalizes the values and adds
+   * defaults.
    *
    * @throws IllegalArgumentException if a value of a built-in kind is invalid or missing
    */
@@ -48,27 +52,37 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
     aim = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(aim));
   }
 
-  /** A fault of this kind, with its values in the order of the kind's keys. */
+  /** Creates a fault from values in the order of the kind's keys. */
   private static Fault of(FaultKind kind, String... values) {
     return new Fault(kind.name(), kind.heal(), kind.byKey(values));
   }
 
-  /** Nodes stop hearing each other: bytes vanish, connections stay. */
+  /**
+   * Returns a network partition that silently drops all data on the links that {@code shape}
+   * selects. Connections stay open ({@link Cut#BLACKHOLE}).
+   */
   public static Fault partition(Shape shape) {
     return partition(shape, Cut.BLACKHOLE);
   }
 
-  /** Nodes stop hearing each other, in this style. */
+  /**
+   * Returns a network partition of the links that {@code shape} selects.
+   *
+   * @param cut whether data is silently dropped or connections are refused
+   */
   public static Fault partition(Shape shape, Cut cut) {
     return of(LinkFaults.PARTITION, shape.word(), cut.name().toLowerCase(Locale.ROOT));
   }
 
-  /** What travels these links is late by latency. */
+  /** Returns a fault that adds a fixed latency to the links that {@code shape} selects. */
   public static Fault slow(Shape shape, Duration latency) {
     return slow(shape, latency, Duration.ZERO);
   }
 
-  /** What travels these links is late by latency, plus or minus jitter. */
+  /**
+   * Returns a fault that delays data on the links that {@code shape} selects by {@code latency},
+   * plus or minus a random amount of up to {@code jitter}.
+   */
   public static Fault slow(Shape shape, Duration latency, Duration jitter) {
     return jitter.isZero()
         ? of(LinkFaults.SLOW, shape.word(), TimeText.of(latency))
@@ -96,190 +110,232 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
     return of(LinkFaults.NARROW, shape.word(), width);
   }
 
-  /** The connections on these links are reset, and new ones too, until it is healed. */
+  /**
+   * Returns a fault that resets existing and new connections on the links that {@code shape}
+   * selects, until it is healed.
+   */
   public static Fault reset(Shape shape) {
     return of(LinkFaults.RESET, shape.word());
   }
 
   /**
-   * This fault of links, though the system may not use them: it counts as soon as a probe sees it.
-   * Without this it bites only if the system itself said something over one of them, shortly before
-   * or meanwhile.
+   * Returns a copy of this network fault that a probe alone can confirm. By default, a network
+   * fault is confirmed only if the system itself also used one of the affected links, shortly
+   * before or during the fault.
    *
-   * @throws IllegalStateException for a fault that is not one of links
+   * @throws IllegalStateException if this is not a network fault
    */
   public Fault withoutTraffic() {
     if (!aim.containsKey(Parameters.SHAPE)) {
-      throw new IllegalStateException(inject + " needs no traffic: only faults of links do");
+      throw new IllegalStateException(
+          "withoutTraffic() applies only to network faults, but the fault was " + inject);
     }
     var more = new LinkedHashMap<>(aim);
     more.put(LinkFaults.TRAFFIC, LinkFaults.NONE);
     return new Fault(inject, heal, more);
   }
 
-  /** Nodes are killed at once, and started again on their durable data when healed. */
+  /**
+   * Returns a fault that kills the target nodes immediately. The heal restarts them with their
+   * durable data.
+   */
   public static Fault kill(Targets targets) {
     return of(ProcessFaults.KILL, targets.word());
   }
 
-  /** Nodes are asked to end, as by SIGTERM, and started again when healed. */
+  /**
+   * Returns a fault that shuts the target nodes down gracefully, as SIGTERM does. The heal restarts
+   * them.
+   */
   public static Fault stop(Targets targets) {
     return of(ProcessFaults.STOP, targets.word());
   }
 
-  /** Nodes are killed and started again at once: all of it is the fault. */
+  /**
+   * Returns a fault that kills the target nodes and restarts them immediately, without waiting for
+   * the heal.
+   */
   public static Fault bounce(Targets targets) {
     return of(RestartFaults.BOUNCE, targets.word());
   }
 
-  /** Nodes are killed, started, and killed again as soon as they are up, until healed. */
+  /**
+   * Returns a fault that kills the target nodes, restarts them, and kills them again as soon as
+   * they are up, until it is healed.
+   */
   public static Fault crashLoop(Targets targets) {
     return of(RestartFaults.CRASH_LOOP, targets.word());
   }
 
   /**
-   * Nodes are ended in order and started again, one after the other, each when the one before it
-   * answers. Healing ends it where it stands.
+   * Returns a fault that gracefully restarts the target nodes one at a time. Each node is stopped
+   * once the previous one responds again. The heal skips the remaining nodes.
    */
   public static Fault rollingRestart(Targets targets) {
     return of(RestartFaults.ROLLING_RESTART, targets.word());
   }
 
-  /** Every node loses power, as {@link #powerLoss(Targets)}. */
+  /** Returns a power loss of all nodes; see {@link #powerLoss(Targets)}. */
   public static Fault powerLoss() {
     return powerLoss(Targets.all());
   }
 
   /**
-   * Nodes are killed together, and lose what they had not synced where the backend's disks can lose
-   * it; they are started again when healed.
+   * Returns a power loss: the target nodes are killed simultaneously and lose the writes that they
+   * had not synced with fsync. On a backend without disk faults, this is a plain kill. The heal
+   * restarts the nodes.
    */
   public static Fault powerLoss(Targets targets) {
     return of(PowerFaults.POWER_LOSS, targets.word());
   }
 
   /**
-   * Nodes lose power in the middle of the disk's work: of what was not synced, each file keeps the
-   * first writes, and of the next one a part. They are started again when healed. It bites if a
-   * write was torn: a node that has nothing unsynced has nothing to tear.
+   * Returns a power loss in the middle of a write. Each file keeps the first few of its unsynced
+   * writes and a part of the next one. The heal restarts the nodes. The fault is confirmed only if
+   * a write was torn, which requires unsynced data.
    */
   public static Fault tornWrite(Targets targets) {
     return of(PowerFaults.TORN_WRITE, targets.word());
   }
 
   /**
-   * Nodes are killed together, and their disks are lost for good: when healed, they start with
-   * empty ones. It bites if there was data to lose.
+   * Returns a fault that kills the target nodes simultaneously and erases their data. The heal
+   * restarts them with empty disks. The fault is confirmed only if the nodes had data to lose.
    */
   public static Fault loseDisk(Targets targets) {
     return of(LostDisks.LOSE_DISK, targets.word());
   }
 
   /**
-   * So many bytes that the disks of nodes hold durably are flipped, until healed. It bites if a
-   * node reads one: most do so only when they start, so kill them meanwhile. One that refuses to
-   * start on them is started when they are mended.
+   * Returns a fault that corrupts {@code count} bytes of each target node's durable data until it
+   * is healed. The fault is confirmed if a node reads a corrupted byte. Most systems read their
+   * files only at startup, so combine this fault with a kill. A node that cannot start on the
+   * corrupted data is restarted by the heal.
+   *
+   * @throws IllegalArgumentException if {@code count} is not positive
    */
   public static Fault flipBytes(Targets targets, int count) {
     if (count < 1) {
-      throw new IllegalArgumentException("at least one byte is flipped, not " + count);
+      throw new IllegalArgumentException("count must be positive, but was " + count);
     }
     return of(DiskFaults.FLIP_BYTES, targets.word(), "" + count);
   }
 
   /**
-   * The disks of nodes have no room, until healed: who writes more is refused. A node that ends of
-   * it is started again then. It bites if a write was refused.
+   * Returns a fault that makes the disks of the target nodes reject writes that need more space.
+   * The heal restarts nodes that exited as a result. The fault is confirmed if a write was
+   * rejected.
    */
   public static Fault fullDisk(Targets targets) {
     return of(DiskFaults.FULL_DISK, targets.word());
   }
 
-  /** Each sync of nodes takes so much longer, until healed. It bites if there was one. */
+  /**
+   * Returns a fault that adds {@code time} to every fsync on the target nodes. The fault is
+   * confirmed if a node called fsync while it was active.
+   *
+   * @throws IllegalArgumentException if {@code time} is not positive
+   */
   public static Fault slowSync(Targets targets, Duration time) {
     if (time.isNegative() || time.isZero()) {
-      throw new IllegalArgumentException("a slow sync takes some time, not " + time);
+      throw new IllegalArgumentException("time must be positive, but was " + time);
     }
     return of(DiskFaults.SLOW_SYNC, targets.word(), TimeText.of(time));
   }
 
   /**
-   * Each sync of nodes fails and drops what it should have written, until healed. A node that ends
-   * of it is started again then. It bites if a sync failed.
+   * Returns a fault that makes every fsync on the target nodes fail and discard the unsynced data.
+   * The heal restarts nodes that exited as a result. The fault is confirmed if an fsync failed.
    */
   public static Fault failSync(Targets targets) {
     return of(DiskFaults.FAIL_SYNC, targets.word());
   }
 
-  /** Nodes stop, with their connections open, and go on when healed. */
+  /**
+   * Returns a fault that suspends the target nodes until it is healed. Their connections stay open.
+   */
   public static Fault pause(Targets targets) {
     return of(ProcessFaults.PAUSE, targets.word());
   }
 
   /**
-   * Nodes get no more than this share of a processor's time, until healed.
+   * Returns a fault that limits each target node to a share of one CPU.
    *
-   * @param share more than 0, less than 1: 0.05 makes a node about twenty times slower
+   * @param share the share of CPU time; 0.05 makes a node about twenty times slower
+   * @throws IllegalArgumentException if {@code share} is not strictly between 0 and 1
    */
   public static Fault starveCpu(Targets targets, double share) {
     if (!(share > 0 && share < 1)) {
-      throw new IllegalArgumentException("a share lies between 0 and 1, not at " + share);
+      throw new IllegalArgumentException(
+          "share must be greater than 0 and less than 1, but was " + share);
     }
     return of(StarvationFaults.STARVE_CPU, targets.word(), Double.toString(share));
   }
 
   /**
-   * Nodes get no more than so much memory beyond what they have, until healed.
+   * Returns a fault that limits the memory of each target node to its current usage plus a margin.
    *
-   * @param mebibytes how much more
+   * @param mebibytes the margin in MiB
+   * @throws IllegalArgumentException if {@code mebibytes} is negative
    */
   public static Fault starveMemory(Targets targets, int mebibytes) {
-    return of(StarvationFaults.STARVE_MEMORY, targets.word(), notNegative(mebibytes) + "MiB");
+    return of(
+        StarvationFaults.STARVE_MEMORY,
+        targets.word(),
+        notNegative("mebibytes", mebibytes) + "MiB");
   }
 
   /**
-   * Nodes can open no more than so many files and connections beyond those that they have, until
-   * healed.
+   * Returns a fault that limits how many more files and connections each target node can open.
    *
-   * @param more how many more; with none, a node can accept no connection
+   * @param more the number of additional file descriptors; with 0, a node cannot accept a
+   *     connection
+   * @throws IllegalArgumentException if {@code more} is negative
    */
   public static Fault starveFiles(Targets targets, int more) {
-    return of(StarvationFaults.STARVE_FILES, targets.word(), "" + notNegative(more));
+    return of(StarvationFaults.STARVE_FILES, targets.word(), "" + notNegative("more", more));
   }
 
   /**
-   * All threads of the JVMs of nodes stand for a time, as in a long collection of garbage, or until
-   * healed, if that comes first. The processes are there, and their connections stay.
+   * Returns a fault that stalls all threads in the JVMs of the target nodes, like a long garbage
+   * collection pause. The processes stay alive and their connections stay open.
    *
-   * @param time to the millisecond
+   * @param time the length of the stall, truncated to milliseconds; an earlier heal ends it sooner
    */
   public static Fault stall(Targets targets, Duration time) {
     return of(JvmFaults.STALL, targets.word(), time.toMillis() + " ms");
   }
 
-  /** The heaps of the JVMs of nodes are full, until healed: who asks for memory gets none. */
+  /**
+   * Returns a fault that keeps the JVM heaps of the target nodes full, so that allocations fail
+   * until it is healed.
+   */
   public static Fault exhaustHeap(Targets targets) {
     return of(JvmFaults.EXHAUST_HEAP, targets.word());
   }
 
   /**
-   * The wall clocks of nodes are set forward, or back, and are true again when healed; their
-   * monotonic clocks stay true.
+   * Returns a clock skew fault that shifts the wall clocks of the target nodes by a fixed offset.
+   * The heal restores the correct time. Monotonic clocks are not affected.
    *
-   * @param offset not zero; negative sets them back
+   * @param offset the shift; a negative offset sets the clocks back
+   * @throws IllegalArgumentException if {@code offset} is zero
    */
   public static Fault bumpClock(Targets targets, Duration offset) {
     return of(ClockFaults.BUMP_CLOCK, targets.word(), SignedTime.of(notZero(offset)));
   }
 
   /**
-   * The wall clocks of nodes are set by this offset and back again, in turn, until healed.
+   * Returns a fault that makes the wall clocks of the target nodes alternate between the correct
+   * time and that time plus {@code offset}.
    *
-   * @param interval from each jump to the next
+   * @param interval the time between two jumps
+   * @throws IllegalArgumentException if {@code offset} is zero, or {@code interval} is less than 1
+   *     ms
    */
   public static Fault strobeClock(Targets targets, Duration offset, Duration interval) {
-    if (interval.isNegative() || notZero(interval).toMillis() < 1) {
-      throw new IllegalArgumentException("a clock is not set more often than each millisecond");
+    if (interval.isNegative() || interval.toMillis() < 1) {
+      throw new IllegalArgumentException("interval must be at least 1 ms, but was " + interval);
     }
     return of(
         ClockFaults.STROBE_CLOCK,
@@ -289,69 +345,94 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * The wall clocks of nodes run too fast or too slow, and are true again when healed.
+   * Returns a clock drift fault that makes the wall clocks of the target nodes run too fast or too
+   * slow. The heal restores the correct time.
    *
-   * @param rate their seconds for one of ours, more than 0 and not 1: 1.5 gains half a second in
-   *     each
+   * @param rate the clock's seconds per true second; at 1.5, a clock gains half a second every
+   *     second
+   * @throws IllegalArgumentException if {@code rate} is 1, or is not between 0.01 and 100
    */
   public static Fault skewClock(Targets targets, double rate) {
     if (!(rate >= 0.01 && rate <= 100) || rate == 1) {
-      throw new IllegalArgumentException("a wrong rate is one from 0.01 to 100, not " + rate);
+      throw new IllegalArgumentException(
+          "rate must be between 0.01 and 100 and not 1, but was " + rate);
     }
     return of(ClockFaults.SKEW_CLOCK, targets.word(), Double.toString(rate));
   }
 
   private static Duration notZero(Duration time) {
     if (time.isZero()) {
-      throw new IllegalArgumentException("a clock that is set by nothing is not wrong");
+      throw new IllegalArgumentException("offset must not be zero");
     }
     return time;
   }
 
-  private static int notNegative(int left) {
+  private static int notNegative(String name, int left) {
     if (left < 0) {
-      throw new IllegalArgumentException("a node cannot be left with less than it has: " + left);
+      throw new IllegalArgumentException(name + " must not be negative, but was " + left);
     }
     return left;
   }
 
   /**
-   * Nodes leave the system, with their processes running, and join again when healed; see {@link
+   * Returns a fault that removes the target nodes from the cluster's membership while their
+   * processes keep running. The heal adds them again. Requires {@link
    * dev.ordeal.harness.cluster.Membership}.
    */
   public static Fault leave(Targets targets) {
     return of(MembershipFaults.LEAVE, targets.word());
   }
 
-  /** Nodes that are no members join the system, and leave it when healed. */
+  /**
+   * Returns a fault that adds those target nodes that are not members to the cluster's membership.
+   * The heal removes them again.
+   */
   public static Fault join(Targets targets) {
     return of(MembershipFaults.JOIN, targets.word());
   }
 
   /**
-   * Nodes leave for good: they are killed and their data is erased. When healed, new ones start in
-   * their places and join.
+   * Returns a fault that removes the target nodes from the cluster's membership, kills them and
+   * erases their data. The heal starts empty nodes in their place and adds them as members.
    */
   public static Fault replace(Targets targets) {
     return of(MembershipFaults.REPLACE, targets.word());
   }
 
-  /** This fault once in every period, lasting half of it. */
+  /**
+   * Returns a plan that injects this fault once per period. By default, the first injection comes
+   * after half a period, and each lasts half a period.
+   *
+   * @throws IllegalArgumentException if {@code period} is not positive
+   */
   public Cycle every(Duration period) {
     return Plan.of(this).every(period);
   }
 
-  /** This fault at random times, after gaps of this length on average, for about a second. */
+  /**
+   * Returns a plan that injects this fault at random times. By default, it lasts 1 s on average.
+   *
+   * @param meanGap the mean time from a heal to the next injection
+   * @throws IllegalArgumentException if {@code meanGap} is less than 1 ms
+   */
   public Cycle poisson(Duration meanGap) {
     return Plan.of(this).poisson(meanGap);
   }
 
-  /** This fault one time. */
+  /**
+   * Returns a plan that injects this fault once, as soon as the plan starts, and heals it after the
+   * given time.
+   *
+   * @throws IllegalArgumentException if {@code lasting} is negative
+   */
   public Cycle once(Duration lasting) {
     return Plan.of(this).once(lasting);
   }
 
-  /** In words: {@code pause minority}, {@code partition halves blackhole}. */
+  /**
+   * Returns this fault as plan text, such as {@code pause minority} or {@code partition halves
+   * blackhole}.
+   */
   @Override
   public String words() {
     return FaultText.words(this);
@@ -367,7 +448,7 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
     return this;
   }
 
-  /** Whether it can be had of one node after the other. */
+  /** Returns whether this fault can be applied to one node at a time. */
   boolean isOfNodes() {
     String targets = aim.get(Parameters.TARGETS);
     return targets != null ? !targets.equals("leader") : isIsolation();
@@ -377,7 +458,7 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
     return Shape.ISOLATE_ONE.word().equals(aim.get(Parameters.SHAPE));
   }
 
-  /** Whether no draw decides whom it is aimed at. */
+  /** Returns whether the nodes that this fault goes through are fixed, and not chosen at random. */
   boolean goesThroughAll() {
     String targets = aim.get(Parameters.TARGETS);
     return targets == null
@@ -385,13 +466,22 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
         : targets.equals("all") || isOfNodes() && Targets.of(targets) instanceof Targets.Named;
   }
 
-  /** The nodes that it is aimed at one by one, of these, in an order that is not drawn. */
+  /**
+   * Returns the nodes that a rolling or swizzled plan applies this fault to, in the cluster's
+   * order.
+   *
+   * @param nodes the names of the cluster's nodes
+   * @param random chooses the nodes if the targets are a share of the cluster, such as a minority
+   */
   public List<String> names(List<String> nodes, RandomGenerator random) {
     String targets = aim.get(Parameters.TARGETS);
     return targets == null ? nodes : Targets.of(targets).among(nodes, random);
   }
 
-  /** The same on this node alone. */
+  /**
+   * Returns a copy of this fault that targets only the given node. For a network fault, the copy
+   * affects the links between that node and all others.
+   */
   public Fault on(String node) {
     var one = new LinkedHashMap<>(aim);
     if (aim.containsKey(Parameters.TARGETS)) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads which faults a plan means; {@link FaultText} writes them. */
+/** Parses the faults in plan text. {@link FaultText} writes them. */
 final class FaultParser {
   private final PlanScanner scanner;
 
@@ -24,7 +24,7 @@ final class FaultParser {
     this.scanner = scanner;
   }
 
-  /** A fault, or one of several. */
+  /** Parses a single fault, a rolling fault or a weighted mix. */
   Choice choice() {
     var first = scanner.peek();
     if (scanner.takeIf("rolling")) {
@@ -39,7 +39,8 @@ final class FaultParser {
       int at = scanner.peek().at();
       var weight = scanner.take();
       if (!weight.text().matches("\\d{1,9}")) {
-        throw scanner.failure(at, "a weight is a whole number");
+        throw scanner.failure(
+            at, "a weight must be a whole number, but was '" + weight.text() + "'");
       }
       scanner.expect("x");
       parts.add(located(at, () -> new Mix.Part(Integer.parseInt(weight.text()), fault())));
@@ -51,7 +52,7 @@ final class FaultParser {
     var name = scanner.peek();
     if (!name.isText()
         || name.kind() == Kind.WORD && !Quotes.word(name.text()).equals(name.text())) {
-      throw scanner.unexpected("a fault, as one of " + FaultKinds.names() + ",");
+      throw scanner.unexpected("a fault (one of " + String.join(", ", FaultKinds.names()) + ")");
     }
     scanner.take();
     var kind = FaultKinds.find(name.text());
@@ -75,7 +76,8 @@ final class FaultParser {
     if (!isKnown) {
       throw scanner.failure(
           name.at(),
-          "no fault is called %s; there are %s, and others as 'name key=value undone by heal'"
+          ("unknown fault '%s'; the built-in faults are %s, and any other is written as 'name"
+                  + " key=value undone by heal'")
               .formatted(name.text(), FaultKinds.names()));
     }
     if (!scanner.peek().is("undone")) {
@@ -137,7 +139,7 @@ final class FaultParser {
   private String heal(Optional<FaultKind> kind) {
     if (scanner.takeIf("undone")) {
       scanner.expect("by");
-      return text("the function that heals it");
+      return text("the name of the heal operation");
     }
     return kind.orElseThrow().heal();
   }
@@ -149,7 +151,7 @@ final class FaultParser {
     return scanner.take().text();
   }
 
-  /** A word, a string, a number, or a number with its unit. */
+  /** Parses a word, a quoted string, a number, or a number with a unit. */
   private String value(String key) {
     var token = scanner.peek();
     var text = text("the " + key + " of the fault");
@@ -165,7 +167,7 @@ final class FaultParser {
     return text;
   }
 
-  /** What can be told wrong before there is a cluster is told here. */
+  /** Validates the values that can be checked without a cluster. */
   private static Object checked(String key, String text) {
     return switch (key) {
       case Parameters.SHAPE -> Shape.of(text);
@@ -174,7 +176,7 @@ final class FaultParser {
     };
   }
 
-  /** What is refused is refused at its place. */
+  /** Calls the supplier, and adds the position in the text to any argument error that it throws. */
   <T> T located(int at, Supplier<T> made) {
     try {
       return made.get();

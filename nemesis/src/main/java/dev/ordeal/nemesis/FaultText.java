@@ -13,15 +13,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How a fault is written; {@link FaultParser} reads it, and {@link Cycle#text} adds when it comes.
- * A known kind goes by its name and its values: {@code partition halves refuse}. Any other, or one
- * that says more than its kind knows, is written with its keys: {@code partition shape=halves}.
+ * Writes a fault as plan text. {@link FaultParser} reads it, and {@link Cycle#text} adds the
+ * timing. A built-in kind is written with positional values: {@code partition halves refuse}. Any
+ * other fault, and one with additional parameters, is written with keys: {@code partition
+ * shape=halves}.
  */
 final class FaultText {
 
   private FaultText() {}
 
-  /** A fault as a plan writes it. */
+  /** Returns a fault as plan text. */
   static String words(Fault fault) {
     var kind = FaultKinds.find(fault.inject());
     boolean isKnown = kind.filter(known -> known.heal().equals(fault.heal())).isPresent();
@@ -42,7 +43,7 @@ final class FaultText {
     return String.join(" ", words);
   }
 
-  /** The values in the order of these keys, if there are none but the first of them. */
+  /** Returns the values in positional form, if the fault's keys are a prefix of these keys. */
   private static Optional<List<String>> plain(Map<String, String> aim, List<String> keys) {
     int given = aim.size();
     return given <= keys.size() && aim.keySet().equals(Set.copyOf(keys.subList(0, given)))
@@ -60,7 +61,7 @@ final class FaultText {
             .toList();
   }
 
-  /** The fault that an injection injects, if it is one of a known kind. */
+  /** Returns the fault that an operation injects, if it is of a built-in kind. */
   static Optional<Fault> fault(Op op) {
     return FaultKinds.find(op.f()).map(kind -> new Fault(op.f(), kind.heal(), aim(op)));
   }

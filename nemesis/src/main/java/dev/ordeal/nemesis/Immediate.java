@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A plan that starts with the trial, and not with the workload's first success.
+ * A plan that starts with the trial instead of waiting for the workload's first successful
+ * operation.
  *
  * @param plan the plan to start
  */

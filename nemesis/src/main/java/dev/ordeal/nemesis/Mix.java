@@ -5,46 +5,62 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** One of several faults each time, as likely as its weight says. */
+/** A weighted random choice among several faults, made anew for each turn of a {@link Cycle}. */
 public record Mix(List<Part> parts) implements Choice {
 
   /**
-   * A fault and how often it is drawn.
+   * One fault of a mix, with its weight.
    *
-   * @param weight its share, relative to the weights of the others
+   * @param weight how likely the fault is to be chosen, relative to the other weights
    */
   public record Part(int weight, Fault fault) {
 
-    /** Refuses a weight that would never be drawn. */
+    /**
+     * Validates the weight.
+     *
+     * @throws IllegalArgumentException if {@code weight} is not positive
+     */
     public Part {
       if (weight < 1) {
         throw new IllegalArgumentException(
-            "the weight of " + fault.words() + " is " + weight + ": give at least 1");
+            "the weight of " + fault.words() + " must be positive, but was " + weight);
       }
     }
   }
 
-  /** Refuses a choice of nothing. */
+  /**
+   * Copies the parts.
+   *
+   * @throws IllegalArgumentException if {@code parts} is empty
+   */
   public Mix {
     parts = List.copyOf(parts);
     if (parts.isEmpty()) {
-      throw new IllegalArgumentException("a mix of no faults: give at least one");
+      throw new IllegalArgumentException("a mix must contain at least one fault");
     }
   }
 
-  /** A mix of this alone, to which others are added. */
+  /**
+   * Returns a mix of one fault. Add more with {@link #or}.
+   *
+   * @throws IllegalArgumentException if {@code weight} is not positive
+   */
   public static Mix of(int weight, Fault fault) {
     return new Mix(List.of(new Part(weight, fault)));
   }
 
-  /** The same, or this fault. */
+  /**
+   * Returns a copy of this mix with an additional fault.
+   *
+   * @throws IllegalArgumentException if {@code weight} is not positive
+   */
   public Mix or(int weight, Fault fault) {
     var more = new ArrayList<>(parts);
     more.add(new Part(weight, fault));
     return new Mix(more);
   }
 
-  /** These faults in some rhythm; see {@link Fault#every}. */
+  /** Returns a plan that injects one fault of this mix per period; see {@link Fault#every}. */
   public Cycle every(java.time.Duration period) {
     return Plan.of(this).every(period);
   }
@@ -70,6 +86,6 @@ public record Mix(List<Part> parts) implements Choice {
         return part.fault;
       }
     }
-    throw new IllegalStateException("a draw above all weights of " + words());
+    throw new IllegalStateException("the random number exceeds the total weight of " + words());
   }
 }

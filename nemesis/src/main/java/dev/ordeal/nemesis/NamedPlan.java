@@ -12,17 +12,18 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * A plan that goes by a name, and stands for many at the same time. What a cluster cannot do is
- * left out of it, and the verdict says so.
+ * A predefined plan that combines many faults under one name. Faults that the cluster does not
+ * support are left out, and the verdict lists them.
  */
 public sealed interface NamedPlan extends Plan permits Everything, Turnover, Shifts {
 
-  /** The faults that are left out. */
+  /** Returns the faults that are left out of this plan. */
   List<Fault> without();
 
   /**
-   * The same without this fault, and without those that take turns with it: for a system that has
-   * nothing that they could hit.
+   * Returns a copy of this plan without the given fault, and without any fault that is in a {@link
+   * Mix} with it. Use this for a fault that cannot take effect on the system, such as a slow fsync
+   * on a system without files.
    */
   NamedPlan without(Fault fault);
 
@@ -32,13 +33,13 @@ public sealed interface NamedPlan extends Plan permits Everything, Turnover, Shi
   /** Returns a copy of this plan that targets neither these nodes nor their links. */
   NamedPlan exempting(String... nodes);
 
-  /** Its name, and what else it was told. */
+  /** Returns the name of this plan with its parameters, such as {@code turnover within 600 ms}. */
   String name();
 
-  /** All that it stands for, if nothing is left out. */
+  /** Returns all cycles of this plan, including those whose faults are left out. */
   List<Cycle> whole();
 
-  /** What it stands for. */
+  /** Returns the cycles of this plan that are not left out, combined into one plan. */
   default Plan parts() {
     return Plan.together(
         whole().stream()

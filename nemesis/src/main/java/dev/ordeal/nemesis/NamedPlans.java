@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the plans that go by a name have in common, and nobody else needs. */
+/** Helpers shared by the implementations of {@link NamedPlan}. */
 final class NamedPlans {
   private NamedPlans() {}
 
@@ -52,11 +52,14 @@ final class NamedPlans {
     }
   }
 
-  /** Refuses an election that takes no time: all times of a plan follow from it. */
+  /** Rejects an election time below 1 ms, because all times of the plan are derived from it. */
   static void requireTime(String name, Duration election) {
     if (election.toMillis() < 1) {
       throw new IllegalArgumentException(
-          name + " within " + TimeText.of(election) + ": give at least 1 ms");
+          "the election time of "
+              + name
+              + " must be at least 1 ms, but was "
+              + TimeText.of(election));
     }
   }
 }

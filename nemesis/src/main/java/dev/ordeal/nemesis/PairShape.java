@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.Grudge;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Two nodes by name; see {@link Shape#pair}. */
+/** Selects the links between two named nodes; see {@link Shape#pair}. */
 record PairShape(String one, String other) implements Shape {
 
   @Override

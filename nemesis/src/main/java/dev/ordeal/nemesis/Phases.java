@@ -9,34 +9,39 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Named spans of time, one after the other. Each begins with a nemesis op {@code phase} that holds
- * its name and length, and ends when its time is over and its faults are healed.
+ * A plan that consists of consecutive named phases. Each phase begins with a nemesis operation
+ * {@code phase} that records its name and length. It ends when its time is over and its faults are
+ * healed.
  */
 public record Phases(List<Phase> phases) implements Plan {
 
   /**
-   * A span of time.
+   * One phase of a plan.
    *
-   * @param name as the history tells it: {@code calm}, {@code storm}
-   * @param length how long it is
-   * @param plan what happens in it
+   * @param name the name that is recorded in the history, such as {@code calm} or {@code storm}
+   * @param length the duration of the phase
+   * @param plan the plan that runs during the phase
    */
   public record Phase(String name, Duration length, Plan plan) {
 
-    /** Refuses a span that is none. */
+    /**
+     * Validates the length.
+     *
+     * @throws IllegalArgumentException if {@code length} is not positive
+     */
     public Phase {
       if (length.toNanos() < 1) {
         throw new IllegalArgumentException(
-            "a phase " + name + " of " + TimeText.of(length) + ": give it more than 0");
+            "the length of phase " + name + " must be positive, but was " + TimeText.of(length));
       }
     }
 
-    /** Without faults. */
+    /** Returns a fault-free phase named {@code calm}. */
     public static Phase calm(Duration length) {
       return new Phase("calm", length, Plan.calm());
     }
 
-    /** With these. */
+    /** Returns a phase named {@code storm} during which the given plan runs. */
     public static Phase storm(Duration length, Plan plan) {
       return new Phase("storm", length, plan);
     }
@@ -47,11 +52,15 @@ public record Phases(List<Phase> phases) implements Plan {
     }
   }
 
-  /** Refuses phases of nothing. */
+  /**
+   * Copies the phases.
+   *
+   * @throws IllegalArgumentException if {@code phases} is empty
+   */
   public Phases {
     phases = List.copyOf(phases);
     if (phases.isEmpty()) {
-      throw new IllegalArgumentException("a plan of no phases: give at least one");
+      throw new IllegalArgumentException("phases must not be empty");
     }
   }
 

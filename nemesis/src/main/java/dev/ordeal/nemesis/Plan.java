@@ -17,54 +17,63 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * When which faults come and go: immutable data, which prints as a text and is read back from it.
+ * A fault plan, which defines when faults are injected and healed. A plan is immutable, prints as
+ * {@linkplain #text text}, and can be {@linkplain #parse parsed} from that text.
  *
- * <p>A fault comes after a calm and then in every period, and is healed after it has lasted: {@code
- * Plan.of(pause(leader())).every(ofSeconds(3)).lasting(ofSeconds(1))}. Plans run {@link #together},
- * one {@link #then} the other, in {@link #phases} or {@link #when} something happens. Whatever a
- * plan leaves undone when the trial ends, or is interrupted, the harness heals.
+ * <p>For example, {@code Plan.of(pause(leader())).every(ofSeconds(3)).lasting(ofSeconds(1))} pauses
+ * the leader for 1 s in every 3 s. Plans can run concurrently ({@link #together}), in sequence
+ * ({@link #then}), in {@link #phases}, or after a trigger ({@link #when}). The harness heals all
+ * faults that are still active when the trial ends or is interrupted.
  */
 public sealed interface Plan extends FaultPlan
     permits Cycle, Swizzle, Phases, Triggered, Together, Sequence, Script, NamedPlan, Immediate {
 
-  /** Longer than any trial. */
+  /** A duration of 365 days, which stands for "until the trial ends". */
   Duration FOREVER = Duration.ofDays(365);
 
-  /** This fault for 2 s of every 5 s, until the trial ends. */
+  /**
+   * Returns a plan that injects a fault for 2 s in every 5 s, from 2.5 s after its start until the
+   * trial ends.
+   */
   static Cycle of(Choice what) {
     var period = Duration.ofSeconds(5);
     return new Cycle(
         what, new Rhythm.Steady(period.dividedBy(2), Duration.ofSeconds(2), period, FOREVER));
   }
 
-  /** No faults at all. */
+  /** Returns a plan without faults. */
   static Plan calm() {
     return Together.CALM;
   }
 
   /**
-   * Returns all faults that a correct system withstands, in rounds that wait for the system to
-   * recover. Faults that the cluster does not support are left out, and the verdict lists them.
+   * Returns a plan that injects the faults that a correct system should tolerate, in rounds that
+   * wait for the system to recover. Faults that the cluster does not support are left out, and the
+   * verdict lists them.
    */
   static Everything everything() {
     return new Everything(List.of());
   }
 
   /**
-   * Leaders that come and go faster than they finish what they began: for a system that has one.
-   * Without what the trial's cluster cannot do, which the verdict names.
+   * Returns a plan for leader-based systems that forces leader changes before a leader can finish
+   * its work; see {@link Turnover}. Faults that the cluster does not support are left out, and the
+   * verdict lists them.
    *
-   * @param election how long it takes at most until another node leads
+   * @param election the longest time that the system needs to elect a new leader
+   * @throws IllegalArgumentException if {@code election} is less than 1 ms
    */
   static Turnover turnover(Duration election) {
     return new Turnover(election, List.of());
   }
 
   /**
-   * Partitions without a break: for a system that has a leader, and logs or terms that may come to
-   * differ. Without what the trial's cluster cannot do, which the verdict names.
+   * Returns a plan of back-to-back network partitions, for leader-based systems whose logs or terms
+   * can diverge; see {@link Shifts}. Faults that the cluster does not support are left out, and the
+   * verdict lists them.
    *
-   * @param election how long it takes at most until another node leads
+   * @param election the longest time that the system needs to elect a new leader
+   * @throws IllegalArgumentException if {@code election} is less than 1 ms
    */
   static Shifts shifts(Duration election) {
     return new Shifts(election, List.of());
@@ -78,55 +87,77 @@ public sealed interface Plan extends FaultPlan
     return new Immediate(plan);
   }
 
-  /** These plans at the same time. */
+  /** Returns a plan that runs the given plans concurrently. */
   static Plan together(Plan... plans) {
     return plans.length == 1 ? plans[0] : new Together(List.of(plans));
   }
 
-  /** Named spans of time, one after the other, each with a plan of its own. */
+  /**
+   * Returns a plan that runs the given phases in order.
+   *
+   * @throws IllegalArgumentException if no phase is given
+   */
   static Phases phases(Phases.Phase... phases) {
     return new Phases(List.of(phases));
   }
 
   /**
-   * A fault of one node on one node after the other, round and round: {@code
-   * rolling(kill(all())).every(ofSeconds(5))} is a rolling restart.
+   * Returns a plan that applies the fault to one node per turn, going through its targets
+   * repeatedly. For example, {@code rolling(kill(all())).every(ofSeconds(5))} is a rolling restart.
+   * The default timing is that of {@link #of(Choice)}.
+   *
+   * @throws IllegalArgumentException unless the fault targets all nodes or named nodes, or has the
+   *     shape {@link Shape#ISOLATE_ONE}
    */
   static Cycle rolling(Fault fault) {
     return of(new Rolling(fault));
   }
 
-  /** One node after the other is hit, and then they are healed in another order. */
+  /**
+   * Returns a plan that applies the fault to its targets one by one, and then heals them in a
+   * different order. By default, steps are 500 ms apart, the first round starts after 2 s, and a
+   * round starts every 10 s.
+   *
+   * @throws IllegalArgumentException if the fault targets the leader, or has a shape other than
+   *     {@link Shape#ISOLATE_ONE}
+   */
   static Swizzle swizzle(Fault fault) {
     return new Swizzle(
         fault, Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(10), FOREVER);
   }
 
-  /** This plan, when something happens for the first time. */
+  /** Returns a plan that runs {@code plan} once, when the trigger first fires. */
   static Triggered when(Trigger trigger, Plan plan) {
     return new Triggered(trigger, Duration.ZERO, plan, false);
   }
 
-  /** This plan each time something happens; what happens while it runs is passed over. */
+  /**
+   * Returns a plan that runs {@code plan} each time the trigger fires. The trigger is ignored while
+   * {@code plan} is running.
+   */
   static Triggered whenever(Trigger trigger, Plan plan) {
     return new Triggered(trigger, Duration.ZERO, plan, true);
   }
 
-  /** What the nemesis did in a run, op by op at the same times, on the same nodes. */
+  /**
+   * Returns a script that replays the nemesis operations of a recorded history at the same times
+   * and on the same nodes.
+   */
   static Script of(History history) {
     return Script.of(history);
   }
 
   /**
-   * The plan that prints as this text. What {@link #text} leaves out may be left out here too.
+   * Parses plan text, as {@link #text} prints it. Timing that has a default may be omitted.
    *
-   * @throws IllegalArgumentException naming the place that cannot be read, and what is wanted there
+   * @throws IllegalArgumentException if the text is invalid; the message gives the position and
+   *     what was expected there
    */
   static Plan parse(String text) {
     return PlanParser.parse(text);
   }
 
-  /** This plan and, when it is through, that one. */
+  /** Returns a plan that runs this plan and, once it has ended, {@code next}. */
   default Plan then(Plan next) {
     var plans = new ArrayList<>(this instanceof Sequence sequence ? sequence.plans() : List.of());
     if (plans.isEmpty()) {
@@ -136,17 +167,17 @@ public sealed interface Plan extends FaultPlan
     return new Sequence(plans);
   }
 
-  /** The plans that it is made of, if it is made of others. */
+  /** Returns the plans that this plan combines, or an empty list if it combines none. */
   default List<Plan> plans() {
     return List.of();
   }
 
-  /** Every fault in it. */
+  /** Returns all faults that this plan can inject. */
   default List<Fault> faults() {
     return plans().stream().flatMap(plan -> plan.faults().stream()).toList();
   }
 
-  /** Everything that it waits for. */
+  /** Returns all triggers that this plan waits for. */
   default List<Trigger> triggers() {
     return plans().stream().flatMap(plan -> plan.triggers().stream()).toList();
   }
@@ -161,7 +192,9 @@ public sealed interface Plan extends FaultPlan
     return PlanNemesis.of(this);
   }
 
-  /** For a cluster whose nodes nobody has named; see {@link #schedule(List)}. */
+  /**
+   * Returns the schedule for a cluster whose node names are unknown; see {@link #schedule(List)}.
+   */
   @Override
   default Generator schedule() {
     return schedule(List.of());
@@ -178,7 +211,11 @@ public sealed interface Plan extends FaultPlan
     return new PlanSchedule(PlanSchedule.names(cluster), isReal).of(this);
   }
 
-  /** An op without an id, as a script may have, heals every fault of its kind and so runs alone. */
+  /**
+   * Returns whether other nemesis operations may start while this one is in flight. An operation
+   * without an id, which a script may contain, can heal every fault of its kind and therefore runs
+   * alone.
+   */
   @Override
   default boolean isConcurrent(Op op) {
     return FaultOps.id(op) != null || op.f().equals(ProgressMarks.PHASE);

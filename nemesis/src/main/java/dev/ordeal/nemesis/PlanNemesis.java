@@ -33,7 +33,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The nemesis of a plan: each op goes to the one that answers to its function. */
+/**
+ * The nemesis of a plan. It dispatches each operation to the nemesis that handles the operation's
+ * function.
+ */
 final class PlanNemesis implements Nemesis {
   private static final Selector SELECTOR =
       new Selector() {
@@ -55,7 +58,7 @@ final class PlanNemesis implements Nemesis {
     this.plan = plan;
   }
 
-  /** One that has done nothing yet, for the faults of a plan, and what watches and marks for it. */
+  /** Creates a nemesis for the faults, triggers and progress markers of a plan. */
   static PlanNemesis of(Plan plan) {
     var nemesis = new PlanNemesis(plan);
     var wanted =
@@ -125,7 +128,8 @@ final class PlanNemesis implements Nemesis {
     known.add(Network.CLIENTS);
     for (String name : shape.named()) {
       if (!known.contains(name)) {
-        throw new SetupFailure("a fault is aimed at links of " + name + ", but there are " + known);
+        throw new SetupFailure(
+            "a fault targets the links of unknown node " + name + "; the valid names are " + known);
       }
     }
   }
@@ -134,12 +138,13 @@ final class PlanNemesis implements Nemesis {
   public @Nullable Object invoke(Op op, Cluster cluster) throws Exception {
     Nemesis nemesis = byF.get(op.f());
     if (nemesis == null) {
-      throw new IllegalArgumentException("no fault answers to " + op.f() + ", only " + fs());
+      throw new IllegalArgumentException(
+          "unknown nemesis operation " + op.f() + "; this plan supports " + fs());
     }
     return nemesis.invoke(op, cluster);
   }
 
-  /** Heals with every nemesis, even if one fails; then the first failure is thrown. */
+  /** Heals the faults of every nemesis, even if one fails, and then throws the first failure. */
   @Override
   public void heal(Cluster cluster) throws Exception {
     healAndTell(cluster);

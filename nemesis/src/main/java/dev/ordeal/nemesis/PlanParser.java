@@ -51,19 +51,19 @@ final class PlanParser {
     faults = new FaultParser(scanner);
   }
 
-  /** The plan that a text says. */
+  /** Parses the text of a whole plan. */
   static Plan parse(String text) {
     var parser = new PlanParser(text);
     var plan = parser.plan();
-    parser.expectEnd("'; and', '; then' or the end");
+    parser.expectEnd("'; and', '; then' or the end of the text");
     return plan;
   }
 
-  /** The trigger that words say. */
+  /** Parses the text of a single trigger. */
   static Trigger trigger(String words) {
     var parser = new PlanParser(words);
     var trigger = parser.trigger();
-    parser.expectEnd("the end");
+    parser.expectEnd("the end of the text");
     return trigger;
   }
 
@@ -134,7 +134,7 @@ final class PlanParser {
           default -> Plan.everything();
         };
     if (scanner.takeIf("exempting")) {
-      plan = plan.exempting(faults.text("the names of nodes, as n1,n2").split(","));
+      plan = plan.exempting(faults.text("node names such as n1,n2").split(","));
     }
     if (scanner.takeIf("but")) {
       do {
@@ -243,7 +243,7 @@ final class PlanParser {
 
   private Trigger triggerHere() {
     if (scanner.second().is("logs")) {
-      var nodes = faults.text("all, or the names of nodes");
+      var nodes = faults.text("'all' or node names");
       scanner.expect("logs");
       return new Trigger.OnLog(Targets.of(nodes), faults.text("a regular expression in quotes"));
     }
@@ -258,12 +258,12 @@ final class PlanParser {
     long count = scanner.peek().text().matches("\\d{1,18}") ? Long.parseLong(take()) : 1;
     for (var type : Op.Type.values()) {
       if (scanner.takeIf(type.name().toLowerCase(java.util.Locale.ROOT))) {
-        return new Trigger.OnOps(count, type, faults.text("the function of an op, or *"));
+        return new Trigger.OnOps(count, type, faults.text("an operation name or *"));
       }
     }
     throw scanner.unexpected(
-        "'ok' and the function of an op, 'n1 logs \"...\"', 'there is a leader' or 'the leader"
-            + " changes'");
+        "a trigger ('ok' and an operation name, 'n1 logs \"...\"', 'there is a leader' or 'the"
+            + " leader changes')");
   }
 
   private String take() {
@@ -293,18 +293,18 @@ final class PlanParser {
       if (op.isNemesis() && op.type() == Op.Type.INVOKE) {
         return faults.step(at, op);
       }
-      throw scanner.failure(at, "an invocation by the nemesis is wanted, not " + op);
+      throw scanner.failure(at, "expected a nemesis invocation, but found " + op);
     } catch (MalformedHistoryException | IndexOutOfBoundsException malformed) {
       throw scanner.failure(at, String.valueOf(malformed.getMessage()));
     }
   }
 
-  /** A number and its unit, with a space between them or without. */
+  /** Parses a number and a time unit, with or without a space between them. */
   private Duration time() {
     var token = scanner.peek();
     var matcher = TIME.matcher(token.text());
     if (token.kind() != Kind.WORD || !matcher.matches()) {
-      throw scanner.unexpected("a time, like 1200 ms or 2 s,");
+      throw scanner.unexpected("a duration such as 1200 ms or 2 s");
     }
     scanner.take();
     var unit = matcher.group(2);
@@ -313,14 +313,14 @@ final class PlanParser {
     }
     var factor = TimeText.nanosPer(unit).orElse(null);
     if (factor == null) {
-      throw scanner.unexpected("a unit of time (ns, us, ms, s, min or h)");
+      throw scanner.unexpected("a time unit (ns, us, ms, s, min or h)");
     }
     if (matcher.group(2).isEmpty()) {
       scanner.take();
     }
     var nanos = new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(factor));
     if (nanos.compareTo(MOST) > 0) {
-      throw scanner.failure(token.at(), "no plan lasts longer than a year");
+      throw scanner.failure(token.at(), "a duration must not exceed one year");
     }
     return Duration.ofNanos(nanos.longValue());
   }

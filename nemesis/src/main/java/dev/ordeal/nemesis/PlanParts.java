@@ -4,17 +4,17 @@ import dev.ordeal.harness.cluster.Cluster;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What plans do alike that are made of other plans. */
+/** Helpers for plans that combine other plans. */
 final class PlanParts {
 
   private PlanParts() {}
 
-  /** The text of a part, in parentheses if it would else be read in another way. */
+  /** Returns the text of a nested plan, in parentheses if it would otherwise be ambiguous. */
   static String text(Plan plan, boolean isLoose) {
     return isLoose && !plan.equals(Together.CALM) ? "(" + plan.text() + ")" : plan.text();
   }
 
-  /** The parts without what a cluster cannot do, as far as each may leave that out. */
+  /** Applies {@link Plan#fittedTo} to each plan. */
   static List<Plan> fitted(List<Plan> plans, Cluster cluster, Consumer<String> leftOut) {
     return plans.stream().map(plan -> plan.fittedTo(cluster, leftOut)).toList();
   }

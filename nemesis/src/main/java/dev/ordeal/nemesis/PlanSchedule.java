@@ -32,7 +32,8 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
- * What the nemesis does by a plan: a generator for each part of it.
+ * Translates a plan into a generator of nemesis operations, with one generator for each part of the
+ * plan.
  *
  * @param nodes the names of the cluster's nodes
  * @param isReal whether the nodes run in real time
@@ -136,7 +137,7 @@ record PlanSchedule(List<String> nodes, boolean isReal) {
                 OwnOps.of(CycleSchedule.of(new CycleTurns(cycle, nodes, ops, start), at))));
   }
 
-  /** Each but the last is awaited by the next. */
+  /** Every plan but the last is marked as awaited, because the next one starts when it ends. */
   private Generator sequence(List<Plan> plans, Place place) {
     var all = all(plans, place.awaited(), this::of);
     int last = all.length - 1;

@@ -5,62 +5,77 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** When the faults of a {@link Cycle} come and go. */
+/** The timing of a {@link Cycle}: when its faults are injected and how long they last. */
 public sealed interface Rhythm {
 
   /**
-   * One fault: from when after the beginning of its plan, and how long.
+   * The planned time span of one fault.
    *
-   * @param from from the beginning of the plan to the injection
-   * @param lasting from the injection to the healing
+   * @param from the time from the start of the plan to the injection
+   * @param lasting the time from the injection to the heal
    */
   record Span(Duration from, Duration lasting) {}
 
-  /** As {@link Plan#parse} reads it. */
+  /** Returns this rhythm as plan text, in the form that {@link Plan#parse} reads. */
   String text();
 
   /**
-   * The span of a turn; none if there are no more.
+   * Returns the time span of a turn, or empty if the cycle has no more turns.
    *
-   * @param turn from 0
-   * @param before the span of the turn before it, if there was one
-   * @param random the draws of this turn
+   * @param turn the number of the turn, from 0
+   * @param before the span of the previous turn, if there was one
+   * @param random the source of randomness for this turn
    */
   Optional<Span> span(long turn, Optional<Span> before, RandomGenerator random);
 
-  /** The same with another calm before the first fault. */
+  /** Returns a copy of this rhythm with the given fault-free delay before the first turn. */
   Rhythm after(Duration calm);
 
-  /** The same with faults that last as long, or as long on average. */
+  /**
+   * Returns a copy of this rhythm with the given fault duration. For {@link Poisson}, this is the
+   * mean duration.
+   */
   Rhythm lasting(Duration lasting);
 
-  /** The same, without any fault that would begin so long after the plan did, or later. */
+  /**
+   * Returns a copy of this rhythm that stops injecting faults this long after the plan starts.
+   *
+   * @throws IllegalArgumentException if this rhythm is {@link Once}
+   */
   Rhythm during(Duration during);
 
-  /** From when after the beginning of its plan no fault begins any more. */
+  /** Returns the time after the start of the plan from which no more faults are injected. */
   Duration during();
 
   /**
-   * Once in every period.
+   * A rhythm that injects one fault per period.
    *
-   * @param calm how long before the first
-   * @param lasting from its injection to its healing
-   * @param period from one injection to the next
-   * @param during how long after its beginning the plan injects no more
+   * @param calm the fault-free delay before the first injection
+   * @param lasting the time from an injection to its heal
+   * @param period the time from one injection to the next
+   * @param during the time after the start of the plan from which no more faults are injected
    */
   record Steady(Duration calm, Duration lasting, Duration period, Duration during)
       implements Rhythm {
 
-    /** Refuses a fault that would last longer than its period. */
+    /**
+     * Validates the durations.
+     *
+     * @throws IllegalArgumentException if {@code calm} or {@code lasting} is negative, or {@code
+     *     lasting} is not shorter than {@code period}
+     */
     public Steady {
-      requireTime("a calm", calm);
+      requireTime("the initial delay", calm);
       if (lasting.compareTo(period) >= 0 || lasting.isNegative()) {
         throw new IllegalArgumentException(
-            "a fault cannot last " + TimeText.of(lasting) + " of every " + TimeText.of(period));
+            "lasting must be at least 0 and shorter than the period of "
+                + TimeText.of(period)
+                + ", but was "
+                + TimeText.of(lasting));
       }
     }
 
-    /** Once in this period, lasting half of it, after a calm as long. */
+    /** Returns a rhythm whose initial delay and fault duration are both half the period. */
     static Steady every(Duration period) {
       var half = period.dividedBy(2);
       return new Steady(half, half, period, Plan.FOREVER);
@@ -99,23 +114,27 @@ public sealed interface Rhythm {
   }
 
   /**
-   * Quickly on and off, for a span of time in every period.
+   * A rhythm that switches a fault on and off repeatedly during a part of every period.
    *
-   * @param spans when it flaps
-   * @param on from each injection to its healing
-   * @param off from that to the next injection
+   * @param spans the time spans during which the fault is switched on and off
+   * @param on the time from each injection to its heal
+   * @param off the time from each heal to the next injection
    */
   record Flapping(Steady spans, Duration on, Duration off) implements Rhythm {
 
-    /** Refuses a fault that is always on or always off. */
+    /**
+     * Validates the durations.
+     *
+     * @throws IllegalArgumentException if {@code on} or {@code off} is not positive
+     */
     public Flapping {
       if (on.toNanos() < 1 || off.toNanos() < 1) {
         throw new IllegalArgumentException(
-            "flapping "
+            "the flapping times must be positive, but were "
                 + TimeText.of(on)
                 + " on and "
                 + TimeText.of(off)
-                + " off: give both more than 0");
+                + " off");
       }
     }
 
@@ -161,27 +180,31 @@ public sealed interface Rhythm {
   }
 
   /**
-   * Now and then: gaps and lengths are drawn, each independent of all before (exponentially
-   * distributed, as the gaps of a Poisson process are).
+   * A rhythm with random gaps and fault durations. Both are independent and exponentially
+   * distributed, like the gaps of a Poisson process.
    *
-   * @param calm how long before the first gap
-   * @param gap how long it is from a healing to the next injection, on average
-   * @param length how long it is from an injection to its healing, on average
-   * @param during how long after its beginning the plan injects no more
+   * @param calm the fault-free delay before the first gap
+   * @param gap the mean time from a heal to the next injection
+   * @param length the mean time from an injection to its heal
+   * @param during the time after the start of the plan from which no more faults are injected
    */
   record Poisson(Duration calm, Duration gap, Duration length, Duration during) implements Rhythm {
     private static final Duration LEAST = Duration.ofMillis(1);
 
-    /** Refuses averages of nothing. */
+    /**
+     * Validates the durations.
+     *
+     * @throws IllegalArgumentException if {@code calm} is negative, or {@code gap} or {@code
+     *     length} is less than 1 ms
+     */
     public Poisson {
-      requireTime("a calm", calm);
+      requireTime("the initial delay", calm);
       if (gap.compareTo(LEAST) < 0 || length.compareTo(LEAST) < 0) {
         throw new IllegalArgumentException(
-            "about "
+            "the mean fault duration and the mean gap must be at least 1 ms, but were "
                 + TimeText.of(length)
-                + " with gaps of about "
-                + TimeText.of(gap)
-                + ": give both at least 1 ms");
+                + " and "
+                + TimeText.of(gap));
       }
     }
 
@@ -226,17 +249,21 @@ public sealed interface Rhythm {
   }
 
   /**
-   * One time.
+   * A rhythm that injects a single fault.
    *
-   * @param calm how long before it
-   * @param lasting from its injection to its healing
+   * @param calm the fault-free delay before the injection
+   * @param lasting the time from the injection to the heal
    */
   record Once(Duration calm, Duration lasting) implements Rhythm {
 
-    /** Refuses negative times. */
+    /**
+     * Validates the durations.
+     *
+     * @throws IllegalArgumentException if {@code calm} or {@code lasting} is negative
+     */
     public Once {
-      requireTime("a calm", calm);
-      requireTime("a fault", lasting);
+      requireTime("the initial delay", calm);
+      requireTime("lasting", lasting);
     }
 
     @Override
@@ -261,7 +288,8 @@ public sealed interface Rhythm {
 
     @Override
     public Once during(Duration during) {
-      throw new IllegalArgumentException("a fault that comes once ends by itself");
+      throw new IllegalArgumentException(
+          "during(...) does not apply to a fault that is injected once");
     }
 
     @Override
@@ -278,7 +306,7 @@ public sealed interface Rhythm {
 
   private static void requireTime(String what, Duration time) {
     if (time.isNegative()) {
-      throw new IllegalArgumentException(what + " of " + time + ": give 0 or more");
+      throw new IllegalArgumentException(what + " must not be negative, but was " + time);
     }
   }
 }

@@ -5,17 +5,23 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * A fault of one node, on one node after the other in the cluster's order, round and round.
+ * Applies a fault to one node per turn of a {@link Cycle}, going through the nodes repeatedly in
+ * the cluster's order.
  *
- * @param fault aimed at all nodes, or at those to go through
+ * @param fault a fault whose targets are the nodes to go through
  */
 public record Rolling(Fault fault) implements Choice {
 
-  /** Refuses a fault that does not name the nodes to go through. */
+  /**
+   * Validates the fault.
+   *
+   * @throws IllegalArgumentException unless the fault targets all nodes or named nodes, or has the
+   *     shape {@link Shape#ISOLATE_ONE}
+   */
   public Rolling {
     if (!fault.goesThroughAll()) {
       throw new IllegalArgumentException(
-          "a rolling " + fault.words() + ": aim it at all, at nodes by name, or isolate-one");
+          "a rolling fault must target all, named nodes or isolate-one, but was " + fault.words());
     }
   }
 

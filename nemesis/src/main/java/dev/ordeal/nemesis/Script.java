@@ -13,21 +13,27 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nemesis ops at given times since the plan began: what a run met, to be met again.
+ * A plan that runs nemesis operations at fixed times after its start. It is used to replay the
+ * faults of an earlier run.
  *
- * @param steps invocations by the nemesis, in the order of their times
+ * @param steps the nemesis invocations, ordered by time
  */
 public record Script(List<Op> steps) implements Plan {
-  /** What the nemesis does without doing anything to the cluster, and what the harness does. */
+  /** The harness's final heal, and the markers that do not affect the cluster. */
   private static final Set<String> LEFT_OUT = Set.of("heal", "watch", "unwatch", "hit", "skip");
 
-  /** Refuses steps out of order. */
+  /**
+   * Copies the steps as nemesis invocations.
+   *
+   * @throws IllegalArgumentException if the steps are not ordered by time
+   */
   public Script {
     steps = steps.stream().map(Script::step).toList();
     for (int i = 1; i < steps.size(); i++) {
       if (steps.get(i).time() < steps.get(i - 1).time()) {
         throw new IllegalArgumentException(
-            "a script goes back in time at " + Notation.print(steps.get(i)));
+            "the steps of a script must be ordered by time, but this one is too early: "
+                + Notation.print(steps.get(i)));
       }
     }
   }
@@ -43,9 +49,9 @@ public record Script(List<Op> steps) implements Plan {
   }
 
   /**
-   * What the nemesis did in a run, without what the harness did at its end. Whoever was aimed at by
-   * role or by chance is named, so that the same nodes are hit; what hit nobody is left out, since
-   * it might hit somebody now.
+   * Returns the nemesis operations of a run, without the final heal. Targets that were chosen by
+   * role or at random are replaced with node names, so that the replay affects the same nodes.
+   * Injections that found no target are left out, because they might find one in the replay.
    */
   static Script of(History history) {
     var steps = new ArrayList<Op>();
@@ -57,7 +63,7 @@ public record Script(List<Op> steps) implements Plan {
     return new Script(steps);
   }
 
-  /** Whom an injection hit, or its heal, if that was told. */
+  /** Returns the nodes that the completion of an injection or heal reports, if any. */
   private static @Nullable Object nodes(Op op, History history) {
     int partner = history.partner(op.index());
     return partner >= 0 && history.get(partner).value() instanceof Map<?, ?> done

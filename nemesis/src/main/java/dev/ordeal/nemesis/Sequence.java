@@ -5,14 +5,22 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Plans one after the other; each but the last should end by itself. */
+/**
+ * A plan that runs several plans one after another. Each plan but the last should end by itself;
+ * otherwise the following plans never start.
+ */
 public record Sequence(List<Plan> plans) implements Plan {
 
-  /** Refuses to wrap fewer than two: one alone is the plan itself. */
+  /**
+   * Copies the plans.
+   *
+   * @throws IllegalArgumentException if there are fewer than two plans
+   */
   public Sequence {
     plans = List.copyOf(plans);
     if (plans.size() < 2) {
-      throw new IllegalArgumentException("a sequence of " + plans.size() + " plans: give two");
+      throw new IllegalArgumentException(
+          "a sequence must contain at least two plans, but had " + plans.size());
     }
   }
 

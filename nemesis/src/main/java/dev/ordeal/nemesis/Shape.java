@@ -10,69 +10,88 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * The shape of a disturbance of the network: which links it meets. Data, which prints as a word and
- * is found again from it.
+ * Selects the links that a network fault affects. A link is a one-way network path between two
+ * nodes, or between a node and the clients. A shape is immutable, prints as a {@linkplain #word
+ * word}, and can be {@linkplain #of parsed} from it.
  */
 public sealed interface Shape permits DrawnShape, PairShape, ApartShape, AnyShape {
-  /** One node, drawn anew each time, is alone. */
+  /** Separates one node from all others. The node is chosen at random for each injection. */
   Shape ISOLATE_ONE = DrawnShape.ISOLATE_ONE;
 
   /**
-   * All nodes of one machine, drawn anew each time, against the rest; see {@link Backend#machine}.
+   * Separates the nodes of one machine from the rest. The machine is chosen at random for each
+   * injection; see {@link Backend#machine}.
    */
   Shape ISOLATE_MACHINE = DrawnShape.ISOLATE_MACHINE;
 
-  /** The first half of the nodes against the second, which has one more if they are odd. */
+  /**
+   * Separates the first half of the nodes from the second half. If the number of nodes is odd, the
+   * second half is larger.
+   */
   Shape HALVES = DrawnShape.HALVES;
 
-  /** Two halves, drawn anew each time. */
+  /** Splits the nodes into two halves, chosen at random for each injection. */
   Shape RANDOM_HALVES = DrawnShape.RANDOM_HALVES;
 
   /**
-   * A third of the nodes, rounded down but at least one, drawn anew each time, against the rest.
+   * Separates a third of the nodes (rounded down, but at least one) from the rest. They are chosen
+   * at random for each injection.
    */
   Shape MINORITY_THIRD = DrawnShape.MINORITY_THIRD;
 
   /**
-   * Every node hears a majority and no two hear the same one: the nodes lie on a ring, drawn anew
-   * each time, and each hears those nearest to it.
+   * Lets every node receive from a majority, but no two nodes from the same majority. For each
+   * injection, the nodes are placed on a ring in random order, and each receives only from the
+   * nodes nearest to it.
    */
   Shape MAJORITIES_RING = DrawnShape.MAJORITIES_RING;
 
-  /** On a ring of the nodes, drawn anew each time, no two neighbours hear each other. */
+  /**
+   * Selects the links between neighbours on a ring of the nodes. The order of the ring is random
+   * for each injection.
+   */
   Shape RING_CUTS = DrawnShape.RING_CUTS;
 
-  /** Two halves and, between them, one node that hears both and is heard by both. */
+  /**
+   * Splits the nodes into two halves, except for one bridge node that still communicates with both.
+   */
   Shape BRIDGE = DrawnShape.BRIDGE;
 
-  /** One node, drawn anew each time, is heard by nobody and yet hears all. */
+  /**
+   * Selects only the outgoing links of one node, which still receives from all others. The node is
+   * chosen at random for each injection.
+   */
   Shape ONE_WAY = DrawnShape.ONE_WAY;
 
   /**
-   * Two nodes that talk to each other, drawn anew each time, do not hear each other; all else is
-   * well.
+   * Selects only the links between two nodes. For each injection, the pair is chosen at random
+   * among the pairs that communicate.
    */
   Shape ONE_PAIR = DrawnShape.ONE_PAIR;
 
-  /** As many nodes as can be lost, drawn anew each time, hear each other and all, but no client. */
+  /**
+   * Separates the largest minority of the nodes (at least one) from all clients. The nodes are
+   * chosen at random for each injection, and links between nodes are not affected.
+   */
   Shape CLIENTS = DrawnShape.CLIENTS;
 
-  /** Nobody hears anybody, except clients. */
+  /** Selects all links between nodes. Links to and from clients are not affected. */
   Shape EVERYBODY = DrawnShape.EVERYBODY;
 
-  /** These two nodes, and no others, do not hear each other. */
+  /** Returns a shape that selects only the links between the two named nodes. */
   static Shape pair(String one, String other) {
     return new PairShape(one, other);
   }
 
-  /** This node is alone. */
+  /** Returns a shape that separates the named node from all other nodes. */
   static Shape apart(String node) {
     return new ApartShape(node);
   }
 
   /**
-   * One of these, drawn anew each time, as of the links of a larger net that matter: {@code
-   * oneOf(pair("n1", "n2"), pair("n2", "n3"))}.
+   * Returns a shape that picks one of the given shapes at random for each injection. Use it to
+   * limit faults to the relevant links of a large topology: {@code oneOf(pair("n1", "n2"),
+   * pair("n2", "n3"))}.
    */
   static Shape oneOf(Shape first, Shape... others) {
     return others.length == 0
@@ -80,33 +99,40 @@ public sealed interface Shape permits DrawnShape, PairShape, ApartShape, AnyShap
         : new AnyShape(Stream.concat(Stream.of(first), Stream.of(others)).toList());
   }
 
-  /** The nodes that it names. */
+  /** Returns the nodes that this shape refers to by name. */
   default List<String> named() {
     return List.of();
   }
 
-  /** Who may not hear whom, for nodes in the cluster's order. */
+  /**
+   * Returns the links that this shape selects among the given nodes.
+   *
+   * @param nodes the names of the nodes, in the cluster's order
+   */
   Grudge grudge(List<String> nodes, RandomGenerator random);
 
-  /** Who may not hear whom in a cluster. */
+  /** Returns the links that this shape selects in the given cluster. */
   default Grudge grudge(Cluster cluster, RandomGenerator random) {
     return grudge(cluster.nodes().stream().map(Node::name).toList(), random);
   }
 
   /**
-   * Says before the trial starts that this cluster has no such links.
+   * Checks, before the trial starts, that this shape can be applied to the cluster.
    *
-   * @throws dev.ordeal.harness.cluster.SetupFailure naming what is missing
+   * @throws dev.ordeal.harness.cluster.SetupFailure if it cannot; the message names what is missing
    */
   default void requireSupport(Cluster cluster) {}
 
-  /** The word that {@link #of} takes: {@code random-halves}, {@code n1|n2}, {@code n1|n2,n2|n3}. */
+  /**
+   * Returns this shape as plan text, such as {@code random-halves}, {@code n1|n2} or {@code
+   * n1|n2,n2|n3}. {@link #of} parses it.
+   */
   String word();
 
   /**
-   * The shape that prints as this word.
+   * Parses a shape from the text that {@link #word} returns.
    *
-   * @throws IllegalArgumentException if there is none, with those that there are
+   * @throws IllegalArgumentException if the shape is unknown; the message lists the valid shapes
    */
   static Shape of(String word) {
     if (word.contains(AnyShape.OR)) {
@@ -126,10 +152,10 @@ public sealed interface Shape permits DrawnShape, PairShape, ApartShape, AnyShap
     }
     var words = java.util.Arrays.stream(DrawnShape.values()).map(DrawnShape::word).toList();
     throw new IllegalArgumentException(
-        "no shape of a partition is called "
+        "unknown shape '"
             + word
-            + "; there are "
+            + "'; the valid shapes are "
             + words
-            + ", n1|n2, n1|rest, and several as n1|n2,n2|n3");
+            + ", n1|n2, n1|rest, and lists such as n1|n2,n2|n3");
   }
 }

@@ -7,34 +7,34 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** The nodes that fail together, since they share a machine. */
+/** Finds the nodes that share a machine and therefore fail together. */
 final class SharedMachine {
   private SharedMachine() {}
 
-  /** Those of one machine, drawn. */
+  /** Returns the nodes of a randomly chosen machine. */
   static Set<String> drawn(Cluster cluster, RandomGenerator random) {
     var machines = List.copyOf(require(cluster).nodes().values());
     return machines.get(random.nextInt(machines.size()));
   }
 
   /**
-   * Sees that there are others from which one can be cut off.
+   * Checks that the cluster has at least two machines.
    *
-   * @throws SetupFailure if there is one machine, or nobody knows
+   * @throws SetupFailure if all nodes share one machine, or the machines are unknown
    */
   static void requireOthers(Cluster cluster) {
     var machines = require(cluster);
     if (machines.nodes().size() < 2) {
       throw new SetupFailure(
-          "a machine is to be cut off from the others, but all nodes run on one (%s)"
+          ("isolate-machine requires at least two machines, but all nodes run on one (%s)")
               .formatted(machines.words()));
     }
   }
 
   /**
-   * Who shares a machine with whom.
+   * Returns the assignment of nodes to machines.
    *
-   * @throws SetupFailure if nobody knows
+   * @throws SetupFailure if the backend does not provide it
    */
   static Machines require(Cluster cluster) {
     return cluster
@@ -42,9 +42,9 @@ final class SharedMachine {
         .orElseThrow(
             () ->
                 new SetupFailure(
-                    "a fault is aimed at a machine, but nobody told the "
+                    "a fault targets a machine, but the "
                         + cluster.backend()
-                        + " backend which nodes share one: add .machine(\"a\", \"n1\", \"n2\") to"
-                        + " it, or spread containers over a swarm"));
+                        + " backend does not know which nodes share one: add .machine(\"a\","
+                        + " \"n1\", \"n2\") to it, or spread containers over a swarm"));
   }
 }

@@ -14,12 +14,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Partitions without a break, each as long as it takes to elect a leader who does a little: nobody
- * catches up in between, so that logs come to differ in many ways. Meanwhile links are slow, the
- * leader's disk is slower than all others, and leaders restart or all nodes lose power, each in a
- * rhythm of its own, so that in time everything meets everything.
+ * A plan of back-to-back network partitions that makes replicated logs diverge. Each partition
+ * lasts long enough for a new leader to be elected and to do a little work, and no node has time to
+ * catch up in between. Meanwhile links are slowed, the leader's fsync is slowed, leaders restart,
+ * and all nodes lose power. Each of these faults has a different period, so that they eventually
+ * overlap in all combinations.
  *
- * @param election how long it takes at most until another node leads
+ * @param election the longest time that the system needs to elect a new leader
  * @param without the faults that are left out
  * @param exempt the names of the nodes that no fault targets
  */
@@ -27,7 +28,11 @@ public record Shifts(Duration election, List<Fault> without, List<String> exempt
     implements NamedPlan {
   private static final Duration MOMENT = ofMillis(40);
 
-  /** Copies the faults, and refuses an election that takes no time. */
+  /**
+   * Copies the lists.
+   *
+   * @throws IllegalArgumentException if {@code election} is less than 1 ms
+   */
   public Shifts {
     NamedPlans.requireTime("shifts", election);
     without = List.copyOf(without);

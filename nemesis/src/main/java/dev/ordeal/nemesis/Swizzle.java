@@ -5,47 +5,72 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One node after the other is hit and, when all are, they are healed one after the other in another
- * order; both orders are drawn anew each time. The idea is Jepsen's, who owe it to a bug in Redis
- * that nothing else found.
+ * A plan that applies a fault to its target nodes one by one, and then heals them one by one in a
+ * different order. Both orders are random in each round. The idea is taken from Jepsen, which owes
+ * it to a bug in Redis that nothing else found.
  *
- * @param fault of nodes: its targets say how many are hit
- * @param step from one injection or healing to the next
- * @param calm how long before the first
- * @param period from the beginning of one round to that of the next, unless the round takes longer
- * @param during how long after its beginning the plan begins no more rounds
+ * @param fault the fault, whose targets determine how many nodes are affected
+ * @param step the time from one injection or heal to the next
+ * @param calm the fault-free delay before the first round
+ * @param period the time from the start of one round to the start of the next, unless a round takes
+ *     longer
+ * @param during the time after the start of the plan from which no more rounds start
  */
 public record Swizzle(Fault fault, Duration step, Duration calm, Duration period, Duration during)
     implements Plan {
 
-  /** Refuses a fault that is not of nodes, and one of whoever leads. */
+  /**
+   * Validates the fault and the durations.
+   *
+   * @throws IllegalArgumentException if the fault targets the leader or has a shape other than
+   *     {@link Shape#ISOLATE_ONE}, if {@code step} or {@code period} is not positive, or if {@code
+   *     calm} is negative
+   */
   public Swizzle {
     if (!fault.isOfNodes()) {
       throw new IllegalArgumentException(
-          "a swizzle of " + fault.words() + ": aim it at nodes, or isolate-one");
+          "a swizzled fault must target isolate-one or nodes other than 'leader', but was "
+              + fault.words());
     }
     if (step.toNanos() < 1 || period.toNanos() < 1 || calm.isNegative()) {
       throw new IllegalArgumentException(
-          "a swizzle with a step of " + step + " every " + period + ": give both more than 0");
+          "step and period must be positive and the initial delay not negative, but were "
+              + step
+              + ", "
+              + period
+              + " and "
+              + calm);
     }
   }
 
-  /** From one injection or healing to the next. */
+  /**
+   * Returns a copy of this plan with the given time from one injection or heal to the next. The
+   * default is 500 ms.
+   */
   public Swizzle step(Duration newStep) {
     return new Swizzle(fault, newStep, calm, period, during);
   }
 
-  /** From the beginning of one round to that of the next. */
+  /**
+   * Returns a copy of this plan with the given time from the start of one round to the start of the
+   * next. The default is 10 s.
+   */
   public Swizzle every(Duration newPeriod) {
     return new Swizzle(fault, step, calm, newPeriod, during);
   }
 
-  /** How long before the first. */
+  /**
+   * Returns a copy of this plan with the given fault-free delay before the first round. The default
+   * is 2 s.
+   */
   public Swizzle after(Duration newCalm) {
     return new Swizzle(fault, step, newCalm, period, during);
   }
 
-  /** How long after its beginning the plan begins no more rounds. */
+  /**
+   * Returns a copy of this plan that stops starting new rounds this long after its own start. By
+   * default, rounds continue until the trial ends.
+   */
   public Swizzle during(Duration newDuring) {
     return new Swizzle(fault, step, calm, period, newDuring);
   }

@@ -14,93 +14,118 @@ import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** Whom a fault hits: data, which prints as a word and is found again from it. */
+/**
+ * Selects the nodes that a fault affects. Targets are immutable, print as a {@linkplain #word
+ * word}, and can be {@linkplain #of parsed} from it.
+ */
 public sealed interface Targets {
 
-  /** The nodes to hit now, in the cluster's order; none if there is no leader. */
+  /**
+   * Returns the nodes to affect now, in the cluster's order. The list is empty if no node matches,
+   * for example if there is no leader.
+   */
   List<Node> choose(Cluster cluster, RandomGenerator random);
 
   /**
-   * The word that {@link #of} takes: {@code one}, {@code minority}, {@code leader}, {@code n1,n2}.
+   * Returns these targets as plan text, such as {@code one}, {@code minority}, {@code leader} or
+   * {@code n1,n2}. {@link #of} parses it.
    */
   String word();
 
   /**
-   * Says before the trial starts that this cluster has no such nodes.
+   * Checks, before the trial starts, that these targets can be resolved in the cluster.
    *
-   * @throws SetupFailure naming what is missing
+   * @throws SetupFailure if they cannot; the message names what is missing
    */
   default void requireSupport(Cluster cluster) {}
 
-  /** One node, drawn anew each time. */
+  /** Targets one node, chosen at random for each injection. */
   static Targets one() {
     return Share.ONE;
   }
 
-  /** As many nodes as can be lost while a majority remains (2 of 5), drawn anew each time. */
+  /** Targets the largest minority (2 of 5 nodes), chosen at random for each injection. */
   static Targets minority() {
     return Share.MINORITY;
   }
 
-  /** The smallest majority (3 of 5), drawn anew each time. */
+  /** Targets the smallest majority (3 of 5 nodes), chosen at random for each injection. */
   static Targets majority() {
     return Share.MAJORITY;
   }
 
-  /** Every node. */
+  /** Targets all nodes. */
   static Targets all() {
     return Share.ALL;
   }
 
-  /** One of the nodes that have this role, drawn anew each time; see {@link Backend#role}. */
+  /**
+   * Targets one of the nodes with the given role, chosen at random for each injection; see {@link
+   * Backend#role}.
+   */
   static Targets oneOf(String role) {
     return new OfRole(Share.ONE, role);
   }
 
-  /** As many of the nodes that have this role as can be lost while a majority of them remains. */
+  /**
+   * Targets the largest minority of the nodes with the given role, chosen at random for each
+   * injection.
+   */
   static Targets minorityOf(String role) {
     return new OfRole(Share.MINORITY, role);
   }
 
-  /** The smallest majority of the nodes that have this role. */
+  /**
+   * Targets the smallest majority of the nodes with the given role, chosen at random for each
+   * injection.
+   */
   static Targets majorityOf(String role) {
     return new OfRole(Share.MAJORITY, role);
   }
 
-  /** Every node that has this role. */
+  /** Targets all nodes with the given role. */
   static Targets allOf(String role) {
     return new OfRole(Share.ALL, role);
   }
 
-  /** The node that leads, where the system can tell. */
+  /** Targets the current leader. The backend must be configured to find the leader. */
   static Targets leader() {
     return new Leader();
   }
 
-  /** Every node of one machine, drawn anew each time; see {@link Backend#machine}. */
+  /**
+   * Targets all nodes of one machine, chosen at random for each injection; see {@link
+   * Backend#machine}.
+   */
   static Targets machine() {
     return new OfMachine();
   }
 
-  /** These nodes, by name. */
+  /** Targets the nodes with the given names. */
   static Targets named(String... names) {
     return new Named(List.of(names));
   }
 
   /**
-   * The node that a trigger told of, which is named in its place as soon as it has: the one that
-   * printed the line, or that leads. Hits nobody elsewhere.
+   * Targets the node that fired the enclosing plan's trigger: the node that logged the line, or the
+   * leader. Outside a plan with such a trigger, it selects no node.
    */
   static Targets it() {
     return new It();
   }
 
-  /** Those of these nodes that are meant, in their order; none if that is not known beforehand. */
+  /**
+   * Returns the targets among the given node names, in the given order. The list is empty if the
+   * targets cannot be determined from names alone, as for the leader.
+   */
   default List<String> among(List<String> nodes, RandomGenerator random) {
     return List.of();
   }
 
-  /** The targets that print as this word. */
+  /**
+   * Parses targets from the text that {@link #word} returns. Any other text is read as a
+   * comma-separated list of node names.
+   */
   static Targets of(String word) {
     if (word.equals(It.WORD)) {
       return it();
@@ -120,13 +145,13 @@ public sealed interface Targets {
     };
   }
 
-  /** A share of the nodes, drawn anew each time. */
+  /** Targets that are a share of the nodes, chosen at random for each injection. */
   enum Share implements Targets {
     /** One node. */
     ONE(nodes -> 1),
-    /** As many as can be lost. */
+    /** The largest minority of the nodes. */
     MINORITY(nodes -> (nodes - 1) / 2),
-    /** One more than half, rounded down. */
+    /** The smallest majority of the nodes. */
     MAJORITY(nodes -> nodes / 2 + 1),
     /** Every node. */
     ALL(nodes -> nodes);
@@ -160,7 +185,10 @@ public sealed interface Targets {
     }
   }
 
-  /** A share of the nodes that have a role: {@code one@sentinel}. */
+  /**
+   * Targets that are a share of the nodes with a given role, written as {@code one@sentinel} in
+   * plan text.
+   */
   record OfRole(Share share, String role) implements Targets {
     @Override
     public List<Node> choose(Cluster cluster, RandomGenerator random) {
@@ -183,7 +211,7 @@ public sealed interface Targets {
       var known = cluster.capability(Roles.class).map(roles -> roles.nodes().keySet());
       if (known.filter(roles -> roles.contains(role)).isEmpty()) {
         throw new SetupFailure(
-            "a fault is aimed at nodes of the role "
+            "a fault targets nodes with the role "
                 + role
                 + ", but "
                 + known.map(roles -> "the roles are " + roles).orElse("no node has a role")
@@ -192,7 +220,7 @@ public sealed interface Targets {
     }
   }
 
-  /** Whoever shares a machine. */
+  /** Targets all nodes of a randomly chosen machine; see {@link Targets#machine}. */
   record OfMachine() implements Targets {
     private static final String WORD = "machine";
 
@@ -213,7 +241,7 @@ public sealed interface Targets {
     }
   }
 
-  /** Nodes by name. */
+  /** Targets nodes by name; see {@link Targets#named}. */
   record Named(List<String> names) implements Targets {
     @Override
     public List<Node> choose(Cluster cluster, RandomGenerator random) {
@@ -236,13 +264,13 @@ public sealed interface Targets {
       for (String name : names) {
         if (!known.contains(name)) {
           throw new SetupFailure(
-              "a fault is aimed at node " + name + ", but the nodes are " + known);
+              "a fault targets unknown node " + name + "; the nodes are " + known);
         }
       }
     }
   }
 
-  /** Whom a trigger told of. */
+  /** Targets the node that fired a trigger; see {@link Targets#it}. */
   record It() implements Targets {
     private static final String WORD = "it";
 
@@ -257,7 +285,7 @@ public sealed interface Targets {
     }
   }
 
-  /** Whoever leads. */
+  /** Targets the current leader; see {@link Targets#leader}. */
   record Leader() implements Targets {
     private static final String WORD = "leader";
 
@@ -275,9 +303,9 @@ public sealed interface Targets {
     public void requireSupport(Cluster cluster) {
       if (cluster.capability(Leadership.class).isEmpty()) {
         throw new SetupFailure(
-            "a fault is aimed at the leader, but nobody told the "
+            "a fault targets the leader, but the "
                 + cluster.backend()
-                + " backend how to find it: add .leader(...) to the backend");
+                + " backend does not know how to find it: add .leader(...) to the backend");
       }
     }
   }

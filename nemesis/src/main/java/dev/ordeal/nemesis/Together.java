@@ -5,15 +5,20 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Plans at the same time; none at all is calm. */
+/** A plan that runs several plans concurrently. With an empty list, it injects no faults. */
 public record Together(List<Plan> plans) implements Plan {
   static final Together CALM = new Together(List.of());
 
-  /** Refuses to wrap one plan alone: that is the plan itself. */
+  /**
+   * Copies the plans.
+   *
+   * @throws IllegalArgumentException if there is exactly one plan, which should be used directly
+   */
   public Together {
     plans = List.copyOf(plans);
     if (plans.size() == 1) {
-      throw new IllegalArgumentException("one plan together with none: " + plans.get(0).text());
+      throw new IllegalArgumentException(
+          "Together must not wrap a single plan; use it directly: " + plans.get(0).text());
     }
   }
 

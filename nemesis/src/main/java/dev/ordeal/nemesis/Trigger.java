@@ -5,63 +5,86 @@ import dev.ordeal.nemesis.internal.text.Quotes;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Something that may happen in a trial, as data: what a {@link Triggered} plan waits for. */
+/**
+ * An immutable description of an event that starts a {@link Triggered} plan: a client operation, a
+ * log line or a leader change.
+ */
 public sealed interface Trigger {
 
-  /** As {@link #parse} and {@link Plan#parse} read it. */
+  /**
+   * Returns this trigger as plan text, in the form that {@link #parse} and {@link Plan#parse} read.
+   */
   String words();
 
   /**
-   * The trigger that prints as these words.
+   * Parses a trigger from the text that {@link #words} returns.
    *
-   * @throws IllegalArgumentException naming the place that cannot be read
+   * @throws IllegalArgumentException if the text is invalid; the message gives the position
    */
   static Trigger parse(String words) {
     return PlanParser.trigger(words);
   }
 
-  /** A client's operation was ok. */
+  /**
+   * Returns a trigger that fires when a client operation with the function {@code f} succeeds. The
+   * name {@code *} matches any function.
+   */
   static OnOps ok(String f) {
     return new OnOps(1, Op.Type.OK, f);
   }
 
-  /** That many operations of clients were ok. */
+  /**
+   * Returns a trigger that fires when {@code count} client operations with the function {@code f}
+   * have succeeded.
+   *
+   * @throws IllegalArgumentException if {@code count} is not positive
+   */
   static OnOps ok(long count, String f) {
     return new OnOps(count, Op.Type.OK, f);
   }
 
-  /** One of these nodes prints a line in which the pattern is found. */
+  /**
+   * Returns a trigger that fires when one of the nodes logs a line that contains a match of the
+   * regular expression.
+   *
+   * @throws IllegalArgumentException if {@code nodes} is neither all nodes nor named nodes, or the
+   *     pattern is invalid
+   */
   static OnLog logs(Targets nodes, String pattern) {
     return new OnLog(nodes, pattern);
   }
 
-  /** A node leads. */
+  /** Returns a trigger that fires as soon as the cluster has a leader. */
   static OnLeader leader() {
     return new OnLeader(false);
   }
 
-  /** Another node leads than did. */
+  /** Returns a trigger that fires when leadership moves to a different node. */
   static OnLeader newLeader() {
     return new OnLeader(true);
   }
 
   /**
-   * Clients' ops in the history.
+   * A trigger that counts client events in the history.
    *
-   * @param count how many, since it is waited for
-   * @param type which events
-   * @param f of which function; {@code *} for any
+   * @param count how many matching events must occur after the plan begins to wait
+   * @param type the type of the events to count
+   * @param f the function of the events to count, or {@code *} for any
    */
   record OnOps(long count, Op.Type type, String f) implements Trigger {
 
-    /** Refuses to wait for nothing. */
+    /**
+     * Validates the count.
+     *
+     * @throws IllegalArgumentException if {@code count} is not positive
+     */
     public OnOps {
       if (count < 1) {
-        throw new IllegalArgumentException("a trigger on " + count + " ops: give at least 1");
+        throw new IllegalArgumentException("count must be positive, but was " + count);
       }
     }
 
-    /** Whether this event counts. */
+    /** Returns whether the event counts towards this trigger. */
     public boolean matches(Op event) {
       return !event.isNemesis() && event.type() == type && (f.equals("*") || f.equals(event.f()));
     }
@@ -76,18 +99,23 @@ public sealed interface Trigger {
   }
 
   /**
-   * A line in the log of a node.
+   * A trigger that fires on a line in a node's log.
    *
-   * @param nodes all, or nodes by name
-   * @param pattern a regular expression, found anywhere in the line
+   * @param nodes all nodes, or named nodes
+   * @param pattern a regular expression, which may match anywhere in the line
    */
   record OnLog(Targets nodes, String pattern) implements Trigger {
 
-    /** Refuses a pattern that is none, and nodes that nobody can know beforehand. */
+    /**
+     * Validates the nodes and the pattern.
+     *
+     * @throws IllegalArgumentException if {@code nodes} is neither all nodes nor named nodes, or
+     *     the pattern is invalid
+     */
     public OnLog {
       if (nodes != Targets.Share.ALL && !(nodes instanceof Targets.Named)) {
         throw new IllegalArgumentException(
-            "a trigger on the log of " + nodes.word() + ": name the nodes, or all");
+            "a log trigger must watch all or named nodes, but was " + nodes.word());
       }
       var unused = Pattern.compile(pattern);
     }
@@ -99,9 +127,9 @@ public sealed interface Trigger {
   }
 
   /**
-   * Who leads.
+   * A trigger that fires when there is a leader, or when the leader changes.
    *
-   * @param anew whether it must be another than before
+   * @param anew whether the leader must differ from the previous one
    */
   record OnLeader(boolean anew) implements Trigger {
     @Override

@@ -8,26 +8,35 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A plan that waits until something happens. The history tells it by nemesis ops: {@code watch}
- * when it begins to wait, {@code hit} when it happened. One that was never hit is a gap in the
- * evidence.
+ * A plan that waits for a trigger and then runs another plan. The history records a nemesis
+ * operation {@code watch} when the wait begins, and {@code hit} when the trigger fires. A trigger
+ * that never fires is an evidence gap.
  *
- * @param trigger what must happen
- * @param delay from that to the beginning of the plan
- * @param plan what begins then
- * @param repeats whether it waits again when the plan is through
+ * @param trigger the event to wait for
+ * @param delay the time from the event to the start of {@code plan}
+ * @param plan the plan to run
+ * @param repeats whether to wait for the trigger again after {@code plan} has ended
  */
 public record Triggered(Trigger trigger, Duration delay, Plan plan, boolean repeats)
     implements Plan {
 
-  /** Refuses a negative delay. */
+  /**
+   * Validates the delay.
+   *
+   * @throws IllegalArgumentException if {@code delay} is negative
+   */
   public Triggered {
     if (delay.isNegative()) {
-      throw new IllegalArgumentException("a delay of " + delay + ": give 0 or more");
+      throw new IllegalArgumentException("delay must not be negative, but was " + delay);
     }
   }
 
-  /** How long after it happened the plan begins; at once unless said. */
+  /**
+   * Returns a copy of this plan with the given delay between the trigger and the start of the
+   * triggered plan. The default is zero.
+   *
+   * @throws IllegalArgumentException if the delay is negative
+   */
   public Triggered after(Duration newDelay) {
     return new Triggered(trigger, newDelay, plan, repeats);
   }

@@ -15,20 +15,21 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Leaders that come and go faster than they finish what they began, round after round:
+ * A plan that forces leader changes before a leader can finish its work. Each round has three
+ * steps:
  *
  * <ol>
- *   <li>A partition lasts as long as one of its sides needs for another leader. In every other one
- *       the leader restarts meanwhile.
- *   <li>It heals, but whoever was away has yet to catch up over narrow links when the leader dies,
- *       and what it had sent is lost with it.
- *   <li>Another one leads, whose disk is slower than all others, or all disks are slow. Then all
- *       nodes lose power.
+ *   <li>A network partition lasts long enough for one side to elect a new leader. In every second
+ *       round, the leader also restarts during the partition.
+ *   <li>The partition heals. While the nodes that were cut off catch up over bandwidth-limited
+ *       links, the leader is killed and the messages in flight are lost.
+ *   <li>Under the next leader, fsync is slowed on the leader or on all nodes. Then all nodes lose
+ *       power.
  * </ol>
  *
  * <p>On real nodes, the next round starts when operations succeed again.
  *
- * @param election how long it takes at most until another node leads
+ * @param election the longest time that the system needs to elect a new leader
  * @param without the faults that are left out
  * @param exempt the names of the nodes that no fault targets
  */
@@ -36,14 +37,18 @@ public record Turnover(Duration election, List<Fault> without, List<String> exem
     implements NamedPlan {
   private static final Duration MOMENT = ofMillis(40);
 
-  /** In a reign a leader is found, and has some time to begin things. */
+  /** The time to elect a leader and let it start some work, as a multiple of the election time. */
   private static final double REIGN = 1.25;
 
   private static final double ROUND = 3.3;
 
-  /** Copies the faults, and refuses an election that takes no time. */
+  /**
+   * Copies the lists.
+   *
+   * @throws IllegalArgumentException if {@code election} is less than 1 ms
+   */
   public Turnover {
-    NamedPlans.requireTime("a turnover", election);
+    NamedPlans.requireTime("turnover", election);
     without = List.copyOf(without);
     exempt = List.copyOf(exempt);
   }
@@ -91,7 +96,7 @@ public record Turnover(Duration election, List<Fault> without, List<String> exem
     return PlanRound.of(whole(), length.multipliedBy(number), length, Duration.ZERO);
   }
 
-  /** In every round from so long after its beginning on. */
+  /** Returns a cycle that injects the fault at this offset in every round. */
   private Cycle in(Choice what, Duration from, Duration lasting) {
     return Plan.of(what).every(reigns(ROUND)).lasting(lasting).after(from);
   }

@@ -1,11 +1,12 @@
 /**
- * The nemesis: faults, whom they hit, and when.
+ * Fault injection: the faults, their targets, and the plans that schedule them.
  *
- * <p>A {@link dev.ordeal.nemesis.Fault} is what is done, to some {@link dev.ordeal.nemesis.Targets}
- * or in some {@link dev.ordeal.nemesis.Shape}. A {@link dev.ordeal.nemesis.Plan} says when: a
- * {@link dev.ordeal.nemesis.Cycle} brings a {@link dev.ordeal.nemesis.Choice} of faults in a {@link
- * dev.ordeal.nemesis.Rhythm}; the other plans put plans together. All of it is data that prints as
- * a text, and is read back from it.
+ * <p>A {@link dev.ordeal.nemesis.Fault} affects the nodes that {@link dev.ordeal.nemesis.Targets}
+ * select, or the network links that a {@link dev.ordeal.nemesis.Shape} selects. A {@link
+ * dev.ordeal.nemesis.Plan} defines when faults are injected and healed. The basic plan is a {@link
+ * dev.ordeal.nemesis.Cycle}, which injects a {@link dev.ordeal.nemesis.Choice} of faults according
+ * to a {@link dev.ordeal.nemesis.Rhythm}; most other plans combine plans. All of these are
+ * immutable values that print as text and can be parsed from it.
  */
 @NullMarked
 package dev.ordeal.nemesis;

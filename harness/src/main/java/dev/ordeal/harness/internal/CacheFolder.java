@@ -2,12 +2,15 @@ package dev.ordeal.harness.internal;
 
 import java.nio.file.Path;
 
-/** The folder for what is made once and used by later runs too. */
+/** The folder for generated files that later runs can reuse. */
 public final class CacheFolder {
 
   private CacheFolder() {}
 
-  /** {@code ~/.cache/ordeal}, or {@code ordeal} in the folder that the property names. */
+  /**
+   * Returns {@code ~/.cache/ordeal}, or {@code ordeal} in the folder that {@code -Dordeal.cache}
+   * names.
+   */
   public static Path path() {
     var set = System.getProperty("ordeal.cache");
     return (set != null ? Path.of(set) : Path.of(System.getProperty("user.home"), ".cache"))

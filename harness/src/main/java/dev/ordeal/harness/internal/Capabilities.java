@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** What a cluster can do, by the kind of capability; made when it is asked for. */
+/** The capabilities of a cluster, by type. Each is created when it is requested. */
 public final class Capabilities {
   private final Map<Class<?>, Supplier<? extends Optional<?>>> byKind = new LinkedHashMap<>();
 
-  /** The same, with one that is always there. */
+  /** Adds a capability that is always available. */
   public <C> Capabilities with(Class<C> kind, Supplier<? extends C> capability) {
     return withAny(kind, () -> Optional.of(capability.get()));
   }
@@ -22,14 +22,14 @@ public final class Capabilities {
     return withAny(kind, () -> made.updateAndGet(old -> old.isPresent() ? old : capability.get()));
   }
 
-  /** The same, with one that may be there. */
+  /** Adds a capability that may be unavailable. */
   public <C> Capabilities withAny(
       Class<C> kind, Supplier<? extends Optional<? extends C>> capability) {
     byKind.put(kind, capability);
     return this;
   }
 
-  /** The one of a kind, if there is one. */
+  /** Returns the capability of this type, if it is available. */
   public <C> Optional<C> get(Class<C> kind) {
     var made = byKind.get(kind);
     return made == null ? Optional.empty() : made.get().map(kind::cast);

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 
-/** Folders, whole. */
+/** Operations on whole directory trees. */
 public final class Folders {
 
   private Folders() {}
 
-  /** Deletes what is in a folder, and keeps the folder: it may be more than one. */
+  /** Deletes the contents of a folder but keeps the folder, which may be a mount point. */
   public static void empty(Path folder) throws IOException {
     try (var children = Files.list(folder)) {
       for (Path child : children.toList()) {
@@ -23,7 +23,10 @@ public final class Folders {
     }
   }
 
-  /** Has a loss of power not bring back what was deleted in it; where folders can be synced. */
+  /**
+   * Syncs a folder, where the platform allows it, so that a power loss does not restore deleted
+   * files.
+   */
   public static void force(Path folder) throws IOException {
     if (File.separatorChar == '/') {
       try (var names = FileChannel.open(folder, StandardOpenOption.READ)) {
@@ -32,7 +35,7 @@ public final class Folders {
     }
   }
 
-  /** Deletes a folder and what is in it; one that is gone already is no error. */
+  /** Deletes a folder recursively. Does nothing if it does not exist. */
   public static void delete(Path folder) throws IOException {
     if (!Files.exists(folder)) {
       return;

@@ -5,11 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** The same work on many things at once, each on a thread of its own. */
+/** Runs the same action for several items concurrently, with one thread per item. */
 public final class InParallel {
   private InParallel() {}
 
-  /** Returns when all are done; the first failure, then, is the failure of the whole. */
+  /** Waits until all actions have finished, and then throws the first failure, if any. */
   public static <T> void run(String what, Collection<T> things, Consumer<? super T> work) {
     var all =
         things.stream().map(thing -> begin(what, thing, work)).toArray(CompletableFuture[]::new);

@@ -5,11 +5,11 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 
 /**
- * How long a thread has worked or waited. What a busy machine kept from it does not count: a thread
- * that wants to go on and is not let does not hang.
+ * Measures how long a thread has been running or blocked, to detect hangs. Time in which the thread
+ * was runnable but not scheduled by a busy machine does not count.
  *
- * <p>It must be looked at every so often, and counts no more than that for a wait between two
- * looks: who looks is kept waiting by a busy machine, too.
+ * <p>The caller must sample it regularly. A sample adds at most two sampling intervals of waiting
+ * time, because a busy machine delays the sampling thread too.
  */
 public final class OwnTime {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -23,9 +23,9 @@ public final class OwnTime {
   private long sum;
 
   /**
-   * From now on.
+   * Starts measuring now.
    *
-   * @param patience how long it may be: that decides how often to look
+   * @param patience the timeout, which determines the sampling interval
    */
   public OwnTime(Thread thread, Duration patience) {
     this.thread = thread;
@@ -33,19 +33,19 @@ public final class OwnTime {
     this.lastWork = work();
   }
 
-  /** How long to wait from one look to the next, in nanoseconds. */
+  /** Returns the sampling interval in nanoseconds. */
   public long untilNextLook() {
     return look;
   }
 
-  /** Begins anew. */
+  /** Restarts the measurement from zero. */
   public void reset() {
     lastLook = System.nanoTime();
     lastWork = work();
     sum = 0;
   }
 
-  /** Looks, and answers the sum in nanoseconds. */
+  /** Takes a sample, and returns the total in nanoseconds. */
   public long look() {
     long now = System.nanoTime();
     long passed = now - lastLook;
@@ -60,7 +60,7 @@ public final class OwnTime {
     return sum;
   }
 
-  /** Nanoseconds on a processor; negative where nobody can say. */
+  /** Returns the thread's CPU time in nanoseconds, or a negative value if it is unavailable. */
   private long work() {
     return THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(thread.getId()) : -1;
   }

@@ -4,12 +4,15 @@ import dev.ordeal.harness.client.RpcException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** What a throw says in a history. */
+/** Formats exceptions for the history. */
 public final class ThrownText {
 
   private ThrownText() {}
 
-  /** An exception in one line: its message, after its kind unless it is an answer. */
+  /**
+   * Returns the exception's class name and message. For an {@link RpcException}, returns only the
+   * message.
+   */
   public static String of(Throwable thrown) {
     String kind = thrown.getClass().getSimpleName();
     String message = thrown.getMessage();
@@ -19,7 +22,7 @@ public final class ThrownText {
     return thrown instanceof RpcException ? message : kind + ": " + message;
   }
 
-  /** What was thrown, without the wrappers that futures put around it. */
+  /** Returns the exception without the wrappers that futures add. */
   public static Throwable unwrapped(Throwable thrown) {
     boolean wrapper = thrown instanceof CompletionException || thrown instanceof ExecutionException;
     Throwable cause = thrown.getCause();

@@ -8,36 +8,36 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits that an interrupt does not cut short, but that keep it for later: faults must be healed and
- * clusters closed after one, too.
+ * Uninterruptible waits that preserve the interrupt status. Faults must be healed and clusters
+ * closed even after an interrupt.
  */
 public final class Waiting {
 
   private Waiting() {}
 
-  /** A wait of at most some time, that says whether what it waits for has come. */
+  /** A timed wait that returns whether its condition was met. */
   public interface Wait {
     /** Waits once. */
     boolean await(long time, TimeUnit unit) throws InterruptedException;
   }
 
-  /** A wait that answers something, or throws what came instead. */
+  /** A timed wait that returns a result or throws. */
   private interface Attempt<T extends @Nullable Object, A extends Exception, B extends Exception> {
     T await(long time, TimeUnit unit) throws InterruptedException, A, B;
   }
 
-  /** Waits; whether it has come in time. */
+  /** Waits uninterruptibly, and returns whether the condition was met in time. */
   public static boolean uninterruptibly(long nanos, Wait wait) {
     return Waiting.<Boolean, RuntimeException, RuntimeException>insist(nanos, wait::await);
   }
 
-  /** What a task came to, as {@link Future#get(long, TimeUnit)} tells it. */
+  /** Like {@link Future#get(long, TimeUnit)}, but uninterruptible. */
   public static <T extends @Nullable Object> T get(Future<T> task, long nanos)
       throws ExecutionException, TimeoutException {
     return Waiting.<T, ExecutionException, TimeoutException>insist(nanos, task::get);
   }
 
-  /** Lets some time pass. */
+  /** Sleeps uninterruptibly. */
   public static void pause(Duration time) {
     uninterruptibly(
         time.toNanos(),

@@ -1,4 +1,4 @@
-/** Small helpers that every part of a trial may use; not API. */
+/** Small utilities for all parts of the harness. Not API. */
 @NullMarked
 package dev.ordeal.harness.internal;
 

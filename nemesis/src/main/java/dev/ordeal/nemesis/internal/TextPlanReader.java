@@ -4,7 +4,7 @@ import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.PlanReader;
 import dev.ordeal.nemesis.Plan;
 
-/** Lets the harness read the plans of this module. */
+/** The service through which the harness parses plan text. */
 public final class TextPlanReader implements PlanReader {
 
   @Override

@@ -1,6 +1,6 @@
 /**
- * Where the harness finds the plans of this module; the packages beside it are what makes faults
- * and plans work. None of it is API, and none of those packages knows the public types.
+ * Registers this module's plan parser with the harness. The subpackages implement faults and plans
+ * without depending on the public types. None of this is API.
  */
 @NullMarked
 package dev.ordeal.nemesis.internal;

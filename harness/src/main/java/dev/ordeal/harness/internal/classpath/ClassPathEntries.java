@@ -11,14 +11,15 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is between the separators of a class path. */
+/** Splits and joins class paths. */
 public final class ClassPathEntries {
   private static final String ALL_JARS = "*";
 
   private ClassPathEntries() {}
 
   /**
-   * The entries, made absolute; {@code folder/*} stands for the jars in it, as for {@code java}.
+   * Returns the entries as absolute paths. As for {@code java}, {@code folder/*} expands to the
+   * jars in the folder.
    */
   public static List<Path> of(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator))
@@ -27,7 +28,7 @@ public final class ClassPathEntries {
         .toList();
   }
 
-  /** The reverse of {@link #of}. */
+  /** Joins entries into a class path. */
   public static String join(List<Path> entries) {
     return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
@@ -43,7 +44,7 @@ public final class ClassPathEntries {
     try (var files = Files.list(folder)) {
       return files.filter(ClassPathEntries::isJar).sorted().toList().stream();
     } catch (IOException failure) {
-      throw new UncheckedIOException("cannot list the class path's " + entry, failure);
+      throw new UncheckedIOException("cannot list the class path entry " + entry, failure);
     }
   }
 

@@ -13,14 +13,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** How {@code java} is told a class path, however long it is. */
+/** Builds the {@code java} arguments for a class path of any length. */
 public final class ClassPathWords {
-  /** Linux takes words of 128 KiB, and a character may be of several bytes. */
+  /** Linux limits an argument to 128 KiB, and a character may take several bytes. */
   private static final int WORD_MAX = 30_000;
 
   private ClassPathWords() {}
 
-  /** {@code -cp} and the class path, or the name of a file that says so. */
+  /**
+   * Returns {@code -cp} and the class path, or an {@code @argfile} if the class path is too long.
+   */
   public static List<String> of(String classPath) {
     return of(classPath, CacheFolder.path());
   }
@@ -35,7 +37,7 @@ public final class ClassPathWords {
     return "-cp \"" + classPath.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n";
   }
 
-  /** In a folder of the cache, since that is cleared of what is not used any more. */
+  /** The file gets its own folder in the cache, because unused folders there are cleaned up. */
   private static Path file(String text, Path cache) {
     var name = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
     var folder = cache.resolve("classpath-" + name);
@@ -43,7 +45,7 @@ public final class ClassPathWords {
     try {
       Files.createDirectories(folder);
       var draft = Files.createTempFile(folder, "words", ".tmp");
-      // The launcher takes it as the system's own encoding has it.
+      // The launcher reads the file in the platform's native encoding.
       Files.writeString(draft, text, Charset.forName(System.getProperty("sun.jnu.encoding")));
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
       Files.setLastModifiedTime(folder, FileTime.from(Instant.now()));
@@ -52,11 +54,11 @@ public final class ClassPathWords {
       throw new SetupFailure(
           "a class path of "
               + text.length()
-              + " characters must stand in a file, and "
+              + " characters needs an argument file, but "
               + file
               + " cannot be written: "
               + failure
-              + "; name another folder with -Dordeal.cache=DIR",
+              + "; choose another folder with -Dordeal.cache=DIR",
           failure);
     }
   }

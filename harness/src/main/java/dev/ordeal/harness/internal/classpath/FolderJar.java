@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Packs a folder of classes into a jar; the same files give the same bytes, whenever packed. */
+/** Packs a folder of classes into a reproducible jar: the same files always give the same bytes. */
 public final class FolderJar {
   private static final LocalDateTime ALWAYS = LocalDateTime.of(2000, 1, 1, 0, 0);
 
   private FolderJar() {}
 
   /**
-   * Writes the jar, and closes what it is written to.
+   * Writes the jar and closes the stream.
    *
-   * <p>Folders have entries of their own: without them {@code ClassLoader.getResources("some/")}
-   * finds nothing, by which Spring, Hibernate and others look for the classes of a package.
+   * <p>Folders get their own entries. Without them, {@code ClassLoader.getResources("some/")} finds
+   * nothing, which breaks package scanning in Spring, Hibernate and other libraries.
    */
   public static void write(Path folder, OutputStream to) throws IOException {
     try (var jar = new ZipOutputStream(to)) {

@@ -22,17 +22,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the classes are that this JVM sees, so that another one finds them on its class path: also
- * those of modules, of jars that only name others, and of class loaders of a build tool.
+ * Collects the locations of this JVM's classes as a class path for another JVM. It includes
+ * modules, manifest-only jars and the class loaders of build tools.
  *
- * @param classPath what it was given as such
- * @param modules its modules
- * @param arguments of this JVM, which tell what lies over modules
+ * @param classPath the value of {@code java.class.path}
+ * @param modules the modules of this JVM
+ * @param arguments the arguments of this JVM, for {@code --patch-module}
  */
 record OwnClassPath(String classPath, Configuration modules, List<String> arguments) {
   private static final String PATCH = "--patch-module=";
 
-  /** That of this JVM. */
+  /** Returns the class path of the current JVM. */
   static OwnClassPath current() {
     var modules = ModuleLayer.boot().configuration();
     return new OwnClassPath(
@@ -43,7 +43,7 @@ record OwnClassPath(String classPath, Configuration modules, List<String> argume
             : ManagementFactory.getRuntimeMXBean().getInputArguments());
   }
 
-  /** The folder or jar that a class comes from; empty for one that is unknown, or the JDK's. */
+  /** Returns the folder or jar that contains a class, or empty for an unknown or JDK class. */
   static Optional<Path> home(@Nullable ClassLoader loader, String className) {
     var name = className.replace('.', '/') + ".class";
     var seeing = loader == null ? ClassLoader.getSystemClassLoader() : loader;
@@ -55,11 +55,11 @@ record OwnClassPath(String classPath, Configuration modules, List<String> argume
   }
 
   /**
-   * All of it: what lies over modules, which are the tests if the project is a module; modules; and
-   * the class path.
+   * Returns all entries in order: module patches (the tests, if the project is a module), modules,
+   * and the class path.
    *
-   * @param home where the classes are that must not be missing, if that is known
-   * @param loader the class loader that sees them
+   * @param home the location of the classes that must be included, if it is known
+   * @param loader the class loader of those classes
    */
   List<Path> entries(Optional<Path> home, @Nullable ClassLoader loader) {
     var entries = new LinkedHashSet<Path>();
@@ -84,7 +84,10 @@ record OwnClassPath(String classPath, Configuration modules, List<String> argume
         .map(path -> Path.of(path).toAbsolutePath());
   }
 
-  /** A package is in one module alone: their order means little, but it must always be the same. */
+  /**
+   * A package belongs to only one module, so the order hardly matters, but it must be
+   * deterministic.
+   */
   private static Stream<Path> folders(Configuration modules) {
     return modules.modules().stream()
         .flatMap(module -> module.reference().location().stream())
@@ -101,7 +104,10 @@ record OwnClassPath(String classPath, Configuration modules, List<String> argume
     }
   }
 
-  /** A class path that is too long for a command line hides in the manifest of an empty jar. */
+  /**
+   * Build tools put a class path that is too long for a command line into the manifest of an empty
+   * jar.
+   */
   private static Set<Path> namedBy(Path jar) {
     var named = new LinkedHashSet<Path>();
     if (Files.isRegularFile(jar)) {
@@ -118,7 +124,7 @@ record OwnClassPath(String classPath, Configuration modules, List<String> argume
             .filter(Files::exists)
             .forEach(named::add);
       } catch (IOException | IllegalArgumentException noJar) {
-        // Then it names none.
+        // An unreadable jar contributes no entries.
       }
     }
     return named;

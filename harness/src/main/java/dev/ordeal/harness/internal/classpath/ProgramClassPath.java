@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What of the class path of tests belongs to a program that is started from them. */
+/** Derives the class path of a program under test from the class path of the tests. */
 public final class ProgramClassPath {
   /**
-   * What Spring Boot leaves out of its packages: one restarts the program when its classes change,
-   * the other one starts containers for it.
+   * The tools that Spring Boot excludes from packaged applications. One restarts the program when
+   * its classes change, and the other starts containers for it.
    */
   private static final Pattern TOOLS =
       Pattern.compile("spring-boot-(devtools|docker-compose)-.*\\.jar");
@@ -19,11 +19,11 @@ public final class ProgramClassPath {
   private ProgramClassPath() {}
 
   /**
-   * The class path of a program as it would be deployed, as far as that can be told: without what
-   * is made of tests, unless its main class is. The program of a library has that last, where it
-   * may find the settings that a test gives it.
+   * Returns the class path of a program, as close as possible to its deployed form. Test classes
+   * are excluded unless the main class is one of them. If the main class comes from a library, they
+   * are placed last instead, so that it can find configuration in the test resources.
    *
-   * @param loader sees the main class; null for the system's
+   * @param loader the class loader of the main class; null for the system class loader
    */
   public static String of(String mainClass, @Nullable ClassLoader loader) {
     var home = OwnClassPath.home(loader, mainClass);
@@ -41,7 +41,7 @@ public final class ProgramClassPath {
         : Stream.concat(program, all.stream().filter(TestOutput::isTests)).toList();
   }
 
-  /** The class path of the tests, whole. */
+  /** Returns the complete class path of the tests. */
   public static String withTests(String mainClass, @Nullable ClassLoader loader) {
     var home = OwnClassPath.home(loader, mainClass);
     return ClassPathEntries.join(OwnClassPath.current().entries(home, loader));
@@ -52,10 +52,10 @@ public final class ProgramClassPath {
   }
 
   /**
-   * A class path without one library.
+   * Returns a class path without one library.
    *
-   * @param library the name of its jar up to the version, as in {@code h2}
-   * @throws IllegalArgumentException if it is not there
+   * @param library the name of its jar without the version, such as {@code h2}
+   * @throws IllegalArgumentException if the library is not on the class path
    */
   public static String without(String library, String classPath) {
     var entries = ClassPathEntries.of(classPath);
@@ -66,11 +66,11 @@ public final class ProgramClassPath {
             .toList();
     if (left.size() == entries.size()) {
       throw new IllegalArgumentException(
-          "there is no "
+          "neither "
               + library
               + ".jar nor "
               + library
-              + "-VERSION.jar on the class path, which has "
+              + "-VERSION.jar is on the class path, which contains "
               + entries.stream().map(Path::getFileName).toList());
     }
     return ClassPathEntries.join(left);

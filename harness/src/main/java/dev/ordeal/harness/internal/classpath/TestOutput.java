@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Tells what a build makes of tests from what it makes of the program, by where build tools and
- * editors put them.
+ * Distinguishes compiled tests from compiled program code by the output paths of build tools and
+ * IDEs.
  */
 final class TestOutput {
   private static final String SET = "(test|test[A-Z]\\w*|\\w*Tests?)";
 
-  /** Of Maven and sbt; of Gradle, for any language; of IntelliJ; of Eclipse. */
+  /** The test output folders of Maven and sbt, Gradle (any language), IntelliJ and Eclipse. */
   private static final List<Pattern> FOLDERS =
       List.of(
           Pattern.compile(".*/test-classes"),
@@ -20,21 +20,21 @@ final class TestOutput {
           Pattern.compile(".*/out/test/[^/]+(/(classes|resources))?"),
           Pattern.compile(".*/bin/" + SET));
 
-  /** Jars that other modules of a build make of their tests. */
+  /** The test jars of other modules in a build. */
   private static final Pattern JARS = Pattern.compile(".*-(tests|test-fixtures)\\.jar");
 
   private static final Pattern BUILT_JARS = Pattern.compile(".*/(target|build/libs)/[^/]+\\.jar");
 
   private TestOutput() {}
 
-  /** Whether this entry of a class path is made of tests. */
+  /** Returns whether a class path entry contains compiled tests. */
   static boolean isTests(Path entry) {
     var path = slashed(entry);
     return JARS.matcher(path).matches()
         || FOLDERS.stream().anyMatch(folder -> folder.matcher(path).matches());
   }
 
-  /** Whether a build on this machine made it, so that it is no library of somebody else. */
+  /** Returns whether an entry is the output of a local build, and not a third-party library. */
   static boolean isBuiltHere(Path entry) {
     var path = slashed(entry);
     return !path.endsWith(".jar") || BUILT_JARS.matcher(path).matches();

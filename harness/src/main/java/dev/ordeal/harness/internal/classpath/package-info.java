@@ -1,4 +1,4 @@
-/** The class path of tests, as programs need it that are started from one. */
+/** Derives the class paths of the programs that a test starts from the test's own class path. */
 @NullMarked
 package dev.ordeal.harness.internal.classpath;
 

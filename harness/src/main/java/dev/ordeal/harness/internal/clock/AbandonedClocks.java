@@ -2,16 +2,16 @@ package dev.ordeal.harness.internal.clock;
 
 import dev.ordeal.harness.internal.reaper.Cleanup;
 
-/** What libfaketime keeps for nodes whose JVM was killed: removed by its reaper. */
+/** The reaper's cleanup for the libfaketime state that remains after the test JVM was killed. */
 public final class AbandonedClocks implements Cleanup {
 
-  /** For the reaper. */
+  /** Called reflectively by the reaper. */
   public AbandonedClocks() {}
 
   /**
-   * Removes it.
+   * Removes the state of all processes that have ended.
    *
-   * @param argument whose it is; what others have left goes too
+   * @param argument identifies the owner; ignored
    */
   @Override
   public void clean(String argument) {

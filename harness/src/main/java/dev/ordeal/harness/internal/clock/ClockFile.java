@@ -12,11 +12,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /**
- * The file that says how wrong one node's wall clock is.
+ * The file that specifies the skew of one node's wall clock for libfaketime.
  *
- * <p>libfaketime counts a rate from the start of the process: at time t it tells {@code start +
- * offset + rate * (t - start)}. For the clock to be off by s(t) at each t, s being linear, the
- * offset must be s(start).
+ * <p>libfaketime applies a rate from the start of the process: at time t it returns {@code start +
+ * offset + rate * (t - start)}. To obtain a linear skew s(t), the offset must therefore be
+ * s(start).
  */
 final class ClockFile {
   private static final String TRUE = "+0 x1\n";
@@ -34,23 +34,25 @@ final class ClockFile {
     return skews;
   }
 
-  /** Nanoseconds on our own clock, as the skews count them. */
+  /** Converts an instant to nanoseconds since the epoch, the time base of the skews. */
   static long nanos(Instant time) {
     return ChronoUnit.NANOS.between(Instant.EPOCH, time);
   }
 
-  /** How far off the node's clock should be at a time. */
+  /** Returns the skew that the node's clock should have at the given time. */
   Duration expected(Instant time) {
     return Duration.ofNanos(skews.nanosAt(nanos(time)));
   }
 
-  /** The process that reads it started then. */
+  /** Sets the start time of the process that reads this file. */
   synchronized void startedAt(Instant time) {
     start = time;
     write();
   }
 
-  /** The process is seen to be ahead of what it should be by so much: it started earlier. */
+  /**
+   * Corrects the assumed start time, given how far the node's clock is ahead of the expected value.
+   */
   void correct(Duration ahead) {
     double gain = skews.rate() - 1;
     if (gain != 0) {
@@ -63,8 +65,8 @@ final class ClockFile {
   }
 
   /**
-   * Without a decimal point, behind which libfaketime sees nothing if the program's locale has a
-   * comma in its place, as the German one has.
+   * Avoids a decimal point: libfaketime ignores the fraction if the program's locale uses a decimal
+   * comma.
    */
   private static String seconds(long offsetNanos, double rate) {
     return String.format(Locale.ROOT, "%+de-9 x%de-9\n", offsetNanos, Math.round(rate * 1e9));
@@ -78,10 +80,10 @@ final class ClockFile {
       var draft = file.resolveSibling(file.getFileName() + ".next");
       Files.writeString(draft, text);
       Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
-      // A program that found half a line would tell some other time.
+      // Replace the file atomically: a partly written line would give a wrong time.
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException failure) {
-      throw new UncheckedIOException("cannot write the clock of a node to " + file, failure);
+      throw new UncheckedIOException("cannot write the clock file " + file, failure);
     }
   }
 }

@@ -10,25 +10,28 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads wall clocks from outside; of several readings, the one that took least is the best. */
+/**
+ * Reads a node's wall clock from outside. Of several readings, it keeps the one with the shortest
+ * round trip.
+ */
 public final class ClockReader {
   private static final int READINGS = 3;
 
   private ClockReader() {}
 
-  /** Something that tells the time of a node: nanoseconds since the epoch, if it can. */
+  /** A source of a node's wall clock time. */
   @FunctionalInterface
   public interface Source {
 
-    /** Asks now. */
+    /** Returns the node's time in nanoseconds since the epoch, or empty if it cannot be read. */
     OptionalLong nanos();
   }
 
   /**
-   * Reads a few times.
+   * Reads the clock several times, and returns the most precise reading.
    *
-   * @param coarse what the source's time is rounded down to
-   * @param by who reads, in words
+   * @param coarse the resolution to which the source rounds its time down
+   * @param by a description of the source
    */
   public static Optional<Reading> best(Source source, Duration coarse, String by) {
     Supplier<Optional<Reading>> once = () -> read(source, coarse, by);

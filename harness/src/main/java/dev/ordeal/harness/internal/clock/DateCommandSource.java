@@ -7,14 +7,15 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What {@code date} says that lives by the clock of a node: for nodes that do not tell their own.
+ * Reads the clock of a node that does not report it, by running {@code date} with the node's
+ * libfaketime settings.
  *
- * @param environment what makes the clock wrong, for that node
+ * @param environment the node's libfaketime variables
  * @param pid the process of the node
  */
 record DateCommandSource(Map<String, String> environment, long pid) implements ClockReader.Source {
-  /** Who that is, in words. */
-  static final String WHO = "a helper under the same library (date)";
+  /** The description of this source in probe results. */
+  static final String WHO = "date under the same libfaketime settings";
 
   private static final long PATIENCE_SECONDS = 5;
 
@@ -41,7 +42,7 @@ record DateCommandSource(Map<String, String> environment, long pid) implements C
     }
   }
 
-  /** A busybox does not know nanoseconds. */
+  /** Returns empty for output without nanoseconds, such as that of BusyBox. */
   static OptionalLong parsed(String said) {
     var digits = said.strip();
     return digits.matches("\\d{15,19}")

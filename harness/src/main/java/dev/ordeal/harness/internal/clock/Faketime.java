@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The library that answers a program's question for the time of day, preloaded before the C
- * library's: <a href="https://github.com/wolfcw/libfaketime">libfaketime</a>. It reads how wrong to
- * be from a file, at each question.
+ * Locates and configures <a href="https://github.com/wolfcw/libfaketime">libfaketime</a>, a
+ * preloaded library that intercepts a program's requests for the wall clock time. It reads the skew
+ * from a file on every request.
  *
- * <p>It works for programs that ask the C library it was built for, glibc: not for static ones, nor
- * for musl. What it keeps for itself in {@code /dev/shm} it leaves there when it is killed; {@link
- * #sweep} removes that.
+ * <p>It works for programs that are dynamically linked against glibc, and not for static or musl
+ * binaries. A killed process leaves libfaketime's state behind in {@code /dev/shm}; {@link #sweep}
+ * removes it.
  */
 public final class Faketime {
   private static final String NAME = "libfaketimeMT.so.1";
@@ -42,9 +42,10 @@ public final class Faketime {
   private Faketime() {}
 
   /**
-   * Where it is on this machine: at {@code -Dordeal.faketime}, or where distributions put it.
+   * Returns the path of the library: {@code -Dordeal.faketime} if it is set, and otherwise one of
+   * the standard locations.
    *
-   * @throws SetupFailure if it is not here
+   * @throws SetupFailure if the library is not found
    */
   public static Path library() {
     var told = System.getProperty("ordeal.faketime");
@@ -53,7 +54,7 @@ public final class Faketime {
       if (Files.isReadable(library)) {
         return library;
       }
-      throw missing("there is no file " + library + ", which -Dordeal.faketime names");
+      throw missing("cannot read " + library + ", which -Dordeal.faketime names");
     }
     for (Path folder : folders()) {
       var library = folder.resolve("faketime").resolve(NAME);
@@ -61,15 +62,14 @@ public final class Faketime {
         return library;
       }
     }
-    throw missing("there is no faketime/" + NAME + " below /usr/lib, /usr/lib64 or /usr/local/lib");
+    throw missing("there is no faketime/" + NAME + " under /usr/lib, /usr/lib64 or /usr/local/lib");
   }
 
   private static SetupFailure missing(String why) {
     return new SetupFailure(
-        "the clocks of real nodes cannot be set wrong: "
+        "clock faults on real nodes require libfaketime: "
             + why
-            + "; install libfaketime (apt-get install libfaketime), or name the library with"
-            + " -Dordeal.faketime=PATH");
+            + "; install it (apt-get install libfaketime), or set -Dordeal.faketime=PATH");
   }
 
   private static List<Path> folders() {
@@ -82,33 +82,36 @@ public final class Faketime {
       below.forEach(sorted::add);
       folders.addAll(sorted);
     } catch (IOException none) {
-      // Then it is not below it.
+      // There are no multiarch folders to search.
     }
     return folders;
   }
 
   /**
-   * What a program's environment must say.
+   * Returns the environment variables that run a program under libfaketime.
    *
-   * @param library where it sees the library
-   * @param file where it sees the file that says how wrong its clock is
+   * @param library the path of the library, as the program sees it
+   * @param file the path of the clock file, as the program sees it
    */
   public static Map<String, String> environment(String library, String file) {
     var environment = new LinkedHashMap<String, String>();
     environment.put("LD_PRELOAD", library + ":" + LIBC);
     environment.put("FAKETIME_TIMESTAMP_FILE", file);
     environment.put("FAKETIME_NO_CACHE", "1");
-    // A JVM hangs without: its timers run on the monotonic clock.
+    // A JVM hangs without this setting, because its timers use the monotonic clock.
     environment.put("FAKETIME_DONT_FAKE_MONOTONIC", "1");
-    // In 0.9.10 a timed wait of a JVM would end at once, and who waits would keep a processor busy;
-    // now each takes this long and is begun again, which Java allows.
+    // With libfaketime 0.9.10, a JVM's timed waits would return immediately and spin. With these
+    // settings each wait returns after 5 ms, a spurious wakeup that Java allows.
     environment.put("FAKETIME_FORCE_MONOTONIC_FIX", "1");
     environment.put("FAKETIME_WAIT_MS", "5");
     environment.put("NO_FAKE_STAT", "1");
     return environment;
   }
 
-  /** What makes another program share the clock of a running one, also when that is not true. */
+  /**
+   * Returns the value of {@code FAKETIME_SHARED} that gives another program the skewed clock of
+   * this process.
+   */
   static String sharedWith(long pid) {
     return sharedWith(Long.toString(pid));
   }
@@ -117,7 +120,7 @@ public final class Faketime {
     return "/faketime_sem_" + suffix + " /faketime_shm_" + suffix;
   }
 
-  /** Removes what processes that are gone have left. */
+  /** Removes the libfaketime state of processes that have ended. */
   public static void sweep() {
     try (var files = Files.list(SHARED)) {
       for (Path file : files.filter(Faketime::isLeft).toList()) {
@@ -128,7 +131,7 @@ public final class Faketime {
         }
       }
     } catch (IOException | UncheckedIOException notOurs) {
-      // Of another user, or on a machine without it: then there is nothing of ours.
+      // The files belong to another user, or there is no /dev/shm; nothing of ours is left.
     }
   }
 

@@ -20,11 +20,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Clocks of real nodes under this machine's libfaketime, each of which reads from a file of its own
- * how wrong it is to be.
+ * Clock faults for real nodes that run under this machine's libfaketime. Each node reads its skew
+ * from its own file.
  */
 public abstract class FileClocks implements Clocks {
-  /** The file's name in its node's folder. */
+  /** The name of the clock file in a node's folder. */
   protected static final String FILE = "faketime";
 
   private final Path library = Faketime.library();
@@ -38,11 +38,11 @@ public abstract class FileClocks implements Clocks {
   private final Map<String, Immunity> inspected = new ConcurrentHashMap<>();
 
   /**
-   * All clocks are true.
+   * Creates the clock files, all without skew.
    *
-   * @param folder holds a folder for each node; created
-   * @param homes where a node can be asked for the time
-   * @param question what is asked there
+   * @param folder the parent of the nodes' folders; created if necessary
+   * @param homes the address at which a node can be queried for its time
+   * @param question the probe that the nodes respond to
    * @param shared libfaketime's state for all processes; empty if each node creates its own
    */
   protected FileClocks(
@@ -68,10 +68,10 @@ public abstract class FileClocks implements Clocks {
     }
   }
 
-  /** The processes of a node, as this machine numbers them, its first one first. */
+  /** Returns the process ids of a node on this machine, starting with its first process. */
   protected abstract List<Long> pids(Node node);
 
-  /** Has somebody else read the clock of a node that does not tell its own. */
+  /** Reads the clock through a helper process, for a node that does not report its own time. */
   protected abstract Optional<Reading> readByHelper(Node node);
 
   /** Returns the node's folders in {@code /proc} as {@link #run} sees them; may be a glob. */
@@ -94,12 +94,12 @@ public abstract class FileClocks implements Clocks {
     return immunity(node).flatMap(Immunity::reason).map(why -> "on " + node.name() + ", " + why);
   }
 
-  /** The library on this machine. */
+  /** Returns the path of libfaketime on this machine. */
   protected final Path library() {
     return library;
   }
 
-  /** The folder with the file of a node. */
+  /** Returns the folder that contains a node's clock file. */
   protected final Path folder(String name) {
     return folder.resolve(name);
   }
@@ -107,7 +107,8 @@ public abstract class FileClocks implements Clocks {
   private ClockFile file(String name) {
     var file = files.get(name);
     if (file == null) {
-      throw new IllegalArgumentException(name + " is no node of this cluster: " + files.keySet());
+      throw new IllegalArgumentException(
+          name + " is not a node of this cluster: " + files.keySet());
     }
     return file;
   }
@@ -130,9 +131,10 @@ public abstract class FileClocks implements Clocks {
   }
 
   /**
-   * When a process began to count is known to some milliseconds only, by which a rate would be
-   * wrong: the node's own clock tells it better. It is believed no more than its reading is exact,
-   * or on a busy machine it would make things worse.
+   * Corrects the assumed start time of a process from its own clock. The start time is known only
+   * to a few milliseconds, and a rate turns that error into an offset. Only the deviation beyond
+   * the reading's uncertainty is corrected, because a reading on a busy machine could otherwise add
+   * error.
    */
   private void calibrate(Node node) {
     var file = file(node.name());

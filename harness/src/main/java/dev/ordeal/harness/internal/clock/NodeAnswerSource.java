@@ -13,11 +13,11 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * What a node says itself of its clock: {@code "clock": millis} in its answer to {@link
+ * Reads the time that a node reports as {@code "clock": millis} in its response to {@link
  * Question#ours}.
  */
 public record NodeAnswerSource(HostPort address) implements ClockReader.Source {
-  /** How fine its word is. */
+  /** The resolution of the reported time. */
   public static final Duration COARSE = Duration.ofMillis(1);
 
   private static final int PATIENCE_MILLIS = 500;

@@ -10,15 +10,18 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Who tells the clock of a real node: the node, or else somebody who lives by the same clock. */
+/**
+ * Reads the clock of a real node, from the node itself or from a helper process that shares its
+ * clock.
+ */
 public final class NodeClockReader {
 
   private NodeClockReader() {}
 
   /**
-   * Asks the node, if it understands our question, and whoever else can tell if it does not.
+   * Queries the node if it supports Ordeal's own probe, and falls back to {@code other}.
    *
-   * @param question what it is asked in probes
+   * @param question the probe that the node responds to
    */
   public static Optional<Reading> read(
       Question question, HostPort node, Supplier<Optional<Reading>> other) {
@@ -28,7 +31,7 @@ public final class NodeClockReader {
   }
 
   /**
-   * Asks {@code date} in the environment of a node.
+   * Runs {@code date} with the environment of a node.
    *
    * @param pid the process whose clock it shares
    */
@@ -38,10 +41,10 @@ public final class NodeClockReader {
   }
 
   /**
-   * Asks {@code date} where a node is.
+   * Runs {@code date} where the node runs, for example in its container.
    *
-   * @param shell runs a command there, and answers what it said
-   * @param shared selects libfaketime's state; if empty, that of the process with number 1 there
+   * @param shell runs a command there and returns its output
+   * @param shared selects libfaketime's state; if empty, that of the process with id 1 there
    */
   public static Optional<Reading> ofHelper(
       Function<String[], Optional<String>> shell, Map<String, String> shared) {

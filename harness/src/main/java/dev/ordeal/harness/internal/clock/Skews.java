@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All that is wrong with one wall clock: offsets, and rates that hold from a point of time. They
- * add up, so that each is taken away alone: at time t the clock is off by the sum of {@code offset
- * + (rate - 1) * (t - since)}.
+ * The active skews of one wall clock: offsets, and rates that apply from a given time. They add up,
+ * so each can be removed independently. At time t, the total skew is the sum of {@code offset +
+ * (rate - 1) * (t - since)}.
  */
 public final class Skews {
   private final Runnable changed;
@@ -17,9 +17,9 @@ public final class Skews {
   private record Part(long offsetNanos, double gain, long sinceNanos) {}
 
   /**
-   * A clock that is true.
+   * Creates a clock without skew.
    *
-   * @param changed run after each change
+   * @param changed called after each change
    */
   public Skews(Runnable changed) {
     this.changed = changed;
@@ -33,11 +33,12 @@ public final class Skews {
   /**
    * Adds a rate.
    *
-   * @param nowNanos the time from which on it holds, on the caller's true clock
+   * @param nowNanos the time from which it applies, on the caller's true clock
    */
   public Skewed rate(double rate, long nowNanos) {
     if (!(rate > 0) || rate > 1_000) {
-      throw new IllegalArgumentException("a clock runs at a rate above 0, not at " + rate);
+      throw new IllegalArgumentException(
+          "rate must be greater than 0 and at most 1000, but was " + rate);
     }
     return add(new Part(0, rate - 1, nowNanos));
   }
@@ -54,12 +55,12 @@ public final class Skews {
     };
   }
 
-  /** This one, and not its equal. */
+  /** Removes by identity, because equal skews may be active at the same time. */
   private synchronized boolean removed(Part part) {
     return parts.removeIf(one -> one == part);
   }
 
-  /** Takes everything away. */
+  /** Removes all skews. */
   public void clear() {
     boolean wasWrong;
     synchronized (this) {
@@ -71,7 +72,7 @@ public final class Skews {
     }
   }
 
-  /** By how much it is wrong at a time, if nothing changes until then; that may lie in the past. */
+  /** Returns the total of the current skews at the given time, which may be in the past. */
   public synchronized long nanosAt(long timeNanos) {
     long sum = 0;
     for (Part part : parts) {
@@ -80,9 +81,9 @@ public final class Skews {
     return sum;
   }
 
-  /** How fast it runs: 1 if as it should. */
+  /** Returns the clock's rate, which is 1 if it does not drift. */
   public synchronized double rate() {
-    // A clock that would stand or go back is no clock any more.
+    // Combined rates must not stop the clock or run it backwards.
     return Math.max(1e-3, 1 + parts.stream().mapToDouble(Part::gain).sum());
   }
 }

@@ -1,4 +1,4 @@
-/** What makes the wall clocks of nodes wrong, and how wrong that makes them. */
+/** Clock faults: applying skew to the wall clocks of nodes, and measuring it. */
 @NullMarked
 package dev.ordeal.harness.internal.clock;
 

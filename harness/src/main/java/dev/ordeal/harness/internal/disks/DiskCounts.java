@@ -2,7 +2,7 @@ package dev.ordeal.harness.internal.disks;
 
 import dev.ordeal.harness.cluster.DiskEvidence;
 
-/** Counts what the faults of a disk did to its user. One thread at a time. */
+/** Counts the I/O that disk faults affected on one disk. Not thread-safe. */
 public final class DiskCounts {
   private long powerLosses;
   private long writesLost;
@@ -15,52 +15,52 @@ public final class DiskCounts {
   private long syncsSlowed;
   private long syncsFailed;
 
-  /** Nothing yet. */
+  /** Creates counters that are all zero. */
   public DiskCounts() {}
 
-  /** The power was lost, and with it so many changes of names. */
+  /** Records a power loss that discarded this many changes to file names. */
   public void powerLost(long names) {
     powerLosses++;
     namesLost += names;
   }
 
-  /** So many writes were lost, with so many bytes. */
+  /** Records lost writes and their total size. */
   public void lost(long writes, long bytes) {
     writesLost += writes;
     bytesLost += bytes;
   }
 
-  /** A write was torn. */
+  /** Records a torn write. */
   public void torn() {
     writesTorn++;
   }
 
-  /** So many bytes were flipped. */
+  /** Records flipped bytes. */
   public void flipped(long bytes) {
     bytesFlipped += bytes;
   }
 
-  /** So many flipped bytes were read for the first time. */
+  /** Records flipped bytes that were read for the first time. */
   public void flippedRead(long bytes) {
     flippedBytesRead += bytes;
   }
 
-  /** A write or creation was refused. */
+  /** Records a rejected write or file creation. */
   public void refused() {
     writesRefused++;
   }
 
-  /** A sync took longer. */
+  /** Records a slowed fsync. */
   public void slowed() {
     syncsSlowed++;
   }
 
-  /** A sync failed. */
+  /** Records a failed fsync. */
   public void failed() {
     syncsFailed++;
   }
 
-  /** All of it so far. */
+  /** Returns a snapshot of the counters. */
   public DiskEvidence evidence() {
     return new DiskEvidence(
         powerLosses,

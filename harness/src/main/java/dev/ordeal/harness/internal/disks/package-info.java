@@ -1,4 +1,4 @@
-/** What the simulated disks and the file system of the real ones share. */
+/** Code shared by the simulated disks and the fault-injecting file system of real nodes. */
 @NullMarked
 package dev.ordeal.harness.internal.disks;
 

@@ -14,20 +14,21 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Speaks to a HotSpot JVM over its attach socket, as {@code jcmd} does; also to one in a container,
- * through {@code /proc/PID/root}.
+ * Sends commands to a HotSpot JVM over its attach socket, as {@code jcmd} does. It reaches a JVM in
+ * a container through {@code /proc/PID/root}.
  *
- * <p>The protocol is that of HotSpot's {@code attachListener_posix.cpp}: a file {@code
- * .attach_pidN} and a SIGQUIT have the JVM open the socket {@code /tmp/.java_pidN}, N being its
- * number in its own namespace; a request is the version, the command and three arguments, each
- * ended by a zero; the answer is a result code on a line of its own, and text. Not by the module
- * jdk.attach, which hides the command {@code jcmd} and is not in every runtime.
+ * <p>The protocol is that of HotSpot's {@code attachListener_posix.cpp}. A file {@code
+ * .attach_pidN} and a SIGQUIT make the JVM open the socket {@code /tmp/.java_pidN}, where N is its
+ * process id in its own namespace. A request consists of the version, the command and three
+ * arguments, each terminated by a zero byte. The response is a line with the result code, followed
+ * by text. The module jdk.attach is not used, because it hides the {@code jcmd} command and is
+ * missing from some runtimes.
  */
 final class AttachedJvm {
   private static final String VERSION = "1";
   private static final long PATIENCE = TimeUnit.SECONDS.toNanos(20);
 
-  /** The bit of signal 3 among those that a process catches. */
+  /** The bit for SIGQUIT in a process's mask of caught signals. */
   private static final long QUIT = 1 << 2;
 
   private static final String LIBRARY = "/libjvm.so";
@@ -40,12 +41,12 @@ final class AttachedJvm {
     this.numberInside = numberInside(pid);
   }
 
-  /** The JVM among some processes; a SIGQUIT would end any other. */
+  /** Returns the first JVM among these processes. A SIGQUIT would terminate any other process. */
   static Optional<AttachedJvm> among(List<Long> pids) {
     return pids.stream().filter(pid -> library(pid).isPresent()).findFirst().map(AttachedJvm::new);
   }
 
-  /** Where its runtime's library is, as it sees that. */
+  /** Returns the path of libjvm.so, as the process sees it. */
   private static Optional<Path> library(long pid) {
     try {
       return Files.readString(proc(pid).resolve("maps"), StandardCharsets.ISO_8859_1)
@@ -58,7 +59,7 @@ final class AttachedJvm {
     }
   }
 
-  /** Whether it can load agents: a runtime may have been linked without the module. */
+  /** Returns whether the JVM can load agents. A runtime may be linked without java.instrument. */
   boolean loadsAgents() {
     return library(pid)
         .map(Path::getParent)
@@ -68,7 +69,10 @@ final class AttachedJvm {
         .isPresent();
   }
 
-  /** A path as it sees it, as this process sees it; also after its end, if they see the same. */
+  /**
+   * Translates a path in the JVM's file system to one in this process's. If both share a root, the
+   * result stays valid after the JVM ends.
+   */
   Path inside(String path) {
     var root = proc(pid).resolve("root");
     try {
@@ -76,7 +80,7 @@ final class AttachedJvm {
         return Path.of(path);
       }
     } catch (IOException gone) {
-      // Then nothing is found there, which is for the caller to see.
+      // The JVM has ended; the caller will find that the path does not exist.
     }
     return root.resolve(path.substring(1));
   }
@@ -98,12 +102,12 @@ final class AttachedJvm {
     }
   }
 
-  /** Carries out a diagnostic command; answers what it prints. */
+  /** Runs a diagnostic command, and returns its output. */
   String command(String command) {
     return begin("jcmd", command).text();
   }
 
-  /** Loads an agent from a jar that it sees at this path. */
+  /** Loads an agent from a jar at this path in the JVM's file system. */
   void load(String jar, String options) {
     var said = begin("load", "instrument", "false", jar + "=" + options).text().strip();
     if (!said.isEmpty() && !said.equals("0") && !said.equals("return code: 0")) {
@@ -111,7 +115,7 @@ final class AttachedJvm {
     }
   }
 
-  /** Sends a command, and does not wait for its end. */
+  /** Sends a command without waiting for it to finish. */
   Answer begin(String... words) {
     try {
       var channel = connect();
@@ -128,7 +132,7 @@ final class AttachedJvm {
         throw failure;
       }
     } catch (IOException failure) {
-      throw new IllegalStateException("JVM " + pid + " cannot be attached to: " + failure, failure);
+      throw new IllegalStateException("cannot attach to JVM " + pid + ": " + failure, failure);
     }
   }
 
@@ -147,10 +151,11 @@ final class AttachedJvm {
     }
   }
 
-  /** The file must belong to the user whom the JVM runs as. */
+  /** The attach file must be owned by the user that the JVM runs as. */
   private void wake(Path socket) throws IOException {
     if (!catchesQuit()) {
-      throw new IOException("it would die of SIGQUIT: it is just starting, or runs with -Xrs");
+      throw new IOException(
+          "SIGQUIT would terminate the JVM: it is still starting, or runs with -Xrs");
     }
     var call = inside("/tmp/.attach_pid" + numberInside);
     Files.deleteIfExists(call);
@@ -167,7 +172,7 @@ final class AttachedJvm {
           throw new NoSuchFileException(
               socket.toString(),
               null,
-              "it ended, stands still, or runs with -XX:+DisableAttachMechanism");
+              "the JVM has ended, is paused, or runs with -XX:+DisableAttachMechanism");
         }
         Commands.pause();
       }
@@ -184,7 +189,7 @@ final class AttachedJvm {
         .anyMatch(caught -> (caught & QUIT) != 0);
   }
 
-  /** An answer that is under way. */
+  /** A response that may not have arrived completely yet. */
   static final class Answer implements AutoCloseable {
     private final SocketChannel channel;
     private final String command;
@@ -195,7 +200,7 @@ final class AttachedJvm {
       this.command = command;
     }
 
-    /** Takes what has come; whether that was all. */
+    /** Reads the available data, and returns whether the response is complete. */
     boolean isWhole() {
       try {
         var buffer = ByteBuffer.allocate(8192);
@@ -209,7 +214,7 @@ final class AttachedJvm {
       }
     }
 
-    /** Waits for all of it, a bounded time; answers it without the code of its result. */
+    /** Waits for the complete response, with a timeout, and returns it without the result code. */
     String text() {
       long deadline = System.nanoTime() + PATIENCE;
       try (this) {
@@ -225,7 +230,7 @@ final class AttachedJvm {
       var rest = line < 0 ? "" : text.substring(line + 1);
       if (!code.equals("0")) {
         throw new IllegalStateException(
-            "a JVM refused " + command + ": " + (rest.isBlank() ? "it ended" : rest.strip()));
+            "a JVM rejected " + command + ": " + (rest.isBlank() ? "it has ended" : rest.strip()));
       }
       return rest;
     }

@@ -6,14 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** Small commands of the system that the JDK has no words for. */
+/** Runs operating system commands for which the JDK has no equivalent. */
 final class Commands {
 
   private static final Duration MOMENT = Duration.ofMillis(2);
 
   private Commands() {}
 
-  /** Runs one that ends by itself, and answers its exit code. */
+  /** Runs a command to completion, and returns its exit code. */
   static int run(String... command) {
     try {
       var process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -22,11 +22,11 @@ final class Commands {
       return process.onExit().join().exitValue();
     } catch (IOException missing) {
       throw new IllegalStateException(
-          "this needs the command " + List.of(command).get(0) + ": " + missing, missing);
+          "cannot run the required command " + List.of(command).get(0) + ": " + missing, missing);
     }
   }
 
-  /** Runs one that must succeed. */
+  /** Runs a command, and throws if its exit code is not 0. */
   static void require(String... command) {
     int code = run(command);
     if (code != 0) {
@@ -35,7 +35,7 @@ final class Commands {
     }
   }
 
-  /** A moment. */
+  /** Sleeps for one polling interval. */
   static void pause() {
     Waiting.pause(MOMENT);
   }

@@ -12,7 +12,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** Keeps the heap of a JVM full: loads {@link HeapHog} into it, from a jar that is made for it. */
+/** Keeps the heap of a JVM full by loading {@link HeapHog} into it from a generated jar. */
 final class FullHeap {
   private static final String ENTRY = HeapHog.class.getName().replace('.', '/') + ".class";
 
@@ -22,7 +22,7 @@ final class FullHeap {
     this.lease = lease;
   }
 
-  /** Begins; the heap is full in a moment. */
+  /** Loads the agent. The heap fills up shortly after this method returns. */
   static FullHeap of(AttachedJvm jvm) {
     var name = "/tmp/ordeal-hog-" + UUID.randomUUID();
     var jar = jvm.inside(name + ".jar");
@@ -36,7 +36,8 @@ final class FullHeap {
       return held;
     } catch (IOException failure) {
       held.release();
-      throw new IllegalStateException("an agent cannot be given to a JVM: " + failure, failure);
+      throw new IllegalStateException(
+          "cannot load the heap-filling agent into a JVM: " + failure, failure);
     } catch (RuntimeException failure) {
       held.release();
       throw failure;

@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent that fills the heap of the JVM that it is loaded into, and keeps it full as long as a
- * file is there. It needs nothing but the JDK, and hardly that: there is no memory for more.
+ * An agent that fills the heap of its JVM and keeps it full while a lease file exists. It uses only
+ * a minimal part of the JDK, because no memory is left to load more.
  */
 public final class HeapHog implements Runnable {
   private static final int MOST = 1 << 20;
@@ -22,7 +22,7 @@ public final class HeapHog implements Runnable {
     this.lease = lease;
   }
 
-  /** Begins, in a thread of its own; the argument is the path of the file. */
+  /** Starts the agent's thread. The argument is the path of the lease file. */
   public static void agentmain(String lease) {
     var thread = new Thread(new HeapHog(new File(lease)), "ordeal-hog");
     thread.setDaemon(true);
@@ -36,14 +36,14 @@ public final class HeapHog implements Runnable {
       try {
         TimeUnit.MILLISECONDS.sleep(AGAIN_MILLIS);
       } catch (InterruptedException | OutOfMemoryError again) {
-        // It is looked for the file at once, then.
+        // Check the lease file again right away.
       }
     }
     hoard = null;
     reserve = null;
   }
 
-  /** In pieces as large as there is room for. */
+  /** Allocates ever smaller arrays until even the smallest does not fit. */
   private void fill() {
     int size = MOST;
     while (size >= LEAST) {
@@ -55,7 +55,7 @@ public final class HeapHog implements Runnable {
     }
   }
 
-  /** Even that takes some memory: without it, the heap would stay full for ever. */
+  /** Checking the file needs memory too. Without the reserve, the heap would stay full forever. */
   private boolean leased() {
     boolean leased = true;
     reserve = null;
@@ -63,7 +63,7 @@ public final class HeapHog implements Runnable {
       leased = lease.exists();
       reserve = new byte[RESERVE];
     } catch (OutOfMemoryError full) {
-      // What is known is known; the rest is for the next time.
+      // Keep the result so far, and try again in the next iteration.
     }
     return leased;
   }

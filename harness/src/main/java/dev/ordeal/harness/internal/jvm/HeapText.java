@@ -6,13 +6,16 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** What a JVM says of its heap ({@code jcmd PID GC.heap_info}): each collector in its own words. */
+/**
+ * Parses the output of {@code jcmd PID GC.heap_info}, whose format depends on the garbage
+ * collector.
+ */
 final class HeapText {
   private static final String SIZE = "(\\d+)([BKMG])";
 
   /**
-   * Size, then use. Generations have a line each, which add up; metaspace is told the other way
-   * round, or has no size.
+   * Patterns that match the size and then the usage. Each generation has a line, and the lines are
+   * summed. Metaspace lines do not match, because they have the opposite order or no size.
    */
   private static final List<Pattern> LINES =
       List.of(
@@ -21,12 +24,12 @@ final class HeapText {
           // Shenandoah.
           Pattern.compile(SIZE + " committed, " + SIZE + " used"));
 
-  /** ZGC says both in this order, in one line that may stand again for each generation. */
+  /** ZGC prints the usage first, in a line that may be repeated for each generation. */
   private static final Pattern Z = Pattern.compile("used " + SIZE + ", capacity " + SIZE);
 
   private HeapText() {}
 
-  /** Reads it; empty if nothing in it is known. */
+  /** Parses the output. Returns empty if the format is unknown. */
   static Optional<Heap> read(String text) {
     var z = Z.matcher(text);
     if (z.find()) {

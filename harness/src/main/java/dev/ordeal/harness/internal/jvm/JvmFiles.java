@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The files that a JVM must see while something is done to it, and that must not stay. */
+/** Registers the temporary files of JVM faults with the reaper, and deletes them on its behalf. */
 public final class JvmFiles implements Cleanup {
 
   static void announce(Path file) {
@@ -17,7 +17,7 @@ public final class JvmFiles implements Cleanup {
     ReaperHandle.shared().release(JvmFiles.class, own(file));
   }
 
-  /** One in a container, which is seen through a process, ends with the container. */
+  /** A file in a container is reached through its process, and disappears with the container. */
   private static String own(Path file) {
     return file.toString();
   }

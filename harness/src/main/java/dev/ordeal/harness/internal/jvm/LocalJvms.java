@@ -9,16 +9,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The JVMs among the processes of nodes, as far as they run on this machine. */
+/** JVM faults for nodes whose processes run on this machine. */
 public final class LocalJvms implements Jvms {
   private static final int LOOKS_MAX = 500;
 
   private final Function<Node, List<Long>> pids;
 
   /**
-   * Those of these processes.
+   * Creates the capability.
    *
-   * @param pids the processes of a node, by their numbers here; none if they are not seen from here
+   * @param pids returns a node's process ids on this machine, or an empty list if they are not
+   *     visible
    */
   public LocalJvms(Function<Node, List<Long>> pids) {
     this.pids = pids;
@@ -31,23 +32,23 @@ public final class LocalJvms implements Jvms {
       return Optional.of(
           "the processes of "
               + node.name()
-              + " are not seen from here; that takes Linux, and for containers an engine on this"
-              + " machine, and root");
+              + " are not visible; this requires Linux and, for containers, a local engine and"
+              + " root");
     }
     var jvm = AttachedJvm.among(processes);
     if (jvm.isEmpty()) {
-      return Optional.of(node.name() + " is no JVM: its processes have no libjvm.so");
+      return Optional.of(node.name() + " is not a JVM: its processes have not loaded libjvm.so");
     }
     return deed == Deed.EXHAUST_HEAP && !jvm.get().loadsAgents()
         ? Optional.of(
-            "the JVM of " + node.name() + " can load no agent: add the module java.instrument")
+            "the JVM of " + node.name() + " cannot load agents: add the module java.instrument")
         : Optional.empty();
   }
 
   private AttachedJvm jvm(Node node) {
     return AttachedJvm.among(pids.apply(node))
         .orElseThrow(
-            () -> new IllegalStateException(node.name() + " is no JVM, or does not run just now"));
+            () -> new IllegalStateException(node.name() + " is not a JVM, or is not running"));
   }
 
   @Override
@@ -68,7 +69,10 @@ public final class LocalJvms implements Jvms {
     };
   }
 
-  /** Garbage stays where it is until somebody needs the room: healing does not wait for that. */
+  /**
+   * Forces garbage collection, because the released memory would otherwise stay occupied after the
+   * heal.
+   */
   private String relieved(Node node) {
     var words = "";
     for (int look = 0; look < LOOKS_MAX; look++) {

@@ -11,15 +11,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Holds a JVM at a safepoint, as a long collection of garbage does: every thread that runs Java
- * stands, and so do those that come back from native code; the process itself goes on.
+ * Holds a JVM at a safepoint, as a long garbage collection pause does. All threads that run Java
+ * code stop, as do threads that return from native code. The process itself keeps running.
  *
- * <p>A JVM writes its log itself, without a buffer: the virtual machine's own thread writes {@code
- * begin VM_Operation} when all other threads stand, and lets them go only after the operation. Its
- * log is led into a pipe that is full, so that thread waits, in the middle of the safepoint, until
- * the pipe is emptied. (That logging on slow disks lengthens pauses in just this way was found by
- * Zhenyun Zhuang and Cuong Tran, "Eliminating Large JVM GC Pauses Caused by Background IO Traffic",
- * LinkedIn Engineering, 2016.) The log line of the safepoint says how long it was, from JDK 13 on.
+ * <p>A JVM writes its log synchronously. The VM thread logs {@code begin VM_Operation} after all
+ * other threads have stopped, and releases them only after the operation. This class redirects that
+ * log into a full pipe, so the VM thread blocks inside the safepoint until the pipe is drained.
+ * (Zhenyun Zhuang and Cuong Tran found that logging to slow disks prolongs pauses in this way:
+ * "Eliminating Large JVM GC Pauses Caused by Background IO Traffic", LinkedIn Engineering, 2016.)
+ * From JDK 13 on, the safepoint's log line gives its duration.
  */
 final class SafepointStall {
   private static final Pattern STOOD = Pattern.compile("At safepoint: +([0-9]+) ns");
@@ -27,7 +27,7 @@ final class SafepointStall {
   private static final double NANOS = 1e9;
   private static final int PAGE = 4096;
 
-  /** Takes the line that an operation begins with, and not also that which it ends with. */
+  /** Enough bytes for an operation's opening log line, but not for its closing line as well. */
   private static final int ROOM = 200;
 
   private static final int FILLS_MAX = 10;
@@ -40,7 +40,7 @@ final class SafepointStall {
   private final StringBuilder log = new StringBuilder();
   private final AttachedJvm.Answer operation;
 
-  /** How much was in the pipe before the operation wrote to it. */
+  /** The number of bytes in the pipe before the operation wrote to it. */
   private final int filled;
 
   private boolean released;
@@ -53,7 +53,7 @@ final class SafepointStall {
     Commands.require("mkfifo", "-m", "666", pipePath.toString());
     this.pipe = new RandomAccessFile(pipePath.toFile(), "rw");
     try {
-      // It opens the pipe while there is room: it must not be kept from answering this.
+      // The JVM must open the pipe while it has room, or it could not respond to this command.
       jvm.command(
           "VM.log output=file="
               + inside
@@ -66,29 +66,29 @@ final class SafepointStall {
     }
   }
 
-  /** Begins; the threads stand when this returns. */
+  /** Starts the stall, and returns once the threads have stopped. */
   static SafepointStall of(AttachedJvm jvm) {
     try {
       var stall = new SafepointStall(jvm);
       stall.awaitInForce();
       return stall;
     } catch (IOException failure) {
-      throw new IllegalStateException("a JVM cannot be stalled: " + failure, failure);
+      throw new IllegalStateException("cannot stall a JVM: " + failure, failure);
     }
   }
 
   /**
-   * Fills the pipe, and leaves room for one line: when that has come, the threads stand, and the
-   * next one holds them. Where the kernel's pages are larger, no line has room, which holds them as
-   * well, only that it is not seen from here.
+   * Fills the pipe except for one line. The arrival of that line shows that the threads have
+   * stopped, and the next line blocks. With larger kernel pages no line fits, which also stalls the
+   * JVM but cannot be observed.
    *
-   * @return whether one has
+   * @return whether there is room for one line
    */
   private boolean fillButOneLine() throws IOException {
     fill(PAGE, Integer.MAX_VALUE);
     for (int attempt = 0; attempt < FILLS_MAX; attempt++) {
       take(PAGE);
-      // The JVM may have logged something in between: then it does not fit.
+      // The block does not fit if the JVM has logged something in between.
       if (fill(PAGE - ROOM, 1)) {
         return true;
       }
@@ -97,7 +97,7 @@ final class SafepointStall {
     return false;
   }
 
-  /** Writes blocks until one has no room; whether that was after all of them. */
+  /** Writes blocks until the pipe is full, and returns whether all of them fitted. */
   private boolean fill(int block, int blocks) {
     return 0
         == Commands.run(
@@ -116,14 +116,16 @@ final class SafepointStall {
       if (isOver || System.nanoTime() - deadline > 0) {
         release();
         throw new IllegalStateException(
-            "a JVM cannot be stalled: "
-                + (isOver ? "it has ended, or was not held" : "its threads do not come to stand"));
+            "cannot stall a JVM: "
+                + (isOver
+                    ? "it has ended, or did not block at the safepoint"
+                    : "its threads did not reach a safepoint in time"));
       }
       Commands.pause();
     }
   }
 
-  /** Lets all threads go on; answers how long they stood, as their JVM says. */
+  /** Releases the threads, and returns a description of the pause that the JVM logged. */
   synchronized String release() {
     if (!released) {
       released = true;
@@ -141,13 +143,13 @@ final class SafepointStall {
     return said;
   }
 
-  /** Has the JVM forget the pipe; one that has ended did. */
+  /** Turns off the JVM's logging to the pipe, and removes the pipe. */
   private void end() {
     try {
       drain();
       jvm.command("VM.log output=file=" + inside + " what=all=off");
     } catch (IllegalStateException hasEnded) {
-      // With it, its end of the pipe is gone.
+      // The JVM's end of the pipe was closed when it ended.
     }
     try {
       drain();
@@ -164,7 +166,7 @@ final class SafepointStall {
     return reading().available();
   }
 
-  @SuppressWarnings("resource") // a view of the pipe, which is closed as such
+  @SuppressWarnings("resource") // a view of the pipe, which is closed separately
   private FileInputStream reading() throws IOException {
     return new FileInputStream(pipe.getFD());
   }
@@ -195,6 +197,7 @@ final class SafepointStall {
             .orElse(0);
     return longest == 0
         ? ""
-        : String.format(Locale.ROOT, "stood for %.3f s at a safepoint, says its JVM", longest);
+        : String.format(
+            Locale.ROOT, "was stalled at a safepoint for %.3f s, according to its JVM", longest);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What can be done to JVMs from outside: commands over their attach socket, a stall at a safepoint,
- * a heap that fills up.
+ * Faults that are injected into a JVM from outside, through its attach socket: a stall at a
+ * safepoint, and heap exhaustion.
  */
 @NullMarked
 package dev.ordeal.harness.internal.jvm;

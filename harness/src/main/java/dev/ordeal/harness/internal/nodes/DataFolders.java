@@ -12,17 +12,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The data of nodes, where they lie on this machine.
+ * The storage of nodes whose data folders are on this machine.
  *
- * @param folder where those of a node are
- * @param alive whether it runs
+ * @param folder returns the data folder of a node
+ * @param alive tests whether a node is running
  */
 public record DataFolders(Function<Node, Path> folder, Predicate<Node> alive) implements Storage {
 
   @Override
   public void erase(Node node) {
     if (alive.test(node)) {
-      throw new IllegalStateException(node.name() + " runs: kill it before its data is erased");
+      throw new IllegalStateException(node.name() + " is running: kill it before erasing its data");
     }
     try {
       Folders.empty(folder.apply(node));

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The end of a node that was ready, which nothing had requested.
+ * An unrequested exit of a node that had been ready.
  *
  * @param how completes a sentence that begins with the node's name
  * @param log the end of its log

@@ -17,19 +17,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The TCP connections that nodes have with each other and nobody stands between, as proc(5) shows
- * them: one end is a socket of the one, the other end one of the other. Where there is no such
- * folder, or this user may not look into it, none are seen.
+ * Finds TCP connections between nodes that bypass the proxies, by matching both ends of a
+ * connection in proc(5). It finds none if {@code /proc} is missing or not readable.
  */
 public final class DirectConnections {
 
   private DirectConnections() {}
 
   /**
-   * Looks now.
+   * Returns the direct connections that exist now.
    *
    * @param pids the processes of each node, by name
-   * @return from whom to whom, as they were dialled
+   * @return a link from the connecting node to the accepting node for each connection
    */
   public static Set<Link> between(Map<String, List<Long>> pids) {
     var tables = new Tables(new HashMap<>());
@@ -47,7 +46,7 @@ public final class DirectConnections {
     return found;
   }
 
-  /** The two ends of a connection, as {@code address:port} in the kernel's digits. */
+  /** The two ends of a connection, as {@code address:port} in the kernel's hexadecimal format. */
   private record Ends(String local, String remote) {
     Ends fromThere() {
       return new Ends(remote, local);
@@ -55,13 +54,16 @@ public final class DirectConnections {
   }
 
   /**
-   * The kernel's tables of sockets, by their inodes. Each network has its own, and a machine may
-   * have thousands of sockets: so a table is read once, for all processes of its network.
+   * The kernel's socket tables, indexed by inode. Each network namespace has its own table, which
+   * may have thousands of entries, so it is read only once for all its processes.
    */
   private record Tables(Map<Path, Map<String, String[]>> byNetwork) {
     private static final int INODE = 9;
 
-    /** Those that this process sees, as fields: number, local end, remote end, state, and more. */
+    /**
+     * Returns the sockets in this process's namespace as fields: number, local end, remote end,
+     * state, and more.
+     */
     Map<String, String[]> of(Path process) throws IOException {
       var network = Files.readSymbolicLink(process.resolve("ns/net"));
       var known = byNetwork.get(network);
@@ -88,7 +90,7 @@ public final class DirectConnections {
     }
   }
 
-  /** What the processes of one node have open, and at which ports they listen. */
+  /** The open connections and listening ports of one node's processes. */
   private record Sockets(Set<Ends> open, Set<String> listening) {
     private static final String ESTABLISHED = "01";
     private static final String LISTENING = "0A";
@@ -103,7 +105,7 @@ public final class DirectConnections {
           var table = tables.of(process);
           inodes.stream().map(table::get).filter(Objects::nonNull).forEach(sockets::add);
         } catch (IOException | UncheckedIOException gone) {
-          // It has ended, or is not ours to look at.
+          // The process has ended, or belongs to another user.
         }
       }
       return sockets;
@@ -138,9 +140,7 @@ public final class DirectConnections {
       }
     }
 
-    /**
-     * A socket for both families shows IPv4 addresses in their longer form, its partner may not.
-     */
+    /** A dual-stack socket shows IPv4-mapped addresses, while its peer may show plain IPv4. */
     private static String plain(String address) {
       return address.startsWith(IPV4_IN_IPV6) ? address.substring(IPV4_IN_IPV6.length()) : address;
     }

@@ -8,15 +8,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Follows logs that are files, whoever writes them. */
+/** Follows node logs that are stored in files. */
 public final class FileLogs implements Logs, AutoCloseable {
   private final Function<Node, Path> files;
   private final Set<LogFollower> open = ConcurrentHashMap.newKeySet();
 
   /**
-   * Follows the files of nodes.
+   * Creates the capability.
    *
-   * @param files where a node's log is; it need not exist yet
+   * @param files returns the log file of a node, which need not exist yet
    */
   public FileLogs(Function<Node, Path> files) {
     this.files = files;
@@ -33,7 +33,7 @@ public final class FileLogs implements Logs, AutoCloseable {
     };
   }
 
-  /** Ends every following. Idempotent. */
+  /** Stops following all logs. Idempotent. */
   @Override
   public void close() {
     open.forEach(LogFollower::close);

@@ -11,29 +11,33 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a node for a path over HTTP: it is ready once it answers with a status from 200 to 399, as
- * Kubernetes has it in its probes.
+ * An HTTP readiness check. As with Kubernetes probes, a node is ready once a GET request returns a
+ * status from 200 to 399.
  */
 public final class HttpQuestion implements Predicate<Node> {
   private static final int CONNECT_MILLIS = 1_000;
 
-  /** The first request may be what a server loads most of its classes for. */
+  /** A server may load most of its classes during the first request. */
   private static final int ANSWER_MILLIS = 10_000;
 
   private static final int BODY_BYTES = 200;
 
   private final String path;
 
-  /** Asks for a path such as {@code /health}. */
+  /** Creates a check that requests a path such as {@code /health}. */
   public HttpQuestion(String path) {
     if (!path.startsWith("/") || path.contains(" ")) {
       throw new IllegalArgumentException(
-          "'" + path + "' is no path to ask a node for; it begins with a slash, as in /health");
+          "path must begin with a slash and contain no spaces, as in /health, but was '"
+              + path
+              + "'");
     }
     this.path = path;
   }
 
-  /** {@inheritDoc} Throws {@link ReadyQuestion.NotYet}, with the node's answer, if it does not. */
+  /**
+   * {@inheritDoc} Throws {@link ReadyQuestion.NotYet}, with the response, if the node is not ready.
+   */
   @Override
   public boolean test(Node node) {
     var address = node.address();
@@ -50,12 +54,12 @@ public final class HttpQuestion implements Predicate<Node> {
           return true;
         }
         throw new ReadyQuestion.NotYet(
-            "GET " + path + " answers " + status + words(connection.getErrorStream()));
+            "GET " + path + " returned status " + status + words(connection.getErrorStream()));
       } finally {
         connection.disconnect();
       }
     } catch (IOException silent) {
-      throw new ReadyQuestion.NotYet("GET " + path + " gets no answer: " + silent);
+      throw new ReadyQuestion.NotYet("GET " + path + " received no response: " + silent);
     }
   }
 

@@ -31,7 +31,7 @@ public interface Launcher {
     return false;
   }
 
-  /** Returns all ends of the node that nothing had requested, in order. */
+  /** Returns all unrequested exits of the node, in order. */
   default List<Death> deaths(Node node) {
     return List.of();
   }

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Tells the lines that are added to a file, in a thread of its own that looks every few
- * milliseconds: whoever waits for a line wants to act on it while it is news.
+ * Passes the lines that are appended to a file to a listener. A dedicated thread polls every few
+ * milliseconds, so that a trigger can react promptly.
  */
 final class LogFollower implements AutoCloseable {
   private static final long LOOK_MILLIS = 5;
@@ -37,7 +37,7 @@ final class LogFollower implements AutoCloseable {
         lines.read(this::tell);
       }
     } catch (IOException | InterruptedException lost) {
-      warn("the log " + file + " is not followed any more: " + lost);
+      warn("stopped following the log " + file + ": " + lost);
     }
   }
 
@@ -48,7 +48,7 @@ final class LogFollower implements AutoCloseable {
     try {
       told.accept(line);
     } catch (RuntimeException broken) {
-      warn("whoever follows the log " + file + " broke on a line: " + broken);
+      warn("a listener of the log " + file + " threw an exception: " + broken);
     }
   }
 

@@ -10,11 +10,14 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of a growing log, whole ones only, of which very long ones lose their end. */
+/** Reads the complete lines of a growing log file. Very long lines are truncated. */
 final class LogLines implements AutoCloseable {
   private static final int LONGEST_LINE = 64 * 1024;
 
-  /** What the harness notes in the log of a node: {@code --- 2026-11-21T10:22:31.123Z killed}. */
+  /**
+   * Matches the markers that the harness writes into a node's log: {@code ---
+   * 2026-11-21T10:22:31.123Z killed}.
+   */
   private static final Pattern MARK = Pattern.compile("^--- \\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z ");
 
   private final Path file;
@@ -28,17 +31,17 @@ final class LogLines implements AutoCloseable {
     this.position = position;
   }
 
-  /** All that there are. */
+  /** Returns a reader that starts at the beginning of the file. */
   static LogLines ofAll(Path file) {
     return new LogLines(file, 0);
   }
 
-  /** Those that end from now on. */
+  /** Returns a reader of the lines that are completed from now on. */
   static LogLines fromNowOn(Path file) {
     return new LogLines(file, beginningOfTheLast(file));
   }
 
-  /** Whether a line was noted by the harness, and not printed by the node. */
+  /** Returns whether the harness wrote the line, and not the node. */
   static boolean isMark(String line) {
     return MARK.matcher(line).find();
   }
@@ -63,7 +66,7 @@ final class LogLines implements AutoCloseable {
     }
   }
 
-  /** Tells those that were added since the last time; the file need not exist yet. */
+  /** Passes the lines added since the last call to the consumer. The file need not exist yet. */
   void read(Consumer<String> told) throws IOException {
     if (log == null) {
       if (!Files.exists(file)) {
@@ -85,7 +88,7 @@ final class LogLines implements AutoCloseable {
   }
 
   private String end() {
-    // Nodes may print bytes of any charset; nothing of it may hide the rest.
+    // Nodes may print bytes in any charset, and malformed input must not hide the rest.
     var text = line.toString(StandardCharsets.UTF_8);
     line.reset();
     return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;

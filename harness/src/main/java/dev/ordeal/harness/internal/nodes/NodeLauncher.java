@@ -76,7 +76,8 @@ public abstract class NodeLauncher implements Launcher {
     if (cluster.haveDisksEnded()) {
       return Optional.of("the file system of withDisks() has ended");
     } else if (!cluster.hint(logText(node)).isEmpty()) {
-      return Optional.of("the file system of withDisks() does not support it");
+      return Optional.of(
+          "the file system of withDisks() does not support an operation that the node needs");
     } else if (exitCode(node).filter(NOT_EXECUTABLE::contains).isPresent()) {
       return Optional.of("a program or library is missing or not executable");
     } else if (settings.has(NodeSettings.Option.CLOCKS)

@@ -12,16 +12,16 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * What every backend with real nodes is told about them.
+ * The node settings that all backends with real nodes share.
  *
- * @param count how many there are
- * @param startTimeout how long one has to get ready
- * @param readyLine what one that is ready has printed
- * @param readyWhen holds for one that is ready, beyond accepting connections
- * @param leader who leads, where the system can tell
- * @param leaderLine what the leader has printed, where that tells
- * @param probe what probes ask them
- * @param options what is asked for beyond the usual
+ * @param count the number of nodes
+ * @param startTimeout how long a node may take to become ready
+ * @param readyLine matches a line that a node logs when it is ready
+ * @param readyWhen a readiness check in addition to accepting connections
+ * @param leader finds the leader among the nodes
+ * @param leaderLine matches a line that a node logs when it becomes the leader
+ * @param probe the request that probes send
+ * @param options the optional features that are enabled
  */
 public record NodeSettings(
     int count,
@@ -35,11 +35,11 @@ public record NodeSettings(
 
   private static final Predicate<Node> ALWAYS_READY = node -> true;
 
-  /** What is not so by default. */
+  /** Features that are disabled by default. */
   public enum Option {
     /** Links between nodes are cut by dropping packets, and not by proxies. */
     PACKETS,
-    /** The nodes' data lie on faulty disks. */
+    /** The nodes' data folders are on a file system that supports disk faults. */
     DISKS,
     /** Nodes run under libfaketime. */
     CLOCKS
@@ -50,7 +50,7 @@ public record NodeSettings(
     options = Set.copyOf(options);
   }
 
-  /** So many nodes, which are ready once they accept connections. */
+  /** Returns settings for nodes that are ready once they accept connections. */
   public static NodeSettings of(int count, Duration startTimeout) {
     return new NodeSettings(
         count,
@@ -68,45 +68,45 @@ public record NodeSettings(
     return !ALWAYS_READY.equals(readyWhen);
   }
 
-  /** The same with this timeout. */
+  /** Returns a copy with this start timeout. */
   public NodeSettings withStartTimeout(Duration startTimeout) {
     return new NodeSettings(
         count, startTimeout, readyLine, readyWhen, leader, leaderLine, probe, options);
   }
 
-  /** The same with this condition. */
+  /** Returns a copy with this readiness check. */
   public NodeSettings withReadyWhen(Predicate<? super Node> readyWhen) {
     return new NodeSettings(
         count, startTimeout, readyLine, readyWhen, leader, leaderLine, probe, options);
   }
 
-  /** The same, but one that is ready has printed such a line. */
+  /** Returns a copy in which a node is ready only after it has logged a matching line. */
   public NodeSettings withReadyLine(String regex) {
     var line = Optional.of(Pattern.compile(regex));
     return new NodeSettings(
         count, startTimeout, line, readyWhen, leader, leaderLine, probe, options);
   }
 
-  /** The same, but who leads has printed such a line. */
+  /** Returns a copy in which a matching log line identifies the leader. */
   public NodeSettings withLeaderLine(String regex) {
     var line = Optional.of(Pattern.compile(regex));
     return new NodeSettings(
         count, startTimeout, readyLine, readyWhen, leader, line, probe, options);
   }
 
-  /** The same with somebody who knows the leader. */
+  /** Returns a copy with this function for finding the leader. */
   public NodeSettings withLeader(Function<? super List<Node>, Optional<Node>> leader) {
     return new NodeSettings(
         count, startTimeout, readyLine, readyWhen, Optional.of(leader), leaderLine, probe, options);
   }
 
-  /** The same with this question. */
+  /** Returns a copy with this probe. */
   public NodeSettings withProbe(Question probe) {
     return new NodeSettings(
         count, startTimeout, readyLine, readyWhen, leader, leaderLine, probe, options);
   }
 
-  /** The same with one option more. */
+  /** Returns a copy with this option enabled. */
   public NodeSettings with(Option option) {
     var more = new HashSet<>(options);
     more.add(option);
@@ -114,7 +114,7 @@ public record NodeSettings(
         count, startTimeout, readyLine, readyWhen, leader, leaderLine, probe, more);
   }
 
-  /** Whether it was asked for. */
+  /** Returns whether the option is enabled. */
   public boolean has(Option option) {
     return options.contains(option);
   }

@@ -23,7 +23,7 @@ final class NodeStart {
   /** Linux keeps a closed connection, and so its port, for 60 s. */
   private static final long LONGEST_HOLDUP = Duration.ofSeconds(65).toNanos();
 
-  /** The occasion of a start. */
+  /** The reason for a start. */
   enum Mode {
     /** An exit is retried only while another node's start may remove its cause. */
     FIRST,
@@ -151,7 +151,10 @@ final class NodeStart {
     }
   }
 
-  /** Only a launch without that cause shows whether the node itself is at fault. */
+  /**
+   * Waits out a temporary obstacle. Only a launch without it shows whether the node itself is at
+   * fault.
+   */
   private void awaitEndOfHoldup() {
     lastExit = null;
     long from = System.nanoTime();
@@ -226,7 +229,7 @@ final class NodeStart {
       Waiting.pause(POLL);
       var end = launcher.end(node);
       if (end.isPresent()) {
-        return Optional.of(end.get() + " right after it was ready");
+        return Optional.of(end.get() + " right after it became ready");
       }
     }
     unlessCancelled(
@@ -260,7 +263,7 @@ final class NodeStart {
     String port = "its port " + launcher.port(node);
     String missing =
         asked == null
-            ? port + " does not accept a connection"
+            ? port + " does not accept connections"
             : port + " accepts connections, but " + asked.no();
     double seconds = timer.limit().toMillis() / 1e3;
     return failure(Kind.NOT_READY, "was not ready within " + seconds + " s: " + missing);

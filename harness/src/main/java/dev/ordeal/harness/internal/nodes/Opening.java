@@ -4,14 +4,15 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.SetupFailure;
 import java.io.UncheckedIOException;
 
-/** Opens clusters so that nothing is left of one that cannot be brought up. */
+/** Starts a cluster, and releases all its resources if the start fails. */
 public final class Opening {
   private Opening() {}
 
   /**
-   * Brings the cluster up, and answers it; closes it if that fails.
+   * Starts the cluster and returns it. Closes it if the start fails.
    *
-   * @throws SetupFailure if its state or a file is why
+   * @throws SetupFailure if the start throws an {@code IllegalStateException} or {@code
+   *     UncheckedIOException}
    */
   public static <C extends Cluster> C open(C cluster, Runnable bringUp) {
     try {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Whether a node has printed a line like this since its last start. */
+/** A readiness check that passes once a node has logged a matching line since its last start. */
 final class PrintedLine implements Predicate<Node> {
   private static final Pattern START = Pattern.compile("^--- \\S+ start \\d+ of ");
 
@@ -20,7 +20,7 @@ final class PrintedLine implements Predicate<Node> {
     this.file = file;
   }
 
-  /** {@inheritDoc} Throws {@link ReadyQuestion.NotYet} if it has not. */
+  /** {@inheritDoc} Throws {@link ReadyQuestion.NotYet} if no line matches. */
   @Override
   public boolean test(Node node) {
     printed = false;
@@ -30,7 +30,7 @@ final class PrintedLine implements Predicate<Node> {
       throw new UncheckedIOException(unreadable);
     }
     if (!printed) {
-      throw new ReadyQuestion.NotYet("its log has no line with '" + line + "' yet");
+      throw new ReadyQuestion.NotYet("its log has no line that matches '" + line + "' yet");
     }
     return true;
   }

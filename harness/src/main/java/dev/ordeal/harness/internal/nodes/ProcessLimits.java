@@ -17,9 +17,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The limits of running processes, as prlimit(1) sets them and proc(5) shows them. The soft limit
- * is moved and the hard one stays, so that it needs no privilege to move it back. A limit ends with
- * its process.
+ * Changes the resource limits of running processes with prlimit(1), and reads them from proc(5).
+ * Only the soft limit changes, so restoring it needs no privileges. A limit ends with its process.
  */
 public final class ProcessLimits {
   private static final long KIBI = 1024;
@@ -29,7 +28,7 @@ public final class ProcessLimits {
 
   private ProcessLimits() {}
 
-  /** A soft limit of one process, that can be put back. */
+  /** A changed soft limit of one process, with its previous value. */
   private record Moved(ProcessIdentity process, String option, long before) {
     void putBack() {
       if (process.isAlive()) {
@@ -38,18 +37,21 @@ public final class ProcessLimits {
     }
   }
 
-  /** Why limits cannot be moved on this machine, in words; empty if they can. */
+  /** Returns why limits cannot be changed on this machine, or empty if they can. */
   public static Optional<String> obstacle() {
     if (!Files.isReadable(Path.of("/proc/self/limits"))) {
-      return Optional.of("this needs the /proc of Linux");
+      return Optional.of("this requires the Linux /proc file system");
     }
     boolean isThere =
         Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "prlimit")));
-    return isThere ? Optional.empty() : Optional.of("there is no prlimit here: install util-linux");
+    return isThere ? Optional.empty() : Optional.of("prlimit was not found: install util-linux");
   }
 
-  /** Leaves each of these processes so much more than it has; the answer puts all back. */
+  /**
+   * Limits each process to its current usage plus {@code left}. Returns an action that restores the
+   * limits.
+   */
   public static Runnable leave(List<Long> pids, Resource resource, long left) {
     var moved = new ArrayList<Moved>();
     Runnable putBack = () -> moved.forEach(Moved::putBack);
@@ -70,7 +72,7 @@ public final class ProcessLimits {
     }
   }
 
-  /** What the kernel says of the one that is nearest to its limit. */
+  /** Returns the usage and limit of the process that is closest to its limit. */
   public static Optional<Reading> read(List<Long> pids, Resource resource) {
     Reading most = null;
     for (long pid : pids) {
@@ -78,7 +80,7 @@ public final class ProcessLimits {
         var reading = reading(pid, resource);
         most = most == null || room(reading) < room(most) ? reading : most;
       } catch (IllegalStateException hasEnded) {
-        // Then it holds nothing.
+        // A process that has ended uses no resources.
       }
     }
     return Optional.ofNullable(most);
@@ -88,7 +90,7 @@ public final class ProcessLimits {
     return reading.limit() - reading.used();
   }
 
-  /** The limit of descriptors bounds their numbers, so those above it take up no room. */
+  /** The limit applies to descriptor numbers, so descriptors above it do not count as used. */
   private static Reading reading(long pid, Resource resource) {
     long limit = limit(pid, resource);
     long used =
@@ -122,8 +124,8 @@ public final class ProcessLimits {
   }
 
   /**
-   * The lowest descriptor that is free, and would be given next; once connections that were just
-   * closed have given back theirs.
+   * Returns the lowest free descriptor number, after recently closed connections have released
+   * theirs.
    */
   private static long settledFiles(long pid) {
     long free = lowestFree(pid);
@@ -166,10 +168,10 @@ public final class ProcessLimits {
 
   private static IllegalStateException gone(long pid) {
     return new IllegalStateException(
-        "process " + pid + " has ended, or this user may not look at it");
+        "process " + pid + " has ended, or this user may not inspect it");
   }
 
-  /** Without a hard limit after the colon, that one stays. */
+  /** Omitting the value after the colon leaves the hard limit unchanged. */
   private static void set(long pid, String option, long limit) {
     var text = limit == Long.MAX_VALUE ? "unlimited" : Long.toString(limit);
     var command = List.of("prlimit", "--pid", Long.toString(pid), "--" + option + "=" + text + ":");
@@ -181,7 +183,7 @@ public final class ProcessLimits {
         throw new IllegalStateException("'" + String.join(" ", command) + "' failed: " + said);
       }
     } catch (IOException missing) {
-      throw new IllegalStateException("prlimit cannot be run: " + missing.getMessage(), missing);
+      throw new IllegalStateException("cannot run prlimit: " + missing.getMessage(), missing);
     }
   }
 }

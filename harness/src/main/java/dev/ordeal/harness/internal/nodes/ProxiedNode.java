@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * A node that clients reach through proxies of their own.
+ * A node that clients reach through dedicated proxies.
  *
- * @param addresses of these proxies, by the names of the ports
+ * @param addresses the addresses of the proxies, by port name
  */
 public record ProxiedNode(String name, Map<String, InetSocketAddress> addresses) implements Node {
 
@@ -23,7 +23,7 @@ public record ProxiedNode(String name, Map<String, InetSocketAddress> addresses)
     addresses = Map.copyOf(addresses);
   }
 
-  /** The node of this name, whose ports have proxies there. */
+  /** Returns a node whose named ports are reached through the given proxies. */
   public static ProxiedNode of(
       String name, Collection<String> ports, Function<String, HostPort> proxies) {
     var addresses = new LinkedHashMap<String, InetSocketAddress>();

@@ -9,17 +9,17 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Asks a user's function whether a node is ready, and remembers why it is not. */
+/** Runs a node's readiness check, and remembers why it last failed. */
 public final class ReadyQuestion {
   private static final int WHY_LENGTH = 2_000;
   private static final int PAUSE_MILLIS = 50;
-  private static final String NO = "readyWhen says no";
+  private static final String NO = "the readyWhen check fails";
 
   private final Node node;
   private final Predicate<? super Node> when;
   private volatile String no = NO;
 
-  /** Thrown by those of our own questions that know best how a no is told. */
+  /** Thrown by built-in readiness checks to explain why the node is not ready. */
   static final class NotYet extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -28,16 +28,16 @@ public final class ReadyQuestion {
     }
   }
 
-  /** A question that nobody has asked yet. */
+  /** Creates a check that has not run yet. */
   public ReadyQuestion(Node node, Predicate<? super Node> when) {
     this.node = node;
     this.when = when;
   }
 
   /**
-   * Asks, on a thread of its own, since what a user wrote may hang.
+   * Runs the check on a separate thread, because user code may hang, and returns whether it passed.
    *
-   * @param deadline until when it has to answer, as {@link System#nanoTime} tells it
+   * @param deadline the deadline, as a value of {@link System#nanoTime}
    * @param isMoot ends the wait early
    */
   public boolean saysYes(long deadline, BooleanSupplier isMoot) {
@@ -50,7 +50,7 @@ public final class ReadyQuestion {
         try {
           return Waiting.get(said, TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
         } catch (TimeoutException | ExecutionException notYet) {
-          // The check goes on.
+          // The check is still running.
         }
       } while (System.nanoTime() - deadline < 0 && !isMoot.getAsBoolean());
       return false;
@@ -75,7 +75,7 @@ public final class ReadyQuestion {
     }
   }
 
-  /** A server writes down each request: it need not be asked as often as it can answer. */
+  /** Limits the polling rate, because a server may log every request. */
   private static void pause() {
     try {
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
@@ -84,12 +84,12 @@ public final class ReadyQuestion {
     }
   }
 
-  /** The name of the node. */
+  /** Returns the name of the node. */
   public String node() {
     return node.name();
   }
 
-  /** That it said no, and what it threw last. */
+  /** Returns why the check last failed, including any exception that it threw. */
   public String no() {
     return no;
   }

@@ -28,7 +28,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What clusters of real nodes share: nodes called n1, n2, ..., their logs, and their data. */
+/**
+ * The base class for clusters of real nodes. It manages the node names (n1, n2, ...), logs and data
+ * folders.
+ */
 public abstract class RealCluster implements Cluster, Processes, Deaths {
   private final String backend;
   private final Site site;
@@ -43,7 +46,7 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
   private volatile @Nullable FuseDisks disks;
   private volatile @Nullable Supervisor supervisor;
 
-  /** A cluster of such nodes, none of which is there yet. */
+  /** Creates a cluster that has no nodes yet. */
   protected RealCluster(String backend, Site site, NodeSettings settings) {
     this.backend = backend;
     this.site = site;
@@ -53,12 +56,14 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
     this.declared = settings.leaderLine().map(SelfDeclaredLeader::new);
   }
 
-  /** What it can do; subclasses add to it while they are made. */
+  /** Returns the cluster's capabilities, to which subclasses add during construction. */
   protected final Capabilities capabilities() {
     return capabilities;
   }
 
-  /** Asks the user's function who leads, if there is one, or else the nodes' logs. */
+  /**
+   * Finds the leader with the user's function if there is one, and otherwise from the nodes' logs.
+   */
   private Optional<Leadership> leadership() {
     return settings
         .leader()
@@ -66,23 +71,23 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
         .or(() -> declared.map(said -> () -> said.last().filter(this::alive)));
   }
 
-  /** Where it is. */
+  /** Returns the folders of this cluster. */
   protected final Site site() {
     return site;
   }
 
-  /** The names of all nodes that there will be. */
+  /** Returns the names of all nodes, including those that have not been added yet. */
   protected final List<String> names() {
     return names;
   }
 
-  /** The next node is there. */
+  /** Adds the next node. */
   protected final void add(Node node) {
     nodes.add(node);
     declared.ifPresent(leader -> leader.listenTo(node, logs));
   }
 
-  /** Where a node reaches each of the others. */
+  /** Returns the addresses at which a node reaches each of the others. */
   protected final SortedMap<String, HostPort> others(
       String name, Function<String, HostPort> address) {
     var others = new TreeMap<String, HostPort>();
@@ -136,7 +141,7 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
     return server != null && !server.isAlive();
   }
 
-  /** The log of a node. */
+  /** Returns the log file of a node. */
   protected final Path logFile(String name) {
     return logFile(site, name);
   }
@@ -145,18 +150,24 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
     return site.logs().resolve(name + ".log").toAbsolutePath();
   }
 
-  /** From now on, data folders lie on disks with faults. */
+  /** Mounts the file system that supports disk faults on the data folders. */
   protected final void openDisks() {
     disks = FuseDisks.open(site.data(), names, this::killTogether);
   }
 
-  /** Whether our disks are why a node failed that said this: a clause to go on with, or nothing. */
+  /**
+   * Returns a clause to append to a start failure if the node's output points to the
+   * fault-injecting file system, and an empty string otherwise.
+   */
   protected final String hint(String said) {
     var mounted = disks;
     return mounted == null ? "" : mounted.hint(said);
   }
 
-  /** A folder beside the data for what the cluster itself needs; it is gone when this JVM is. */
+  /**
+   * Creates a temporary folder next to the data folders. It is deleted at the latest when this JVM
+   * ends.
+   */
   protected final Path scratch(String name) {
     var folder = site.data().resolveSibling(name).toAbsolutePath();
     try {
@@ -201,7 +212,7 @@ public abstract class RealCluster implements Cluster, Processes, Deaths {
     logs.close();
   }
 
-  /** Unmounts the disks, if there are any, and deletes the data; the nodes have ended before. */
+  /** Unmounts the disks, if any, and deletes the data. The nodes must have ended. */
   protected final void closeData() {
     var mounted = disks;
     try {

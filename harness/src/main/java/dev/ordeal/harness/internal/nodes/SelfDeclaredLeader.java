@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Knows which node was the last to print that it leads, in the life that it lives. */
+/** Tracks which node most recently logged that it is the leader, in its current incarnation. */
 final class SelfDeclaredLeader {
   private final Pattern line;
   private @Nullable Node last;
@@ -15,7 +15,7 @@ final class SelfDeclaredLeader {
     this.line = line;
   }
 
-  /** Listens to a node, over all its starts, until the logs are closed. */
+  /** Follows a node's log across restarts, until the logs are closed. */
   void listenTo(Node node, Logs logs) {
     logs.follow(
         node,
@@ -30,7 +30,7 @@ final class SelfDeclaredLeader {
     last = node;
   }
 
-  /** It begins a new life, and leads no more. */
+  /** Records that the node restarts, and so is no longer the leader. */
   synchronized void starts(Node node) {
     if (node.equals(last)) {
       last = null;

@@ -50,7 +50,7 @@ public final class Supervisor implements Supervision {
 
   private boolean closed;
 
-  /** Creates the supervisor of these nodes, of which none has been started. */
+  /** Creates a supervisor for nodes that have not been started yet. */
   public Supervisor(Supplier<List<Node>> nodes, Launcher launcher, Duration startTimeout) {
     this.nodes = nodes;
     this.launcher = launcher;
@@ -245,7 +245,7 @@ public final class Supervisor implements Supervision {
       throw new IllegalStateException("the cluster is closed");
     }
     if (nodes.get().stream().noneMatch(known -> known.name().equals(node.name()))) {
-      throw new IllegalArgumentException(node.name() + " is no node of this cluster");
+      throw new IllegalArgumentException(node.name() + " is not a node of this cluster");
     }
     var start = new NodeStart(node, mode, launcher, timer, this::allAreStuck);
     starts.put(node.name(), start);

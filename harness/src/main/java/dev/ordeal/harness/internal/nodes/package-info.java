@@ -1,4 +1,7 @@
-/** What backends with real nodes share: when a node is ready, its log, its limits, its data. */
+/**
+ * Code shared by the backends with real nodes: starts, readiness checks, logs, resource limits and
+ * data folders.
+ */
 @NullMarked
 package dev.ordeal.harness.internal.nodes;
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Runs commands of this machine in the network namespace of a node. */
+/** Runs the host's commands in the network namespace of a node. */
 public final class NetworkNamespace {
   private static final Duration BOUND = Duration.ofSeconds(10);
   private static final int MOST_SAID = 60_000;
@@ -23,19 +23,22 @@ public final class NetworkNamespace {
   private final long pid;
 
   /**
-   * The namespace of a process.
+   * Refers to the network namespace of a process.
    *
-   * @param pid the process, as this machine numbers it
+   * @param pid the process id on this machine
    */
   public NetworkNamespace(String node, long pid) {
     this.node = node;
     this.pid = pid;
   }
 
-  /** How a command ended, and what it said. */
+  /** The exit code and output of a command. */
   public record Ended(int code, String said) {}
 
-  /** Why packets cannot be filtered here, in the words of the system; empty if they can. */
+  /**
+   * Returns the error that prevents packet filtering in this namespace, or empty if filtering
+   * works.
+   */
   public Optional<String> filterObstacle() {
     try {
       var ended = run(List.of("iptables", "-w", "-S", "INPUT"), "");
@@ -45,7 +48,7 @@ public final class NetworkNamespace {
     }
   }
 
-  /** Replaces our chain of rules at once. */
+  /** Atomically replaces the rules in Ordeal's iptables chain. */
   void filter(List<String> rules) {
     var text = new StringBuilder("*filter\n:ORDEAL - [0:0]\n");
     rules.forEach(rule -> text.append("-A ORDEAL ").append(rule).append('\n'));
@@ -56,9 +59,9 @@ public final class NetworkNamespace {
   }
 
   /**
-   * Counts, from now on, what of these matches comes in, before any packet is dropped.
+   * Starts counting matching incoming packets, before any packet is dropped.
    *
-   * @param matches as iptables(8) has them, without a target
+   * @param matches iptables(8) match expressions, without a target
    */
   void count(List<String> matches) {
     var text = new StringBuilder("*filter\n:ORDEAL-COUNT - [0:0]\n");
@@ -68,7 +71,7 @@ public final class NetworkNamespace {
     require(List.of("iptables", "-w", "-I", "INPUT", "-j", "ORDEAL-COUNT"), "");
   }
 
-  /** From which addresses something came in that is counted; from none if nothing is. */
+  /** Returns the source addresses of the packets counted so far. */
   Set<String> counted() {
     return COUNTED
         .matcher(run(List.of("iptables-save", "-c", "-t", "filter"), "").said())
@@ -82,11 +85,11 @@ public final class NetworkNamespace {
     var ended = run(command, input);
     if (ended.code() != 0) {
       throw new IllegalStateException(
-          "the packets of " + node + " cannot be filtered: " + command + ": " + ended.said());
+          "cannot filter the packets of " + node + ": " + command + ": " + ended.said());
     }
   }
 
-  /** Runs a command; what it says on both outputs is kept. */
+  /** Runs a command, and captures its standard output and standard error. */
   public Ended run(List<String> command, String input) {
     var whole = new ArrayList<>(List.of("nsenter", "-t", Long.toString(pid), "-n"));
     whole.addAll(command);
@@ -97,7 +100,7 @@ public final class NetworkNamespace {
       }
       if (!Waiting.uninterruptibly(BOUND.toNanos(), process::waitFor)) {
         process.destroyForcibly();
-        throw new IllegalStateException(command + " hangs in the namespace of " + node);
+        throw new IllegalStateException(command + " timed out in the network namespace of " + node);
       }
       return new Ended(process.exitValue(), said(process));
     } catch (IOException failure) {

@@ -14,11 +14,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Links between nodes cut packet by packet, by the filter of the kernel in the receiver's network
- * namespace: for systems whose peers cannot be pointed at a proxy. What is sent the other way still
- * arrives, but TCP gets no acknowledgement of it.
+ * Cuts links between nodes with the kernel's packet filter in the receiver's network namespace.
+ * This is for systems whose peer connections cannot be routed through a proxy. Packets in the
+ * opposite direction still arrive, but their TCP acknowledgements are dropped.
  *
- * <p>Clients reach nodes through proxies, and links from and to them are left to these.
+ * <p>Clients still reach nodes through proxies, which handle the faults on client links.
  */
 public final class PacketNetwork implements Network {
   private final Network clients;
@@ -28,11 +28,11 @@ public final class PacketNetwork implements Network {
   private final Set<String> filtered = new LinkedHashSet<>();
 
   /**
-   * A network.
+   * Creates the network.
    *
-   * @param clients where links of clients are disturbed
-   * @param namespaces the namespace of a node's container, by name, if it runs
-   * @param addresses the address of a node in the network, by name, if it runs
+   * @param clients injects the faults on client links
+   * @param namespaces returns the namespace of a running node, by name
+   * @param addresses returns the IP address of a running node, by name
    */
   public PacketNetwork(
       Network clients,
@@ -43,7 +43,7 @@ public final class PacketNetwork implements Network {
     this.addresses = addresses;
   }
 
-  /** Cut links, equal to nothing but themselves. */
+  /** The links that one injection cuts. Compared by identity. */
   private static final class Imposition {
     private final Set<Link> links;
     private final Cut style;
@@ -58,7 +58,7 @@ public final class PacketNetwork implements Network {
   public Optional<String> objection(Disturbance disturbance) {
     return disturbance instanceof Severed
         ? Optional.empty()
-        : Optional.of("the packet filter cuts links, and does nothing else to them");
+        : Optional.of("the packet filter supports only partitions");
   }
 
   @Override
@@ -98,7 +98,10 @@ public final class PacketNetwork implements Network {
     clients.heal();
   }
 
-  /** A node has a new namespace, and perhaps a new address, when its container starts again. */
+  /**
+   * Reapplies the rules, because a restarted container has a new namespace and possibly a new
+   * address.
+   */
   public synchronized void restarted() {
     var touched = new LinkedHashSet<String>();
     impositions.forEach(one -> one.links.forEach(link -> touched.add(link.to())));
@@ -112,7 +115,7 @@ public final class PacketNetwork implements Network {
     filtered.addAll(receivers);
   }
 
-  /** Refusing comes first: where a link is cut both ways, the sender is told. */
+  /** Reject rules come first, so a link that is both refused and blackholed reports the refusal. */
   private Map<String, List<String>> rules(Set<String> receivers) {
     var rules = new LinkedHashMap<String, List<String>>();
     receivers.forEach(receiver -> rules.put(receiver, new ArrayList<>()));

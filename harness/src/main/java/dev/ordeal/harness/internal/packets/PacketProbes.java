@@ -18,15 +18,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Probes links from within the namespace of the node that they begin at. */
+/** Probes each link from within the network namespace of its source node. */
 public final class PacketProbes implements Probes {
   private static final int TIMED_OUT = 124;
   private static final int BROKEN_OFF = 1;
 
-  /** A shell has to start first. */
+  /** Additional time for the shell to start. */
   private static final Duration OF_SHELL = Duration.ofMillis(500);
 
-  /** Connects, says the question, and waits for the answer, any byte, or the end. */
+  /**
+   * Connects, sends the probe, and waits for the expected response, any byte, or the end of the
+   * stream.
+   */
   private static final String SCRIPT =
       """
       exec 3<>/dev/tcp/$0/$1 || exit 9
@@ -45,11 +48,11 @@ public final class PacketProbes implements Probes {
   private final Function<String, Optional<HostPort>> homes;
 
   /**
-   * Probes.
+   * Creates the probes.
    *
-   * @param direct probes the links of clients
-   * @param namespaces the namespace of a node, by name, if it runs
-   * @param homes where it listens, if it runs
+   * @param direct probes the client links
+   * @param namespaces returns the namespace of a running node, by name
+   * @param homes returns the address at which a running node listens, by name
    */
   public PacketProbes(
       Question question,
@@ -77,7 +80,7 @@ public final class PacketProbes implements Probes {
     return direct.reachesDirectly(node);
   }
 
-  /** Where packets are dropped, not even a connection is made. */
+  /** Only client links can be a problem: with dropped packets, even connecting fails visibly. */
   @Override
   public Optional<String> objection(Collection<Link> links, Disturbance disturbance) {
     return direct.objection(ofClients(links), disturbance);
@@ -130,7 +133,7 @@ public final class PacketProbes implements Probes {
     return new Reply(answer, Duration.ofNanos(System.nanoTime() - start));
   }
 
-  /** As {@code printf %b} takes it: each byte in octal. */
+  /** Escapes each byte in octal, for {@code printf %b}. */
   private static String escaped(String bytes) {
     return bytes
         .chars()

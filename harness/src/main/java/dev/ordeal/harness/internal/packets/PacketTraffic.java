@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What containers say to each other, as the kernel counts it where it comes in: connections that
- * begin, data, and datagrams. Counters know no times, so nothing is known of what was said before
- * somebody listened. Clients reach nodes through proxies, and are heard there.
+ * Observes traffic between containers with the kernel's counters for incoming connections, TCP data
+ * and datagrams. Counters have no timestamps, so traffic from before an observation began is
+ * unknown. Client traffic is observed at the proxies.
  */
 public final class PacketTraffic implements Traffic {
   private static final List<String> SPEECH =
@@ -29,11 +29,11 @@ public final class PacketTraffic implements Traffic {
   private final Set<Link> ever = new LinkedHashSet<>();
 
   /**
-   * Traffic between nodes.
+   * Creates the observer.
    *
-   * @param clients what is heard of clients, if anything is
-   * @param namespaces the namespace of a node's container, by name, if it runs
-   * @param addresses the address of a node in the network, by name, if it runs
+   * @param clients observes client traffic, if that is possible
+   * @param namespaces returns the namespace of a running node, by name
+   * @param addresses returns the IP address of a running node, by name
    */
   public PacketTraffic(
       List<String> nodes,
@@ -46,7 +46,7 @@ public final class PacketTraffic implements Traffic {
     this.addresses = addresses;
   }
 
-  /** What was counted since one of them began, and what clients said. */
+  /** One observation: the links counted since it began, plus the client traffic. */
   private final class Listening implements Ear {
     private final Optional<Ear> ofClients;
     private final Set<Link> counted = new LinkedHashSet<>();
@@ -84,7 +84,7 @@ public final class PacketTraffic implements Traffic {
         .toList();
   }
 
-  /** Tells every ear what came in since the counters began; what they had heard before stays. */
+  /** Adds the links counted since the last counter reset to every observation. */
   private void collect() {
     if (listening.isEmpty()) {
       return;
@@ -99,7 +99,10 @@ public final class PacketTraffic implements Traffic {
     listening.forEach(ear -> ear.counted.addAll(heard));
   }
 
-  /** Only what an ear was asked for: between two of them, probes may have spoken. */
+  /**
+   * Includes only links that an observation has reported, because traffic between observations may
+   * come from probes.
+   */
   @Override
   public synchronized Set<Link> ever() {
     return Stream.concat(ever.stream(), clients.stream().flatMap(spoken -> spoken.ever().stream()))

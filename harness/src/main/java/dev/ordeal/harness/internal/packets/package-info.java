@@ -1,4 +1,4 @@
-/** Links that the kernel cuts, between nodes that have network namespaces of their own. */
+/** Network partitions by packet filtering, for nodes that have their own network namespaces. */
 @NullMarked
 package dev.ordeal.harness.internal.packets;
 

@@ -6,14 +6,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 
-/** Whether somebody listens at an address. */
+/** Checks whether a server listens at an address. */
 public final class Listening {
   private static final int CONNECT_MILLIS = 500;
   private static final int HANGS_UP_MILLIS = 500;
 
   private Listening() {}
 
-  /** Whether anybody accepts a connection there. */
+  /** Returns whether a connection to the address is accepted. */
   public static boolean at(HostPort address) {
     try (var probe = new Socket()) {
       probe.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
@@ -34,7 +34,10 @@ public final class Listening {
     }
   }
 
-  /** Whether somebody listens behind a proxy, which accepts for who does not, and hangs up. */
+  /**
+   * Returns whether a server listens behind a proxy. If none does, the proxy accepts the connection
+   * and closes it.
+   */
   public static boolean behind(HostPort proxy) {
     try (var probe = new Socket()) {
       probe.connect(new InetSocketAddress(proxy.host(), proxy.port()), CONNECT_MILLIS);

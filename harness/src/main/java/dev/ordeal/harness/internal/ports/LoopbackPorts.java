@@ -10,16 +10,15 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Free ports of the loopback address for one cluster.
+ * Allocates free loopback ports for one cluster.
  *
- * <p>They lie below the ephemeral ports of Linux, macOS and Windows: a port in that range may be
- * taken by any outgoing connection while its node is dead, and could then not be bound again. Each
- * is probed by binding it; none is handed out twice until it is released: not within this JVM, and
- * not by another one that runs trials beside it, since they take their ports from different {@link
- * PortBlocks}.
+ * <p>The ports are below the ephemeral ranges of Linux, macOS and Windows. An outgoing connection
+ * could take an ephemeral port while its node is down, and the node could then not restart. Each
+ * port is tested by binding it, and is not allocated again until it is released. Other JVMs that
+ * run trials at the same time use different {@link PortBlocks}.
  */
 public final class LoopbackPorts implements AutoCloseable {
-  /** The address that they are of. */
+  /** The loopback address. */
   public static final String HOST = "127.0.0.1";
 
   private static final Set<Integer> TAKEN = new HashSet<>();
@@ -27,10 +26,10 @@ public final class LoopbackPorts implements AutoCloseable {
 
   private final Set<Integer> ours = new HashSet<>();
 
-  /** None yet. */
+  /** Creates an allocator that holds no ports. */
   public LoopbackPorts() {}
 
-  /** A port that was free a moment ago. */
+  /** Reserves and returns a port that is currently free. */
   public HostPort take() {
     synchronized (TAKEN) {
       int port =
@@ -39,13 +38,13 @@ public final class LoopbackPorts implements AutoCloseable {
               .orElseThrow(
                   () ->
                       new SetupFailure(
-                          "no port of "
+                          "no port on "
                               + HOST
                               + " from "
                               + PortBlocks.FIRST
                               + " to "
                               + PortBlocks.LAST
-                              + " is free; end the processes that listen there"));
+                              + " is free; stop the processes that listen on these ports"));
       TAKEN.add(port);
       ours.add(port);
       return new HostPort(HOST, port);

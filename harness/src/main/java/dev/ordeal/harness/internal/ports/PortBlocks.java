@@ -10,12 +10,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntPredicate;
 
 /**
- * The ports that this JVM may hand out, in blocks that it has to itself.
+ * The blocks of ports that this JVM has reserved for itself.
  *
- * <p>The port of a dead node is free. If another JVM gave it to a node of its own, clients of the
- * first would talk to that, and the first could not start its node again. So whoever wants ports of
- * a block binds its first one, without listening on it, until it ends, however it does. One thread
- * at a time.
+ * <p>The port of a killed node is free. If another JVM assigned it to one of its own nodes, clients
+ * would reach the wrong node, and the killed node could not restart. A JVM therefore reserves a
+ * block by binding the block's first port, without listening, until the JVM ends. Not thread-safe.
  */
 final class PortBlocks implements AutoCloseable {
   static final int BLOCK = 800;
@@ -29,7 +28,7 @@ final class PortBlocks implements AutoCloseable {
 
   private int last;
 
-  /** The next port that is good, of the blocks held or of one more. */
+  /** Returns the next port that passes the test, reserving another block if necessary. */
   OptionalInt next(IntPredicate good) {
     for (int tried = 0; tried < own.size() * BLOCK; tried++) {
       last = (last + 1) % (own.size() * BLOCK);
@@ -41,7 +40,9 @@ final class PortBlocks implements AutoCloseable {
     return addBlock() ? next(good) : OptionalInt.empty();
   }
 
-  /** Where to begin matters to nobody's history: other JVMs should just begin elsewhere. */
+  /**
+   * The random start does not affect any history; it only keeps JVMs from competing for a block.
+   */
   private boolean addBlock() {
     int from = ThreadLocalRandom.current().nextInt(BLOCKS);
     for (int i = 0; i < BLOCKS; i++) {
@@ -71,7 +72,7 @@ final class PortBlocks implements AutoCloseable {
     }
   }
 
-  /** Gives the blocks back, which the end of the JVM does as well. */
+  /** Releases the blocks. They are also released when the JVM ends. */
   @Override
   public void close() throws IOException {
     own.clear();

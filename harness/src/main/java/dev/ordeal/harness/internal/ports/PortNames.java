@@ -3,18 +3,21 @@ package dev.ordeal.harness.internal.ports;
 import java.util.HashSet;
 import java.util.List;
 
-/** What ports may be called. */
+/** Validates the names of additional ports. */
 public final class PortNames {
 
   private PortNames() {}
 
-  /** These, if they are words and differ. */
+  /** Returns the names as a list, after checking that they are well-formed and distinct. */
   public static List<String> of(String... names) {
     var seen = new HashSet<String>();
     for (String name : names) {
       if (!name.matches("[A-Za-z][\\w-]*") || !seen.add(name)) {
         throw new IllegalArgumentException(
-            "'" + name + "' is no name for one more port: a word of letters and digits, once");
+            "a port name must be unique, begin with a letter and contain only letters, digits, '_'"
+                + " and '-', but was '"
+                + name
+                + "'");
       }
     }
     return List.of(names);

@@ -1,4 +1,4 @@
-/** Ports of the loopback address that nobody else takes, for nodes and for the proxies to them. */
+/** Allocates exclusive loopback ports for nodes and their proxies. */
 @NullMarked
 package dev.ordeal.harness.internal.ports;
 

@@ -13,8 +13,8 @@ import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The data folders of nodes whose JVM was killed: deleted by its reaper, or, if that was killed
- * too, before the next run of their store.
+ * Deletes the data folders that remain after the test JVM was killed. The reaper deletes them or,
+ * if it was killed too, the next run in the same store does.
  */
 public final class AbandonedData implements Cleanup {
   private static final System.Logger LOG = System.getLogger(AbandonedData.class.getName());
@@ -22,10 +22,10 @@ public final class AbandonedData implements Cleanup {
   private static final int ATTEMPTS = 50;
   private static final int PAUSE_MILLIS = 100;
 
-  /** For the reaper. */
+  /** Called reflectively by the reaper. */
   public AbandonedData() {}
 
-  /** Makes this folder if need be, and has it deleted when this JVM is gone. */
+  /** Creates the folder if necessary, and registers it for deletion when this JVM ends. */
   public static void entrust(Path data) {
     var folder = data.toAbsolutePath();
     try {
@@ -38,16 +38,16 @@ public final class AbandonedData implements Cleanup {
     ReaperHandle.shared().entrust(AbandonedData.class, folder.toString());
   }
 
-  /** Takes back {@link #entrust}: the folder is deleted. */
+  /** Cancels {@link #entrust} for a folder that has been deleted. */
   public static void release(Path data) {
     ReaperHandle.shared().release(AbandonedData.class, data.toAbsolutePath().toString());
   }
 
-  /** Deletes, of these folders, those that were entrusted by a JVM that is gone. */
+  /** Deletes those of the folders that were registered by a JVM that has ended. */
   public static void sweep(Collection<Path> folders) {
     for (Path folder : folders) {
       if (isAbandoned(folder)) {
-        LOG.log(Level.INFO, "deleting what a killed test left: " + folder);
+        LOG.log(Level.INFO, "deleting data left by a killed test: " + folder);
         try {
           delete(folder);
         } catch (IOException | UncheckedIOException failure) {
@@ -67,7 +67,7 @@ public final class AbandonedData implements Cleanup {
     }
   }
 
-  /** Who was just killed may still write: so it is tried again. */
+  /** Retries the deletion, because a process that was just killed may still be writing. */
   @Override
   public void clean(String argument) throws IOException, InterruptedException {
     for (int attempt = 1; Files.exists(Path.of(argument)); attempt++) {
@@ -82,7 +82,7 @@ public final class AbandonedData implements Cleanup {
     }
   }
 
-  /** The mark goes last: what is left of a deletion that fails is swept again. */
+  /** Deletes the owner file last, so that a later sweep can finish a failed deletion. */
   private static void delete(Path folder) throws IOException {
     try (var files = Files.walk(folder)) {
       var inner = folder + File.separator + OWNER;

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.internal.reaper;
 
 /**
- * Something to do once the test process is gone, carried out in the reaper: it has a public
- * constructor without parameters, and needs nothing but its argument.
+ * A task that the reaper runs after the test process has ended. An implementation must have a
+ * public no-argument constructor, and may depend only on its argument.
  */
 @FunctionalInterface
 public interface Cleanup {
 
-  /** Removes what the argument names; what is gone already is no error. */
+  /** Removes the resource that the argument names. Does nothing if it no longer exists. */
   void clean(String argument) throws Exception;
 }

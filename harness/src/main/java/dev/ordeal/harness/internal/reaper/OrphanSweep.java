@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Ends what JVMs left that were killed together with their {@link Reaper}, at the next start of
- * another: found by a variable in its environment, which its children inherit. A paused process
- * would stay for ever otherwise, as it cannot see that its standard input has ended.
+ * Kills the processes left by JVMs that were killed together with their {@link Reaper}. The next
+ * JVM finds them by an environment variable, which child processes inherit. Without this, a paused
+ * process would remain forever, because it cannot notice that its standard input was closed.
  *
- * <p>It reads {@code /proc}; where there is none, nothing is swept.
+ * <p>It reads {@code /proc}, and does nothing on systems without it.
  */
 public final class OrphanSweep {
   private static final System.Logger LOG = System.getLogger(OrphanSweep.class.getName());
@@ -26,19 +26,19 @@ public final class OrphanSweep {
 
   private OrphanSweep() {}
 
-  /** Marks what is started with this environment as this JVM's. */
+  /** Marks the processes started with this environment as owned by this JVM. */
   public static void mark(Map<String, String> environment) {
     environment.put(OWNER, Ownership.ofThisJvm().toString());
   }
 
-  /** Sweeps once in the life of this JVM: what is left later is for later ones. */
+  /** Sweeps on the first call in this JVM. Later orphans are left to later JVMs. */
   public static void sweepOnce() {
     if (SWEPT.compareAndSet(false, true)) {
       sweep();
     }
   }
 
-  /** Kills every marked process whose owner is gone; answers which. */
+  /** Kills every marked process whose owner has ended, and returns those processes. */
   public static List<ProcessIdentity> sweep() {
     var ended = new ArrayList<ProcessIdentity>();
     try (var all = Files.newDirectoryStream(PROC, "[0-9]*")) {
@@ -48,12 +48,14 @@ public final class OrphanSweep {
         }
       }
     } catch (IOException noLinux) {
-      LOG.log(Level.DEBUG, "nothing can be swept here", noLinux);
+      LOG.log(Level.DEBUG, "cannot list /proc, so orphaned processes are not cleaned up", noLinux);
     }
     return List.copyOf(ended);
   }
 
-  /** Processes of other users cannot be read, and are not ours to end. */
+  /**
+   * Returns empty for the processes of other users, which cannot be read and must not be killed.
+   */
   private static Optional<Ownership> owner(Path process) {
     try {
       var environment = Files.readString(process.resolve("environ"), StandardCharsets.ISO_8859_1);
@@ -63,7 +65,7 @@ public final class OrphanSweep {
         }
       }
     } catch (IOException goneOrForeign) {
-      LOG.log(Level.TRACE, "not read", goneOrForeign);
+      LOG.log(Level.TRACE, "cannot read the environment of a process", goneOrForeign);
     }
     return Optional.empty();
   }
@@ -74,7 +76,7 @@ public final class OrphanSweep {
         .flatMap(ProcessIdentity::handle)
         .ifPresent(
             handle -> {
-              LOG.log(Level.INFO, "ending what a killed test left: process " + pid);
+              LOG.log(Level.INFO, "killing a process left by a killed test: process " + pid);
               handle.destroyForcibly();
             });
     return identity;

@@ -7,21 +7,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Which JVM owns what it starts, as a label or a variable says it: {@code MACHINE/PID/START}.
+ * Identifies the JVM that owns a process, container or folder. Labels and variables store it as
+ * {@code MACHINE/PID/START}.
  *
- * <p>Engines are shared: by JVMs of this machine, by containers with process numbers of their own,
- * by other machines. So a process number proves nothing but on the same boot of the same machine in
- * the same process namespace, which is what {@code MACHINE} names.
+ * <p>A container engine may be shared with other machines, and with containers that have their own
+ * process ids. A process id is therefore meaningful only for the same boot of the same machine and
+ * the same PID namespace, which {@code MACHINE} identifies.
  */
 public record Ownership(String machine, ProcessIdentity process) {
   private static final String THIS_MACHINE = thisMachine();
 
-  /** What this JVM owns. */
+  /** Returns the identity of this JVM as an owner. */
   public static Ownership ofThisJvm() {
     return new Ownership(THIS_MACHINE, ProcessIdentity.current());
   }
 
-  /** Reads a label back; what cannot be read belongs to nobody here. */
+  /** Parses a label. A malformed label yields an owner on an unknown machine. */
   public static Ownership parse(String label) {
     var parts = label.split("/");
     try {
@@ -32,7 +33,9 @@ public record Ownership(String machine, ProcessIdentity process) {
     }
   }
 
-  /** Whether the owner is certainly gone; of another machine's, nobody here can tell. */
+  /**
+   * Returns whether the owner has certainly ended. Returns false for an owner on another machine.
+   */
   public boolean ownerIsGone() {
     return machine.equals(THIS_MACHINE) && !process.isAlive();
   }

@@ -7,26 +7,28 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Which process a number means: numbers are used again, a number with a time of birth is not.
+ * Identifies a process by its id and start time, because process ids alone are reused.
  *
- * @param pid its number
- * @param start when it was born: on Linux in clock ticks since the boot, which no change of the
- *     clock can move; elsewhere in milliseconds since 1970
+ * @param pid the process id
+ * @param start the start time: on Linux in clock ticks since boot, which clock changes do not
+ *     affect, and elsewhere in milliseconds since the epoch
  */
 public record ProcessIdentity(long pid, long start) {
   private static final int START_TIME = 19;
 
-  /** This process. */
+  /** Returns the identity of this process. */
   public static ProcessIdentity current() {
     return of(ProcessHandle.current());
   }
 
-  /** The process of a handle; one that has ended already gets a birth that no process has. */
+  /**
+   * Returns the identity of a process. If it has already ended, the start time matches no process.
+   */
   public static ProcessIdentity of(ProcessHandle handle) {
     return of(handle.pid()).orElseGet(() -> new ProcessIdentity(handle.pid(), -1));
   }
 
-  /** The process that has this number now, unless it is a zombie. */
+  /** Returns the process that currently has this id, unless it is a zombie. */
   public static Optional<ProcessIdentity> of(long pid) {
     if (Files.exists(Path.of("/proc/self/stat"))) {
       return ofLinux(pid);
@@ -37,7 +39,7 @@ public record ProcessIdentity(long pid, long start) {
         .map(start -> new ProcessIdentity(pid, start));
   }
 
-  /** The fields of proc(5) begin after the name, which may itself hold spaces and brackets. */
+  /** The fields of proc(5) follow the process name, which may contain spaces and parentheses. */
   private static Optional<ProcessIdentity> ofLinux(long pid) {
     try {
       var stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
@@ -50,12 +52,12 @@ public record ProcessIdentity(long pid, long start) {
     }
   }
 
-  /** Whether this very process still exists; a paused one does. */
+  /** Returns whether this process still exists, even if it is paused. */
   public boolean isAlive() {
     return of(pid).filter(this::equals).isPresent();
   }
 
-  /** A handle to it, if it still exists. */
+  /** Returns a handle to this process, if it still exists. */
   public Optional<ProcessHandle> handle() {
     return isAlive() ? ProcessHandle.of(pid) : Optional.empty();
   }

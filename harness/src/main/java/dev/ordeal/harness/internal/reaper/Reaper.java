@@ -15,12 +15,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The companion process. Reads orders from its standard input, one a line, and carries them out
- * when that ends: {@code process PID START} (end it and what it started), {@code forget PID},
- * {@code cleanup CLASS ARGUMENT} (run a {@link Cleanup}) and {@code done CLASS ARGUMENT}.
+ * The companion process that cleans up after the test process. It reads one command per line from
+ * standard input, and performs the cleanup when that stream ends. The commands are {@code process
+ * PID START} (kill the process and its descendants), {@code forget PID}, {@code cleanup CLASS
+ * ARGUMENT} (run a {@link Cleanup}) and {@code done CLASS ARGUMENT}.
  */
 public final class Reaper {
-  /** What it writes when it is proof against signals. */
+  /** The character that the reaper prints once it ignores termination signals. */
   static final char READY = '!';
 
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -36,7 +37,7 @@ public final class Reaper {
         var cleanup = Class.forName(type).getConstructor().newInstance();
         ((Cleanup) cleanup).clean(argument);
       } catch (Exception | LinkageError failure) {
-        // Nobody is left to tell; the sweep at the next start tries again.
+        // The test process has ended; the sweep at the next start tries again.
         System.err.println("reaper: " + type + " " + argument + " failed: " + failure);
       }
     }
@@ -44,7 +45,9 @@ public final class Reaper {
 
   private Reaper() {}
 
-  /** Waits for the end of its standard input; no signal but SIGKILL keeps it from its work. */
+  /**
+   * Waits for the end of standard input, and then cleans up. Ignores SIGINT, SIGTERM and SIGHUP.
+   */
   public static void main(String[] args) {
     Stream.of("INT", "TERM", "HUP").forEach(Reaper::ignore);
     System.out.print(READY);
@@ -57,7 +60,10 @@ public final class Reaper {
     Runtime.getRuntime().halt(0);
   }
 
-  /** By reflection: javac warns of sun.misc whatever one does, and warnings are errors here. */
+  /**
+   * Uses reflection, because javac's warning about sun.misc cannot be suppressed and would fail the
+   * build.
+   */
   private static void ignore(String signal) {
     try {
       var type = Class.forName("sun.misc.Signal");
@@ -92,11 +98,11 @@ public final class Reaper {
       case "forget" -> processes.remove(Long.parseLong(words[1]));
       case "cleanup" -> tasks.add(new Task(words[1], words[2]));
       case "done" -> tasks.remove(new Task(words[1], words[2]));
-      default -> System.err.println("reaper: unknown order " + String.join(" ", words));
+      default -> System.err.println("reaper: unknown command " + String.join(" ", words));
     }
   }
 
-  /** A clean-up that hangs must not leave a process behind for ever. */
+  /** Halts the reaper after a timeout, in case a cleanup hangs. */
   private static void endAfter(Duration patience) {
     var end =
         new Thread(
@@ -109,7 +115,10 @@ public final class Reaper {
     end.start();
   }
 
-  /** Children first listed, then killed: a child whose parent has ended can no longer be found. */
+  /**
+   * Lists descendants before killing anything, because a child cannot be found once its parent has
+   * ended.
+   */
   private void killAll() {
     List<ProcessIdentity> doomed = new ArrayList<>();
     for (ProcessIdentity process : processes.values()) {
@@ -125,7 +134,7 @@ public final class Reaper {
     awaitEnd(doomed);
   }
 
-  /** What is cleaned up next is what they leave, and none of them may still add to it. */
+  /** The processes must have ended before their files are cleaned up, or they could create more. */
   private static void awaitEnd(List<ProcessIdentity> doomed) {
     long deadline = System.nanoTime() + DYING.toNanos();
     while (doomed.stream().anyMatch(ProcessIdentity::isAlive) && System.nanoTime() < deadline) {
@@ -133,7 +142,10 @@ public final class Reaper {
     }
   }
 
-  /** The last first: a file system that was mounted on a folder goes before the folder. */
+  /**
+   * Runs cleanups in reverse order, so that a file system is unmounted before its folder is
+   * deleted.
+   */
   private void cleanUp() {
     var lastFirst = new ArrayList<>(tasks);
     Collections.reverse(lastFirst);
@@ -144,7 +156,7 @@ public final class Reaper {
     try {
       Thread.sleep(millis);
     } catch (InterruptedException never) {
-      // Nobody interrupts it, and a pause cut short does no harm.
+      // This thread is never interrupted, and a shorter pause would be harmless.
     }
   }
 }

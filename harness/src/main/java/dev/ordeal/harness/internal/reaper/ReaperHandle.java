@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The test process's end of the pipe to its {@link Reaper}, which is started when it is first
- * needed and again if something ended it. Safe for use by many threads.
+ * The test process's connection to its {@link Reaper}. The reaper is started on first use, and
+ * restarted if it has ended. Thread-safe.
  */
 public final class ReaperHandle {
   private static final ReaperHandle SHARED = new ReaperHandle();
@@ -31,37 +31,37 @@ public final class ReaperHandle {
 
   private ReaperHandle() {}
 
-  /** The one of this process. */
+  /** Returns the single instance for this process. */
   public static ReaperHandle shared() {
     return SHARED;
   }
 
-  /** Has this process, and all it starts, ended when the test process is gone. */
+  /** Registers a process to be killed, with its descendants, when the test process ends. */
   public void watch(ProcessHandle process) {
     give(order(process));
   }
 
-  /** Takes back {@link #watch}: the process has ended. */
+  /** Cancels {@link #watch} for a process that has ended. */
   public void forget(ProcessHandle process) {
     var prefix = "process " + process.pid() + " ";
     takeBack(order -> order.startsWith(prefix), "forget " + process.pid());
   }
 
   /**
-   * Has this clean-up carried out when the test process is gone, those entrusted last before those
-   * entrusted first; the argument is one line.
+   * Registers a cleanup to run when the test process ends. Cleanups run in reverse order of
+   * registration. The argument must be a single line.
    */
   public void entrust(Class<? extends Cleanup> cleanup, String argument) {
     give("cleanup " + cleanup.getName() + " " + argument);
   }
 
-  /** Takes back {@link #entrust}: it has been done. */
+  /** Cancels {@link #entrust} for a cleanup that is no longer needed. */
   public void release(Class<? extends Cleanup> cleanup, String argument) {
     var task = cleanup.getName() + " " + argument;
     takeBack(("cleanup " + task)::equals, "done " + task);
   }
 
-  /** The process of the reaper, if it runs. */
+  /** Returns the reaper's process, or null if it is not running. */
   public synchronized @Nullable ProcessHandle process() {
     return reaper == null || !reaper.isAlive() ? null : reaper.toHandle();
   }
@@ -99,9 +99,9 @@ public final class ReaperHandle {
   }
 
   /**
-   * Returns when no signal can end it by accident. Output is not inherited: a build tool waits for
-   * the end of the streams it gave to a test process. A session of its own keeps a signal to the
-   * process group from ending both.
+   * Starts the reaper, and returns once it ignores termination signals. It does not inherit the
+   * output streams, because a build tool waits for those to close. It runs in its own session, so
+   * that a signal to the test's process group does not reach it.
    */
   private static Process launch() {
     var command = new ArrayList<String>();
@@ -112,7 +112,7 @@ public final class ReaperHandle {
     command.addAll(List.of("-Xmx64m", "-Xss512k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("-Xshare:auto", "-XX:-UsePerfData"));
     passedOnSettings().forEach(command::add);
-    // All of it: a clean-up may need any library.
+    // Pass the whole class path, because a cleanup may need any library.
     command.addAll(
         ClassPathWords.of(
             ProgramClassPath.withTests(Reaper.class.getName(), Reaper.class.getClassLoader())));
@@ -120,13 +120,13 @@ public final class ReaperHandle {
     var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
     var environment = builder.environment();
     environment.keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
-    // It removes containers; it must not start one to watch over it.
+    // The reaper removes containers, and must not start a Ryuk container of its own.
     environment.put("TESTCONTAINERS_RYUK_DISABLED", "true");
     try {
       var process = builder.start();
       try (var answer = process.getInputStream()) {
         if (answer.read() != Reaper.READY) {
-          throw new IllegalStateException("the reaper ended before it began: " + command);
+          throw new IllegalStateException("the reaper process exited during its start: " + command);
         }
       }
       return process;

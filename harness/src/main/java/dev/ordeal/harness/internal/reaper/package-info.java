@@ -1,14 +1,13 @@
 /**
- * The reaper: a small companion process that ends what a killed test process leaves behind.
+ * The reaper: a small companion process that cleans up after a killed test process.
  *
- * <p>A test process that is killed outright runs no shutdown hook, and a child that is paused reads
- * no standard input: nothing inside of either can help. So each test process that starts anything
- * has one companion, started when it is first needed, at the other end of a pipe. The pipe ends
- * with the test process, whichever way it dies; then the companion ends what was entrusted to it,
- * and itself.
+ * <p>A test process that is killed with SIGKILL runs no shutdown hooks, and a paused child cannot
+ * notice that its standard input was closed, so neither can clean up. Each test process that starts
+ * anything therefore starts one reaper, connected by a pipe. The pipe closes however the test
+ * process ends. The reaper then removes everything that was registered with it, and exits.
  *
- * <p>If that was killed, too, the next JVM begins with an {@link
- * dev.ordeal.harness.internal.reaper.OrphanSweep} of processes, and removes their {@link
+ * <p>If the reaper was killed too, the next JVM runs an {@link
+ * dev.ordeal.harness.internal.reaper.OrphanSweep} and removes the {@link
  * dev.ordeal.harness.internal.reaper.AbandonedData}.
  */
 @NullMarked

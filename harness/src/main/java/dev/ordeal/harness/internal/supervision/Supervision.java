@@ -5,7 +5,7 @@ import dev.ordeal.history.internal.shared.NodeCrash;
 import java.time.Duration;
 import java.util.List;
 
-/** The capability by which a trial tells a cluster's node lifecycle which phase it is in. */
+/** The capability through which a trial reports its current phase to a cluster's node lifecycle. */
 public interface Supervision {
 
   /** Reports whether any fault is active. Time under a fault does not count against a start. */
@@ -37,7 +37,7 @@ public interface Supervision {
   /** Returns whether the backend sees a node crash. */
   boolean seesCrashes();
 
-  /** Returns the crashes of nodes by themselves that no earlier call has returned. */
+  /** Returns the unrequested node crashes that no earlier call has returned. */
   List<NodeCrash> newCrashes();
 
   /** Ends the trial; the cluster may serve another one. */

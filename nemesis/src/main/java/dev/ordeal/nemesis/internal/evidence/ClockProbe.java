@@ -7,17 +7,17 @@ import dev.ordeal.harness.cluster.Node;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Reads the clock of a node before and after something is done to it. */
+/** Confirms a clock fault by reading a node's clock before and after the injection. */
 public record ClockProbe(Clocks clocks, Node node) {
   private static final Duration SPAN_MIN = Duration.ofMillis(200);
   private static final Duration SPAN_MAX = Duration.ofSeconds(2);
 
-  /** What must be gained or lost in a look for it to stand out from how long the looking takes. */
+  /** The drift, in seconds, that must accumulate during a measurement to exceed its uncertainty. */
   private static final double GAIN_SECONDS = 0.04;
 
   /**
-   * Whether this sets the clock by such an offset: by at least half of it and no more than half as
-   * much again, beyond any doubt.
+   * Runs the injection, and confirms it if the clock moved by 50% to 150% of the offset, even
+   * allowing for the uncertainty of the readings.
    */
   public ProbeResult jump(Duration offset, Runnable hit) {
     var before = clocks.skew(node);
@@ -25,7 +25,7 @@ public record ClockProbe(Clocks clocks, Node node) {
     var after = clocks.skew(node);
     return before.isPresent() && after.isPresent()
         ? jump(offset, before.get(), after.get())
-        : saysNothing();
+        : unreadable();
   }
 
   private ProbeResult jump(Duration offset, Reading was, Reading is) {
@@ -36,7 +36,10 @@ public record ClockProbe(Clocks clocks, Node node) {
         node.name() + "'s clock is " + is.words() + " (before: " + Clocks.signed(was.skew()) + ")");
   }
 
-  /** Whether this has the clock run at such a rate, and not at the true one. */
+  /**
+   * Runs the injection, and confirms it if the clock's rate is then closer to {@code rate} than to
+   * the true rate.
+   */
   public ProbeResult drift(double rate, Runnable hit) {
     var span = span(rate);
     var before = clocks.pace(node, span);
@@ -44,7 +47,7 @@ public record ClockProbe(Clocks clocks, Node node) {
     var after = clocks.pace(node, span);
     return before.isPresent() && after.isPresent()
         ? drift(rate, before.get(), after.get())
-        : saysNothing();
+        : unreadable();
   }
 
   private ProbeResult drift(double rate, Pace was, Pace is) {
@@ -60,7 +63,7 @@ public record ClockProbe(Clocks clocks, Node node) {
     return span.compareTo(SPAN_MIN) < 0 ? SPAN_MIN : span.compareTo(SPAN_MAX) > 0 ? SPAN_MAX : span;
   }
 
-  private ProbeResult saysNothing() {
-    return new ProbeResult(false, node.name() + " does not say what its clock reads");
+  private ProbeResult unreadable() {
+    return new ProbeResult(false, node.name() + "'s clock could not be read");
   }
 }

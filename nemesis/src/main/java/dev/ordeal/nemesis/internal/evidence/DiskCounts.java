@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Looks at what the disks of nodes have counted since a moment: what the nodes met, and not what
- * was asked of the disks.
+ * Confirms disk faults from the counters of the nodes' disks. The counters record the I/O that a
+ * fault actually affected, and not the request to inject it.
  */
 public record DiskCounts(Disks disks, Map<Node, DiskEvidence> before) {
 
-  /** From now on. */
+  /** Starts counting now. */
   public static DiskCounts from(Disks disks, List<Node> nodes) {
     var before = new LinkedHashMap<Node, DiskEvidence>();
     nodes.forEach(node -> before.put(node, disks.evidence(node)));
@@ -25,7 +25,7 @@ public record DiskCounts(Disks disks, Map<Node, DiskEvidence> before) {
     return disks.evidence(node).since(before.getOrDefault(node, DiskEvidence.NONE));
   }
 
-  /** Every disk lost what was not synced, be it nothing. */
+  /** Confirms a power loss if every disk recorded one, even if it had no unsynced data. */
   public ProbeResult lostPower() {
     return ProbeResult.all(
         before.keySet().stream().map(node -> lostPower(node, since(node))).toList());
@@ -34,10 +34,10 @@ public record DiskCounts(Disks disks, Map<Node, DiskEvidence> before) {
   private static ProbeResult lostPower(Node node, DiskEvidence met) {
     var disk = "the disk of " + node.name();
     if (met.powerLosses() == 0) {
-      return new ProbeResult(false, disk + " lost no power");
+      return new ProbeResult(false, disk + " recorded no power loss");
     }
     if (met.writesLost() == 0 && met.bytesLost() == 0 && met.namesLost() == 0) {
-      return new ProbeResult(true, disk + " had nothing unsynced to lose");
+      return new ProbeResult(true, disk + " had no unsynced data to lose");
     }
     return new ProbeResult(
         true,
@@ -49,7 +49,10 @@ public record DiskCounts(Disks disks, Map<Node, DiskEvidence> before) {
                 number(met.namesLost(), "name")));
   }
 
-  /** At least one of the disks met it, so often; who never asks its disk cannot. */
+  /**
+   * Confirms a fault if the counter increased on at least one disk. This requires a node to use its
+   * disk.
+   */
   public ProbeResult met(ToLongFunction<DiskEvidence> count, String counted) {
     return ProbeResult.any(
         before.keySet().stream()

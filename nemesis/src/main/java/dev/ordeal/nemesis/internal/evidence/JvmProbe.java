@@ -11,7 +11,7 @@ import dev.ordeal.nemesis.internal.time.Polling;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Looks whether the JVM of a node stands still, or has no room left. */
+/** Probes whether the JVM of a node is stalled or its heap is full. */
 public record JvmProbe(Cluster cluster, Node node) {
   private static final Duration HEAP_FILLS = Duration.ofSeconds(2);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
@@ -24,14 +24,14 @@ public record JvmProbe(Cluster cluster, Node node) {
   /** Confirms a stall if the node responded before, and now does not, or only after the stall. */
   public ProbeResult stalled(Optional<Reply> before, Duration time) {
     if (before.isEmpty()) {
-      return new ProbeResult(false, "there is nothing to probe " + node.name() + " with");
+      return new ProbeResult(false, "the backend has no probe for " + node.name());
     }
     var was = before.get();
     if (was.answer() != Answer.ANSWERED) {
       return new ProbeResult(
           false,
           node.name()
-              + " did not respond before the stall either (it was "
+              + " did not respond before the stall either (probe: "
               + was.words()
               + "); stall it while no other fault affects it, or set .probe(...) to a request"
               + " that it responds to");
@@ -40,10 +40,12 @@ public record JvmProbe(Cluster cluster, Node node) {
     boolean isLate = reply.after().minus(was.after()).compareTo(time.dividedBy(2)) >= 0;
     boolean stood =
         reply.answer() == Answer.SILENT || (reply.answer() == Answer.ANSWERED && isLate);
-    return new ProbeResult(stood, node.name() + " was " + reply.words());
+    return new ProbeResult(stood, node.name() + " probed: " + reply.words());
   }
 
-  /** A JVM that its memory's end has ended has met it as well: but that is not what is asked. */
+  /**
+   * Confirms that the heap has become full. A JVM that exited for lack of memory does not count.
+   */
   public ProbeResult full(Optional<Heap> before, Jvms jvms) throws InterruptedException {
     var now =
         Polling.lookUntil(
@@ -57,7 +59,7 @@ public record JvmProbe(Cluster cluster, Node node) {
         wasNot && now.filter(Heap::isFull).isPresent(),
         node.name()
             + "'s heap "
-            + now.map(Heap::words).orElse("is not to be seen")
+            + now.map(Heap::words).orElse("could not be read")
             + before.map(heap -> " (before: " + heap.words() + ")").orElse(""));
   }
 }

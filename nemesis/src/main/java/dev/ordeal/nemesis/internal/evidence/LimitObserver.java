@@ -40,7 +40,7 @@ public final class LimitObserver {
         new BackgroundTask(
             probe.cluster(),
             "limit-" + probe.node().name(),
-            () -> sample().bit() ? Optional.empty() : Optional.of(INTERVAL));
+            () -> sample().confirmed() ? Optional.empty() : Optional.of(INTERVAL));
   }
 
   /** Probes the node just after its limit was lowered. */
@@ -65,7 +65,7 @@ public final class LimitObserver {
   /** Takes a last sample. To be called before the limit is restored. */
   public void end() {
     sampling.stop();
-    if (!result().bit()) {
+    if (!result().confirmed()) {
       sample();
     }
   }
@@ -108,14 +108,14 @@ public final class LimitObserver {
   }
 
   private synchronized ProbeResult record(boolean isAffected, String how) {
-    if (!seen.bit()) {
-      var hint = "; it did not run into the limit: leave it less, add load, or let the fault last";
+    if (!seen.confirmed()) {
+      var hint = "; it did not reach the limit: lower the limit, add load, or let the fault last";
       seen = new ProbeResult(isAffected, isAffected ? how : how + hint + " longer");
     }
     return seen;
   }
 
-  /** Returns what it has seen so far. */
+  /** Returns the result so far. */
   public synchronized ProbeResult result() {
     return seen;
   }

@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the evidence for one active link fault: first a probe, then the system's own traffic.
+ * Collects the evidence for one active network fault: first a probe, then the system's own traffic.
  *
  * <p>On real nodes it works in the background until it has a result, and the heal never waits for
- * it. Only what it saw before {@link #end} counts. In simulation a probe takes no time, so it looks
- * at the injection and again just before the heal.
+ * it. Only observations made before {@link #end} count. In simulation a probe takes no time, so it
+ * probes at the injection and again just before the heal.
  */
 public final class LinkObserver {
   private static final Duration INTERVAL = Duration.ofMillis(100);
@@ -102,7 +102,7 @@ public final class LinkObserver {
       var used = new HashSet<>(ear.heard());
       used.retainAll(links);
       if (!used.isEmpty()) {
-        var how = "the system spoke over " + used.size() + " of " + links.size() + " links";
+        var how = "the system sent traffic over " + used.size() + " of " + links.size() + " links";
         record(new State(new ProbeResult(true, how), Stage.DECIDED));
       }
     }
@@ -115,7 +115,7 @@ public final class LinkObserver {
       return new State(decided.get(), Stage.DECIDED);
     }
     ear = traffic.since(Duration.ofNanos(now() - imposedAt));
-    var how = probed.how() + "; but the system has said nothing there of late";
+    var how = probed.observation() + "; but the system has not used these links recently";
     return new State(new ProbeResult(false, how), Stage.LISTENING);
   }
 
@@ -159,7 +159,7 @@ public final class LinkObserver {
     return Optional.of(state()).filter(now -> now.stage() == Stage.DECIDED).map(State::seen);
   }
 
-  /** Returns what it has seen so far. */
+  /** Returns the result so far. */
   public ProbeResult soFar() {
     return state().seen();
   }

@@ -24,34 +24,34 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Looks at links before and after they are disturbed. A link that did not answer before says
- * nothing; all that did must be disturbed, and one that is not to be disturbed must answer as
- * before.
+ * Probes links before and after a network fault is injected. Links that did not respond before are
+ * ignored. All others must show the fault. One unaffected link is probed too, for comparison.
  *
- * <p>Another fault may kill or pause a node between the two looks. A link to it then fails whether
- * or not it is disturbed, so it counts only if its node responds before and after the second look.
- * Nor does a link count that another fault disturbs during the second look.
+ * <p>Another fault may kill or pause a node between the two probes. A link to that node then fails
+ * regardless of this fault, so a link counts only if its node responds before and after the second
+ * probe. A link also does not count if another fault affects it during the second probe.
  *
- * <p>If none answers at first, the machine may be busy: then both looks are more patient.
+ * <p>If no link responds at first, the machine may be busy, so both probes use a longer timeout.
  */
 public final class LinkProbe {
-  /** How long a narrow link is to hold up a probe. */
+  /** How long a bandwidth-limited link should delay a probe. */
   private static final Duration HOLD_UP = Duration.ofMillis(100);
 
-  private static final Duration MORE_PATIENCE = Duration.ofMillis(600);
+  private static final Duration LONGER_TIMEOUT = Duration.ofMillis(600);
 
-  /** The longest time by which the first look delays a fault. */
+  /** The longest time by which the baseline probe delays a fault. */
   private static final Duration BASELINE_LIMIT = Duration.ofSeconds(1);
 
-  /** The first look repeats a late probe only within this time. */
+  /** A late baseline probe is repeated only within this time. */
   private static final Duration REPETITIONS = Duration.ofMillis(300);
 
   /**
-   * So often it is asked how fast links are that shall be slow: one answer may be late by chance.
+   * The maximum number of probes of a link's latency, since a single response may be late at
+   * random.
    */
   private static final int MOST_LOOKS = 5;
 
-  /** As much as a server may take for one line. */
+  /** The largest probe, limited by the line length that a server may accept. */
   private static final int MOST_BYTES = 60_000;
 
   private final Cluster cluster;
@@ -78,7 +78,7 @@ public final class LinkProbe {
     var soon = replies(Probes.PATIENCE);
     keep(soon, Probes.PATIENCE);
     if (isAny(soon, Answer.SILENT) && !isAny(soon, Answer.ANSWERED)) {
-      keep(replies(MORE_PATIENCE), MORE_PATIENCE);
+      keep(replies(LONGER_TIMEOUT), LONGER_TIMEOUT);
     }
     if (disturbance instanceof Slowed slowed) {
       BiPredicate<Link, Reply> again =
@@ -105,7 +105,7 @@ public final class LinkProbe {
     return disturbed;
   }
 
-  /** Looks again at some links, a few times at most, and keeps the better reply of each. */
+  /** Probes some links again, a few times at most, and keeps the better reply of each. */
   private Map<Link, Reply> best(
       Map<Link, Reply> first, BiPredicate<Link, Reply> again, BinaryOperator<Reply> better) {
     var best = new LinkedHashMap<>(first);
@@ -120,7 +120,10 @@ public final class LinkProbe {
     return best;
   }
 
-  /** How late it must be once. Where the jitter is great, it often is less late than that. */
+  /**
+   * Returns the delay that at least one reply must show. With large jitter, many replies are
+   * faster.
+   */
   private static Duration least(Slowed slowed) {
     var least = slowed.latency().minus(slowed.jitter());
     var half = slowed.latency().dividedBy(2);
@@ -143,7 +146,7 @@ public final class LinkProbe {
         .anyMatch(reply -> reply != null && reply.answer() == answer);
   }
 
-  /** The first look: at the links that are to be disturbed, and at one that is not. */
+  /** Takes the baseline: probes the links that are to be disturbed, and one that is not. */
   public static LinkProbe at(Cluster cluster, Set<Link> disturbed, Disturbance disturbance)
       throws InterruptedException {
     var names =
@@ -185,8 +188,8 @@ public final class LinkProbe {
   }
 
   /**
-   * The second look. Returns empty if each link that answered before is disturbed by another fault
-   * too, or leads to an unresponsive node.
+   * Probes the links while the fault is active. Returns empty if each link that responded before is
+   * disturbed by another fault too, or leads to an unresponsive node.
    *
    * @param onReplies called when the links have been probed; the rest does not need the fault
    */
@@ -209,15 +212,15 @@ public final class LinkProbe {
     if (usable.isEmpty()) {
       return Optional.empty();
     }
-    var bites = new ArrayList<ProbeResult>();
+    var results = new ArrayList<ProbeResult>();
     for (var link : usable) {
       var was = before.get(link);
       var is = after.get(link);
       if (was != null && is != null) {
-        bites.add(new ProbeResult(isDisturbed(was, is), words(link, is)));
+        results.add(new ProbeResult(isDisturbed(was, is), words(link, is)));
       }
     }
-    return Optional.of(told(bites, other.map(after::get)));
+    return Optional.of(told(results, other.map(after::get)));
   }
 
   private boolean answeredBefore(Link link) {
@@ -240,7 +243,7 @@ public final class LinkProbe {
         .orElse(true);
   }
 
-  /** Of a link whose delay varies one late answer suffices. */
+  /** With jitter, one late response per link is enough to confirm the fault. */
   private Map<Link, Reply> slowest(Map<Link, Reply> first) {
     return disturbance instanceof Slowed slowed && !slowed.jitter().isZero()
         ? best(first, this::seemsUndisturbed, LinkProbe::slower)
@@ -273,18 +276,22 @@ public final class LinkProbe {
     return is.after().compareTo(by) >= 0 && is.after().compareTo(was.after()) > 0;
   }
 
-  /** The first as an example, or the first that was not disturbed. */
-  private ProbeResult told(List<ProbeResult> bites, Optional<Reply> undisturbed) {
-    if (bites.isEmpty()) {
-      return new ProbeResult(false, "no link that answered before was there to be probed");
+  /**
+   * Combines the results. The description shows the first unaffected link, or else the first link.
+   */
+  private ProbeResult told(List<ProbeResult> results, Optional<Reply> undisturbed) {
+    if (results.isEmpty()) {
+      return new ProbeResult(false, "none of the links responded to a probe before the fault");
     }
-    var example = bites.stream().filter(bite -> !bite.bit()).findFirst().orElse(bites.get(0));
-    var others = bites.size() == 1 ? "" : ", one of " + bites.size();
+    var example =
+        results.stream().filter(result -> !result.confirmed()).findFirst().orElse(results.get(0));
+    var others = results.size() == 1 ? "" : ", one of " + results.size();
     var rest =
         undisturbed
-            .map(reply -> "; " + words(other.orElseThrow(), reply) + ", not disturbed")
+            .map(reply -> "; " + words(other.orElseThrow(), reply) + ", not targeted")
             .orElse("");
-    return new ProbeResult(ProbeResult.all(bites).bit(), example.how() + others + rest);
+    return new ProbeResult(
+        ProbeResult.all(results).confirmed(), example.observation() + others + rest);
   }
 
   private static String words(Link link, Reply reply) {

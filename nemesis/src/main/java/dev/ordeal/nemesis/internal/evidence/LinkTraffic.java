@@ -11,15 +11,15 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Whether a disturbance of links meets what the system itself says: over one of them at least,
- * shortly before or as long as it lasts, and past none of them. A probe alone crosses links that
- * the system may never use, and proves nothing of it then.
+ * Checks that a network fault affects the system's own traffic. The system must use at least one of
+ * the links shortly before or during the fault, and must not bypass any of them. A probe alone is
+ * not enough, because it also crosses links that the system never uses.
  */
 public final class LinkTraffic {
-  /** Long enough for a heartbeat; what was said before that may have been a greeting only. */
+  /** Long enough to include a heartbeat. Earlier traffic may have been only a handshake. */
   private static final Duration SHORTLY = Duration.ofSeconds(1);
 
-  /** So often a shape is drawn until somebody uses its links; in most clusters some do. */
+  /** The maximum number of times that a shape is evaluated to find links that are in use. */
   private static final int DRAWS = 200;
 
   private final Optional<Traffic> traffic;
@@ -30,7 +30,10 @@ public final class LinkTraffic {
     this.used = traffic.map(links -> links.since(SHORTLY).heard()).orElse(Set.of());
   }
 
-  /** Before links are disturbed, and probed; where nobody can hear, all count as used. */
+  /**
+   * Records recent traffic, before the links are probed and disturbed. If the backend cannot
+   * observe traffic, all links count as used.
+   */
   public static LinkTraffic shortlyBefore(Cluster cluster) {
     return new LinkTraffic(cluster.capability(Traffic.class));
   }
@@ -41,8 +44,7 @@ public final class LinkTraffic {
   }
 
   /**
-   * The first of these that disturbs a link in use: who is drawn by chance shall be one whom it
-   * concerns. If there is none, the first.
+   * Returns the first random grudge that includes a link in use, or the very first if none does.
    */
   public Grudge firstInUse(Supplier<Grudge> draws) {
     var first = draws.get();
@@ -67,7 +69,7 @@ public final class LinkTraffic {
    * system did not use the links shortly before; it may still use them during the fault.
    */
   Optional<ProbeResult> check(ProbeResult probed, Set<Link> disturbed) {
-    if (traffic.isEmpty() || !probed.bit()) {
+    if (traffic.isEmpty() || !probed.confirmed()) {
       return Optional.of(probed);
     }
     return new UnusedLinks(traffic.get(), disturbed)

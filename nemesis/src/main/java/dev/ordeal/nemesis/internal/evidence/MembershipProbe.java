@@ -7,14 +7,14 @@ import dev.ordeal.nemesis.internal.time.Polling;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Asks the system whether a node is a member, and the node too if it can be asked. */
+/** Confirms a membership change by querying the system and, if possible, the node itself. */
 public record MembershipProbe(Cluster cluster, Membership membership, Node node) {
-  /** How long a change of members may take. */
+  /** The timeout for a membership change. */
   public static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  /** Whether it becomes a member, or ceases to be one, by the word of the system and its own. */
+  /** Waits until both the system and the node report the given membership status. */
   public ProbeResult becomes(boolean member) throws InterruptedException {
-    boolean bit =
+    boolean confirmed =
         Polling.until(
             cluster,
             PATIENCE,
@@ -22,20 +22,26 @@ public record MembershipProbe(Cluster cluster, Membership membership, Node node)
                 systemSays().equals(Optional.of(member))
                     && membership.claims(node).orElse(member) == member);
     var own =
-        membership.claims(node).map(is -> is ? ", and says it is one" : ", and says it is none");
+        membership
+            .claims(node)
+            .map(
+                is ->
+                    is
+                        ? ", and reports itself as a member"
+                        : ", and reports itself as a non-member");
     var system =
         systemSays()
-            .map(is -> is ? " is a member" : " is no member")
-            .orElse(" may be a member: nobody can be asked");
-    return new ProbeResult(bit, node.name() + system + own.orElse(""));
+            .map(is -> is ? " is a member" : " is not a member")
+            .orElse(" may be a member: the membership query failed");
+    return new ProbeResult(confirmed, node.name() + system + own.orElse(""));
   }
 
-  /** Whether the system says so in time. */
+  /** Returns whether the system reports the given membership status before the timeout. */
   public boolean systemComesToSay(boolean member) throws InterruptedException {
     return Polling.until(cluster, PATIENCE, () -> systemSays().equals(Optional.of(member)));
   }
 
-  /** None if nobody can be asked just now. */
+  /** Returns empty if the membership query fails. */
   private Optional<Boolean> systemSays() {
     try {
       return Optional.of(membership.members().contains(node.name()));

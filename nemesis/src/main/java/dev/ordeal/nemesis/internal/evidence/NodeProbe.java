@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Looks whether a node is gone, stands still, or answers. */
+/** Probes whether a node is down, paused or responsive. */
 public final class NodeProbe {
   private final Processes processes;
   private final Optional<Probes> probes;
@@ -28,17 +28,17 @@ public final class NodeProbe {
     }
   }
 
-  /** All of them have no process, and do not answer. */
+  /** Confirms that none of the nodes has a process or responds. */
   public ProbeResult gone(Collection<Node> nodes) {
     return ProbeResult.all(nodes.stream().map(this::gone).toList());
   }
 
-  /** It has no process, and does not answer. */
+  /** Confirms that the node has no process and does not respond. */
   public ProbeResult gone(Node node) {
     return look(node, false);
   }
 
-  /** It has a process, and says nothing. */
+  /** Confirms that the node has a process but does not respond. */
   public ProbeResult silent(Node node) {
     return look(node, true);
   }
@@ -54,7 +54,7 @@ public final class NodeProbe {
     if (isBlind()) {
       return new ProbeResult(
           false,
-          "nothing shows whether "
+          "cannot detect whether "
               + node.name()
               + " is down; set .readyWhen(...) on the backend to a check that fails while it is");
     }
@@ -73,10 +73,10 @@ public final class NodeProbe {
         leavesProcess
             ? isAlive && reply.answer() == Answer.SILENT
             : !isAlive && reply.answer() != Answer.ANSWERED;
-    return new ProbeResult(isAsExpected, process + ", and was " + reply.words());
+    return new ProbeResult(isAsExpected, process + "; probe: " + reply.words());
   }
 
-  /** Whether it lives and answers. */
+  /** Returns whether the node is alive and responds. */
   public boolean answers(Node node) {
     return processes.alive(node)
         && probes.map(looking -> looking.node(node).answer() == Answer.ANSWERED).orElse(true);

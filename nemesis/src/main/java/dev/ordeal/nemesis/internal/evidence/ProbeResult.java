@@ -7,32 +7,38 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Whether a fault was seen to bite, by a probe and not by the word of who injected it.
+ * Whether a probe, independently of the injecting code, confirmed that a fault took effect.
  *
- * @param bit whether it was
- * @param how what the probe saw, in words
+ * @param confirmed whether the fault took effect; stored in the history under the key {@code bit}
+ * @param observation a description of what the probe observed
  */
-public record ProbeResult(boolean bit, String how) {
+public record ProbeResult(boolean confirmed, String observation) {
 
-  /** All of several; of none, nothing was seen. */
-  public static ProbeResult all(List<ProbeResult> bites) {
+  /** Combines results that must all be confirmed. An empty list is not confirmed. */
+  public static ProbeResult all(List<ProbeResult> results) {
     return new ProbeResult(
-        !bites.isEmpty() && bites.stream().allMatch(ProbeResult::bit), words(bites));
+        !results.isEmpty() && results.stream().allMatch(ProbeResult::confirmed), words(results));
   }
 
-  /** One of several suffices. */
-  public static ProbeResult any(List<ProbeResult> bites) {
-    return new ProbeResult(bites.stream().anyMatch(ProbeResult::bit), words(bites));
+  /** Combines results of which one must be confirmed. */
+  public static ProbeResult any(List<ProbeResult> results) {
+    return new ProbeResult(results.stream().anyMatch(ProbeResult::confirmed), words(results));
   }
 
-  /** What the info of an injection or a heal tells of it, if it does. */
-  public static Optional<Boolean> told(Op info) {
-    return info.value() instanceof Map<?, ?> told && told.get("bit") instanceof Boolean bit
-        ? Optional.of(bit)
+  /**
+   * Returns whether the completion of an injection or heal reports a confirmed fault, or empty if
+   * it reports no result.
+   */
+  public static Optional<Boolean> reportedBy(Op info) {
+    return info.value() instanceof Map<?, ?> told && told.get("bit") instanceof Boolean confirmed
+        ? Optional.of(confirmed)
         : Optional.empty();
   }
 
-  private static String words(List<ProbeResult> bites) {
-    return bites.stream().map(ProbeResult::how).distinct().collect(Collectors.joining("; "));
+  private static String words(List<ProbeResult> results) {
+    return results.stream()
+        .map(ProbeResult::observation)
+        .distinct()
+        .collect(Collectors.joining("; "));
   }
 }

@@ -17,25 +17,25 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Looks how a node answers that is short of a resource, and at what the kernel counts of it: not at
- * what was asked of the kernel.
+ * Confirms resource starvation from a node's responses and the kernel's counters, and not from the
+ * limit that was requested.
  */
 public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resource, Node node) {
   private static final int PROBES_MIN = 8;
   private static final int PROBES_MAX = 1000;
 
-  /** Long enough to meet several periods of any way to hold a processor back. */
+  /** Long enough to span several periods of any CPU throttling mechanism. */
   private static final Duration PROBING = Duration.ofMillis(400);
 
-  /** A busy machine may keep an answer for as long for no reason of ours. */
+  /** The delay that a busy machine may add to a response without any fault. */
   private static final Duration CHANCE = Duration.ofMillis(5);
 
-  /** How much more of the time must be lost in waiting than before. */
+  /** The increase in the share of time spent waiting that confirms CPU starvation. */
   private static final double LOST = 0.25;
 
   private static final double MEBI = 1024 * 1024;
 
-  /** Some replies, and what the kernel says. */
+  /** One sample: the replies to probes, and the kernel's counters. */
   public record Sight(List<Reply> replies, Optional<Reading> reading) {
     boolean isAnswered() {
       return !replies.isEmpty()
@@ -51,7 +51,7 @@ public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resou
       return times.isEmpty() ? Duration.ZERO : times.get(times.size() / 2);
     }
 
-    /** The share of the time that went into replies that took longer than this. */
+    /** Returns the share of the total time that was spent in replies slower than {@code usual}. */
     double lostAbove(Duration usual) {
       long all = 0;
       long lost = 0;
@@ -64,7 +64,7 @@ public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resou
     }
   }
 
-  /** As it is now. */
+  /** Takes a sample. */
   public Sight look() {
     var replies = new ArrayList<Reply>();
     cluster.capability(Probes.class).ifPresent(probes -> probe(probes, replies));
@@ -102,7 +102,7 @@ public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resou
         .ifPresent(
             reply -> {
               words
-                  .append(after.reading.isPresent() ? ", and was " : " was ")
+                  .append(after.reading.isPresent() ? "; probe: " : " probed: ")
                   .append(reply.words());
               before
                   .slowest()
@@ -113,12 +113,12 @@ public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resou
 
   String words(Reading reading) {
     if (resource == Resource.CPU) {
-      return " was held back " + reading.heldBack() + " times";
+      return " was throttled " + reading.heldBack() + " times";
     }
     double unit = resource == Resource.MEMORY ? MEBI : 1;
     var limit =
         reading.limit() == Long.MAX_VALUE
-            ? "without limit"
+            ? "without a limit"
             : String.format(Locale.ROOT, "of at most %.0f", reading.limit() / unit);
     return String.format(
         Locale.ROOT,
@@ -128,7 +128,7 @@ public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resou
         limit);
   }
 
-  /** In virtual time nothing is late by chance, and one look at a backlog tells all. */
+  /** In virtual time there are no random delays, so no tolerance is needed. */
   private boolean isSlower(Sight before, Sight after) {
     boolean byChance = cluster.capability(VirtualTime.class).isEmpty();
     var usual = before.median().multipliedBy(2).plus(byChance ? CHANCE : Duration.ZERO);

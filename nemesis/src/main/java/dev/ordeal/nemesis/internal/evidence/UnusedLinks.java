@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Says why a disturbance of links met nothing of the system, by the names of nodes, and the cure.
+ * Explains why a network fault affected none of the system's traffic, with node names and a hint.
  */
 final class UnusedLinks {
   private static final int NAMED = 3;
-  private static final String CURE = ": does it read place.peers()?";
-  private static final String IF_MEANT = " If that is meant: .withoutTraffic()";
+  private static final String HINT = ": does it read place.peers()?";
+  private static final String IF_MEANT = " If this is intended, use .withoutTraffic()";
   private static final Comparator<Link> BY_NAME =
       Comparator.comparing(Link::from).thenComparing(Link::to);
 
@@ -28,7 +28,7 @@ final class UnusedLinks {
     this.disturbed = disturbed;
   }
 
-  /** Which nodes are connected with each other past these links, if any are. */
+  /** Describes the nodes that bypass these links with direct connections, if there are any. */
   Optional<String> past() {
     var past =
         traffic.pastTheNetwork().stream()
@@ -42,12 +42,13 @@ final class UnusedLinks {
     boolean isSilent = isSilent(first, traffic.ever());
     return Optional.of(
         first.from()
-            + (isSilent ? " never used" : " does not only use")
+            + (isSilent ? " never used" : " sometimes bypasses")
             + " its address for "
             + first.to()
-            + CURE
+            + HINT
             + others(past)
-            + " They are connected directly, which .packets() on the backend would cut, too");
+            + " They are connected directly; use .packets() on the backend to cut such"
+            + " connections");
   }
 
   private static Link back(Link link) {
@@ -68,10 +69,12 @@ final class UnusedLinks {
         .limit(NAMED)
         .forEach(link -> named.add(link.from() + " and " + link.to()));
     int more = links.size() - 1 - NAMED;
-    return " So with " + String.join(", ", named) + (more > 0 ? ", and " + more + " more." : ".");
+    return " The same applies to "
+        + String.join(", ", named)
+        + (more > 0 ? ", and " + more + " more." : ".");
   }
 
-  /** Why nobody spoke over them. */
+  /** Explains why the links had no traffic. */
   String silence() {
     var ever = traffic.ever();
     var silent = disturbed.stream().filter(link -> isSilent(link, ever)).toList();
@@ -86,8 +89,8 @@ final class UnusedLinks {
       return neverSpoke(pairs.get(0)) + others(pairs) + IF_MEANT;
     }
     return silent.isEmpty()
-        ? "the system used these links at other times, but not shortly before or meanwhile: do"
-            + " nodes tell each other addresses other than those of place.peers()?"
+        ? "the system used these links, but not shortly before or during the fault: do nodes"
+            + " advertise addresses other than those of place.peers()?"
             + IF_MEANT
         : "no client ever used the address of "
             + silent.stream()
@@ -107,14 +110,14 @@ final class UnusedLinks {
     return ofClients.from().equals(Network.CLIENTS) ? ofClients.to() : ofClients.from();
   }
 
-  /** Neither spoke to the other; most often it is the later node that should have begun. */
+  /** Puts the later node first, because it is usually the one that should have connected. */
   private static Link laterFirst(Link link) {
     return link.from().compareTo(link.to()) < 0 ? back(link) : link;
   }
 
   private String neverSpoke(Link pair) {
     return traffic.isAvoidable()
-        ? pair.from() + " never used its address for " + pair.to() + CURE
-        : pair.from() + " and " + pair.to() + " never spoke to each other: do they need to?";
+        ? pair.from() + " never used its address for " + pair.to() + HINT
+        : pair.from() + " and " + pair.to() + " never communicated: do they need to?";
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Evidence that a fault bit: probes that look at links, nodes, disks, clocks, JVMs and members.
- * Each decides that for its family; {@code FaultTallies} (checkers) says which faults of a run
- * never did.
+ * Probes that confirm that a fault took effect on links, nodes, disks, clocks, JVMs or membership.
+ * {@code FaultTallies} in the checkers module reports the kinds of fault that were never confirmed
+ * in a run.
  */
 @NullMarked
 package dev.ordeal.nemesis.internal.evidence;

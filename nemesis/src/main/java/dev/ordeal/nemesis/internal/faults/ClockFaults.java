@@ -18,21 +18,21 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Wall clocks of nodes that are wrong. They bite if the clocks then say so. */
+/** Wall clock faults. They are confirmed by reading the node's clock. */
 public final class ClockFaults {
-  /** Clocks are ahead or behind, until healed. */
+  /** Shifts clocks by a fixed offset. */
   public static final FaultKind BUMP_CLOCK =
       kind("bump-clock targets offset", "unbump-clock", ClockFaults::bump);
 
-  /** Clocks go to and fro. */
+  /** Makes clocks jump back and forth. */
   public static final FaultKind STROBE_CLOCK =
       kind("strobe-clock targets offset interval", "unstrobe-clock", ClockFaults::strobe);
 
-  /** Clocks run too fast or too slow, until healed. */
+  /** Makes clocks run too fast or too slow. */
   public static final FaultKind SKEW_CLOCK =
       kind("skew-clock targets rate", "unskew-clock", ClockFaults::skew);
 
-  private static final String WHAT = "set clocks wrong";
+  private static final String WHAT = "inject clock faults";
 
   private ClockFaults() {}
 
@@ -77,9 +77,9 @@ public final class ClockFaults {
     undo.note("gave up", () -> task.givenUp().orElse(""));
     undo.add(strobe::end);
     undo.add(task::stop);
-    var bite = new ClockProbe(clocks, node).jump(offset, strobe::take);
+    var result = new ClockProbe(clocks, node).jump(offset, strobe::take);
     task.begin(interval);
-    return bite;
+    return result;
   }
 
   private static ProbeResult skew(Node node, Parameters parameters, Cluster cluster, Undo undo) {
@@ -88,7 +88,7 @@ public final class ClockFaults {
     return new ClockProbe(clocks, node).drift(rate, () -> undo.add(clocks.rate(node, rate)::lift));
   }
 
-  /** One clock that goes to and fro. */
+  /** Switches one clock's offset on and off. */
   private static final class Strobe implements BackgroundTask.Step {
     private final Node node;
     private final Duration offset;

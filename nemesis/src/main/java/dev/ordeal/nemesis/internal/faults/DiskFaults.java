@@ -27,57 +27,57 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.ToLongFunction;
 
 /**
- * Faults of the disks of nodes. One bites only when a node asks its disk for something, so that the
- * bite is known when it is healed. A node that ended of it is started again then.
+ * Disk faults. They take effect only when a node uses its disk, so they are confirmed at the heal.
+ * The heal also restarts nodes that exited because of the fault.
  */
 public final class DiskFaults {
-  /** Disks have no room. */
+  /** Makes disks reject writes that need more space. */
   public static final FaultKind FULL_DISK =
       FaultKind.of(
           "full-disk targets",
           "free-disk",
           () ->
-              new Spoiling(
+              new DiskMechanism(
                   "fill the disks of nodes",
-                  (disks, node, inForce) -> disks.full(node, inForce.isPresent()),
-                  "refused writes",
+                  (disks, node, active) -> disks.full(node, active.isPresent()),
+                  "rejected writes",
                   DiskEvidence::writesRefused));
 
-  /** Syncs take long. */
+  /** Slows down fsync. */
   public static final FaultKind SLOW_SYNC =
       FaultKind.of(
           "slow-sync targets sync",
           "hasten-sync",
           () ->
-              new Spoiling(
-                  "slow the syncs of nodes",
-                  (disks, node, inForce) -> disks.slowSync(node, syncTime(inForce)),
+              new DiskMechanism(
+                  "slow down fsync",
+                  (disks, node, active) -> disks.slowSync(node, syncTime(active)),
                   "slowed syncs",
                   DiskEvidence::syncsSlowed));
 
-  /** Syncs fail. */
+  /** Makes fsync fail. */
   public static final FaultKind FAIL_SYNC =
       FaultKind.of(
           "fail-sync targets",
           "mend-sync",
           () ->
-              new Spoiling(
-                  "fail the syncs of nodes",
-                  (disks, node, inForce) -> disks.failSync(node, inForce.isPresent()),
+              new DiskMechanism(
+                  "make fsync fail",
+                  (disks, node, active) -> disks.failSync(node, active.isPresent()),
                   "failed syncs",
                   DiskEvidence::syncsFailed));
 
-  /** Bytes are flipped. */
+  /** Corrupts bytes on disks. */
   public static final FaultKind FLIP_BYTES =
       FaultKind.of(
           "flip-bytes targets bytes",
           "mend-bytes",
           () ->
-              new Spoiling(
+              new DiskMechanism(
                   "flip bytes on the disks of nodes",
                   DiskFaults::flip,
                   DiskFaults::mend,
-                  "gave flipped bytes",
+                  "returned flipped bytes",
                   DiskEvidence::flippedBytesRead));
 
   private DiskFaults() {}
@@ -98,33 +98,33 @@ public final class DiskFaults {
     }
   }
 
-  /** Has a disk be as this injection wants it, or well if there is none. */
+  /** Configures a disk for the given injection, or restores it if there is none. */
   private interface Change {
-    void make(Disks disks, Node node, Optional<Parameters> inForce);
+    void make(Disks disks, Node node, Optional<Parameters> active);
   }
 
   /**
-   * Spoils disks. Several injections may be in force on one: the last one holds, and the disk is as
-   * it was when none is left.
+   * Injects one kind of disk fault. If several injections are active on a disk, the latest one
+   * applies. The disk is restored when the last of them is healed.
    */
-  private static final class Spoiling implements Mechanism {
+  private static final class DiskMechanism implements Mechanism {
     private final String what;
     private final Change begin;
     private final Change end;
     private final String counted;
     private final ToLongFunction<DiskEvidence> count;
-    private final Map<String, List<Parameters>> inForce = new HashMap<>();
+    private final Map<String, List<Parameters>> active = new HashMap<>();
 
-    /** Whoever had such a disk may end of it only after it was healed. */
+    /** All nodes that were affected. A node may exit because of the fault even after the heal. */
     private final Map<String, Node> hit = new ConcurrentSkipListMap<>(Comparator.reverseOrder());
 
     private volatile Optional<Outage> lastOutage = Optional.empty();
 
-    Spoiling(String what, Change change, String counted, ToLongFunction<DiskEvidence> count) {
+    DiskMechanism(String what, Change change, String counted, ToLongFunction<DiskEvidence> count) {
       this(what, change, change, counted, count);
     }
 
-    Spoiling(
+    DiskMechanism(
         String what, Change begin, Change end, String counted, ToLongFunction<DiskEvidence> count) {
       this.what = what;
       this.begin = begin;
@@ -144,10 +144,10 @@ public final class DiskFaults {
       var disks = Capabilities.disks(cluster, what);
       var chosen = ChosenNodes.of(parameters, cluster, what);
       if (chosen.isEmpty()) {
-        return Effect.nobody(what, parameters);
+        return Effect.noTarget(parameters);
       }
       var counts = DiskCounts.from(disks, chosen.nodes());
-      undo.biteAtHeal(() -> counts.met(count, counted));
+      undo.probeAtHeal(() -> counts.met(count, counted));
       var outage = undo.outage(chosen.processes());
       lastOutage = Optional.of(outage);
       undo.add(() -> outage.startDead(chosen.nodes()));
@@ -157,16 +157,16 @@ public final class DiskFaults {
         begin(disks, node, parameters);
       }
       return new Effect(
-          chosen.done(), new ProbeResult(false, "what it does to them is seen when it is healed"));
+          chosen.done(), new ProbeResult(false, "the effect is checked when the fault is healed"));
     }
 
     private synchronized void begin(Disks disks, Node node, Parameters parameters) {
-      inForce.computeIfAbsent(node.name(), any -> new ArrayList<>()).add(parameters);
+      active.computeIfAbsent(node.name(), any -> new ArrayList<>()).add(parameters);
       begin.make(disks, node, Optional.of(parameters));
     }
 
     private synchronized void end(Disks disks, Node node, Parameters parameters) {
-      var others = inForce.getOrDefault(node.name(), List.of());
+      var others = active.getOrDefault(node.name(), List.of());
       others.remove(parameters);
       end.make(
           disks,

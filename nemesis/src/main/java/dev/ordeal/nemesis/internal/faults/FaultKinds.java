@@ -9,11 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All kinds of faults. A new one is declared in the file of its family, or in one of its own, and
- * listed here: plans can then say it, the nemesis does it, and a test sabotages it.
+ * The registry of built-in fault kinds. To add a kind, declare it in the file of its family or in a
+ * new file, and list it here. It is then available in plan text and to the nemesis, and {@code
+ * SabotageTest} covers it.
  */
 public final class FaultKinds {
-  /** In the order in which they are told to who asks for one that there is not. */
+  /** All kinds, in the order in which error messages list them. */
   public static final List<FaultKind> ALL =
       List.of(
           LinkFaults.PARTITION,
@@ -55,12 +56,12 @@ public final class FaultKinds {
     return Collections.unmodifiableMap(byName);
   }
 
-  /** The kind of this name, if there is one. */
+  /** Returns the kind with this name, if there is one. */
   public static Optional<FaultKind> find(String name) {
     return Optional.ofNullable(BY_NAME.get(name));
   }
 
-  /** Their names, in order. */
+  /** Returns the names of all kinds, in order. */
   public static Set<String> names() {
     return BY_NAME.keySet();
   }

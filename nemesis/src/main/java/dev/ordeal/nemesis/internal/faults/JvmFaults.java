@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Faults of the JVMs of nodes, which their processes outlive. */
+/** Faults that affect a node's JVM without ending its process. */
 public final class JvmFaults {
   private static final String STALLING = "stall nodes";
   private static final String EXHAUSTING = "exhaust the heaps of nodes";
 
-  /** All threads stand for a time, or until healed, if that comes first. */
+  /** Stalls all threads for a given time, or until the heal if that comes first. */
   public static final FaultKind STALL =
       FaultKind.of(
           "stall targets for", "end-stall", () -> does(STALLING, Deed.STALL, JvmFaults::stall));
 
-  /** Heaps are full, until healed. */
+  /** Keeps heaps full until the heal. */
   public static final FaultKind EXHAUST_HEAP =
       FaultKind.of(
           "exhaust-heap targets",

@@ -28,36 +28,40 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Faults of the links between nodes, and to clients. They bite if a probe sees it, and the system
- * itself speaks over one of the links.
+ * Network faults on the links between nodes, and between nodes and clients. A fault is confirmed if
+ * a probe detects it and the system itself uses one of the links.
  */
 public final class LinkFaults {
-  /** The key of a fault of links that counts though nothing of the system crosses them. */
+  /** The parameter that lets a network fault be confirmed without traffic from the system. */
   public static final String TRAFFIC = "traffic";
 
-  /** Its only value. */
+  /** The only value of {@link #TRAFFIC}. */
   public static final String NONE = "none";
 
-  /** Nodes do not hear each other. */
+  /** Cuts links. */
   public static final FaultKind PARTITION =
       FaultKind.of("partition shape cut", "heal-partition", does("cut links", LinkFaults::cut));
 
-  /** What is said arrives late. */
+  /** Adds latency to links. */
   public static final FaultKind SLOW =
-      FaultKind.of("slow shape latency jitter", "heal-slow", does("slow links", LinkFaults::slow));
+      FaultKind.of(
+          "slow shape latency jitter", "heal-slow", does("add latency to links", LinkFaults::slow));
 
-  /** Links let through only so much. */
+  /** Limits the bandwidth of links. */
   public static final FaultKind NARROW =
-      FaultKind.of("narrow shape width", "heal-narrow", does("narrow links", LinkFaults::narrow));
+      FaultKind.of(
+          "narrow shape width",
+          "heal-narrow",
+          does("limit the bandwidth of links", LinkFaults::narrow));
 
-  /** Connections are reset. */
+  /** Resets connections. */
   public static final FaultKind RESET =
-      FaultKind.of("reset shape", "heal-reset", does("reset links", any -> new Resetting()));
+      FaultKind.of("reset shape", "heal-reset", does("reset connections", any -> new Resetting()));
 
   /**
-   * An injection waits for its probe at most this long once the fault is active. The heal follows
-   * the injection, so this lets a probe see a very short fault, and delays the heal of no longer
-   * one.
+   * The longest time that an injection waits for its probe once the fault is active. The heal waits
+   * for the injection, so a probe can see a very short fault, while longer faults still heal on
+   * time.
    */
   private static final Duration PROBE_WAIT = Duration.ofMillis(500);
 
@@ -83,10 +87,10 @@ public final class LinkFaults {
   }
 
   /**
-   * Disturbs links.
+   * Injects one kind of network fault.
    *
-   * @param what what a backend without it cannot do: {@code cut links}
-   * @param disturbance what these parameters mean
+   * @param what the action, such as {@code cut links}, for the message that a backend cannot do it
+   * @param disturbance derives the disturbance from the fault's parameters
    */
   private record Disturbing(String what, Function<Parameters, Disturbance> disturbance)
       implements Mechanism {
@@ -100,7 +104,7 @@ public final class LinkFaults {
       var probes = cluster.capability(Probes.class);
       Capabilities.requireNo(
           cluster,
-          what + " and see it",
+          what + " and confirm the effect",
           probes.flatMap(looking -> looking.objection(links, wanted)));
       probes.ifPresent(looking -> looking.prepare(cluster.nodes()));
     }
@@ -129,7 +133,7 @@ public final class LinkFaults {
       observer.begin(PROBE_WAIT);
       var decided = observer.decided();
       if (decided.isEmpty()) {
-        undo.biteAtHeal(observer::result);
+        undo.probeAtHeal(observer::result);
       }
       return new Effect(done, decided.orElseGet(observer::soFar));
     }

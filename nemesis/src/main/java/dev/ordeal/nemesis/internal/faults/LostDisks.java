@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Nodes end, and never see their data again: each comes back with an empty disk. */
+/** The fault that kills nodes and erases their data, so that they restart with empty disks. */
 public final class LostDisks {
-  /** It bites if there was something to lose, where the backend can tell. */
+  /** Confirmed if the nodes had data to lose, as far as the backend can determine that. */
   public static final FaultKind LOSE_DISK =
       FaultKind.of(
           "lose-disk targets",
@@ -24,24 +24,25 @@ public final class LostDisks {
 
   private static Storage storage(Cluster cluster) {
     return Capabilities.require(
-        cluster, Storage.class, "lose the disks of nodes, as it cannot erase their data");
+        cluster, Storage.class, "inject lose-disk, because it cannot erase the data of nodes");
   }
 
   private static ProbeResult lose(NodeEnding.Strike strike) {
     var storage = storage(strike.cluster());
-    var bites = new ArrayList<>(List.of(strike.killTogether()));
+    var results = new ArrayList<>(List.of(strike.killTogether()));
     for (Node node : strike.nodes()) {
       var before = storage.hasData(node);
       storage.erase(node);
-      bites.add(lost(node, before, storage.hasData(node)));
+      results.add(lost(node, before, storage.hasData(node)));
     }
-    return ProbeResult.all(bites);
+    return ProbeResult.all(results);
   }
 
   private static ProbeResult lost(Node node, Optional<Boolean> before, Optional<Boolean> after) {
     var disk = "the disk of " + node.name();
     if (!before.orElse(true)) {
-      return new ProbeResult(false, disk + " was empty before: does it write to place.data()?");
+      return new ProbeResult(
+          false, disk + " was already empty: does the node write to place.data()?");
     }
     return after.orElse(false)
         ? new ProbeResult(false, disk + " still has data")

@@ -19,27 +19,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Faults of who takes part in the system: they bite if the system, and the node, say so. */
+/** Membership changes. They are confirmed when both the system and the node report the change. */
 public final class MembershipFaults {
-  /** Members leave, and join again. */
+  /** Removes members; the heal adds them again. */
   public static final FaultKind LEAVE =
       FaultKind.of("leave targets", "rejoin", () -> new Change("remove", false, false));
 
-  /** Nodes that are no members join, and leave again. */
+  /** Adds nodes that are not members; the heal removes them again. */
   public static final FaultKind JOIN =
       FaultKind.of("join targets", "unjoin", () -> new Change("add", true, false));
 
-  /** Members leave and lose all they know; new ones join. */
+  /** Removes members and erases their data; the heal adds them as new members. */
   public static final FaultKind REPLACE =
       FaultKind.of("replace targets", "join-new", () -> new Change("replace", false, true));
 
   private MembershipFaults() {}
 
   /**
-   * Changes who is a member.
+   * Changes the membership.
    *
-   * @param joins whether nodes join, and do not leave
-   * @param replaces whether those who leave lose their data
+   * @param joins whether nodes join; otherwise they leave
+   * @param replaces whether the nodes that leave also lose their data
    */
   private record Change(String verb, boolean joins, boolean replaces) implements Mechanism {
 
@@ -49,7 +49,7 @@ public final class MembershipFaults {
       if (replaces) {
         Capabilities.processes(cluster, Deed.KILL, "replace nodes");
         Capabilities.require(
-            cluster, Storage.class, "replace nodes, as it cannot erase their data");
+            cluster, Storage.class, "replace nodes, because it cannot erase their data");
       }
     }
 
@@ -63,24 +63,27 @@ public final class MembershipFaults {
               .filter(node -> before.contains(node.name()) != joins)
               .toList();
       if (chosen.isEmpty()) {
-        return Effect.nobody(verb, parameters);
+        return Effect.noTarget(parameters);
       }
       for (Node node : chosen) {
         undo.add(() -> changeBack(new MembershipProbe(cluster, membership, node)));
         ask(membership, node, joins);
       }
-      var bites = new ArrayList<ProbeResult>();
+      var results = new ArrayList<ProbeResult>();
       for (Node node : chosen) {
-        bites.add(new MembershipProbe(cluster, membership, node).becomes(joins));
+        results.add(new MembershipProbe(cluster, membership, node).becomes(joins));
         if (replaces) {
           erase(node, cluster, undo);
         }
       }
       return new Effect(
-          Map.of("nodes", chosen.stream().map(Node::name).toList()), ProbeResult.all(bites));
+          Map.of("nodes", chosen.stream().map(Node::name).toList()), ProbeResult.all(results));
     }
 
-    /** Only who has left may be ended: else the system would lose a member that it counts on. */
+    /**
+     * Call only after the node has left; otherwise the system would lose a member that it relies
+     * on.
+     */
     private static void erase(Node node, Cluster cluster, Undo undo) {
       var processes = cluster.capability(Processes.class).orElseThrow();
       var outage = undo.outage(processes);
@@ -95,10 +98,10 @@ public final class MembershipFaults {
       if (!probe.systemComesToSay(!joins)) {
         throw new IllegalStateException(
             probe.node().name()
-                + (joins ? " did not cease to be" : " did not become")
-                + " a member within "
+                + (joins ? " did not leave" : " did not join")
+                + " the cluster within "
                 + MembershipProbe.PATIENCE.toSeconds()
-                + " s of being asked to");
+                + " s of the request");
       }
     }
 

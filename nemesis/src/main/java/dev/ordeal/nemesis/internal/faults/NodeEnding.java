@@ -20,12 +20,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Ends nodes; what it goes on doing to them is a {@link BackgroundTask}, so that an injection takes
- * no longer than its first blow. Healing ends the tasks and starts whoever is still down.
+ * A mechanism that kills or stops nodes. Follow-up actions run as {@link BackgroundTask}s, so the
+ * injection returns after the first action. The heal ends these tasks and starts the nodes that are
+ * still down.
  *
  * @param deed how nodes are ended
- * @param support refuses a cluster that lacks something else
- * @param strike the first blow, and what follows; answers whether it bites
+ * @param support rejects a cluster that lacks another required capability
+ * @param strike performs the first action, schedules the follow-ups, and returns the probe result
  */
 record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, ProbeResult> strike)
     implements Mechanism {
@@ -48,7 +49,7 @@ record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, ProbeRe
   public Effect inject(Parameters parameters, Cluster cluster, Undo undo) {
     var chosen = ChosenNodes.of(parameters, cluster, verb() + " nodes");
     if (chosen.isEmpty()) {
-      return Effect.nobody(verb(), parameters);
+      return Effect.noTarget(parameters);
     }
     var outage = undo.outage(chosen.processes());
     var begun = new Strike(chosen, cluster, undo, outage, new ArrayList<>());
@@ -58,7 +59,7 @@ record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, ProbeRe
     return new Effect(chosen.done(), strike.apply(begun));
   }
 
-  /** One injection. */
+  /** The state of one injection. */
   record Strike(
       ChosenNodes chosen, Cluster cluster, Undo undo, Outage outage, List<BackgroundTask> tasks) {
 
@@ -85,7 +86,7 @@ record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, ProbeRe
       return chosen.processes();
     }
 
-    /** Kills all of them at once, and looks whether they are gone. */
+    /** Kills all target nodes simultaneously, and probes whether they are down. */
     ProbeResult killTogether() {
       processes().killTogether(nodes());
       return areGone();
@@ -95,7 +96,9 @@ record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, ProbeRe
       return chosen.probe().gone(nodes());
     }
 
-    /** Does more to a node, until that is done or it is healed. */
+    /**
+     * Runs follow-up steps for a node in the background, until they finish or the fault is healed.
+     */
     void goOn(String what, Node node, Duration first, BackgroundTask.Step step) {
       var task = new BackgroundTask(cluster, what + "-" + node.name(), step);
       tasks.add(task);

@@ -19,20 +19,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Faults of the power of nodes: they end together, and lose what they had not synced where their
- * disks can lose it.
+ * Power loss faults. Nodes are killed simultaneously and, if the backend supports disk faults, lose
+ * their unsynced writes.
  */
 public final class PowerFaults {
   private static final String TEARING = "tear writes";
 
-  /** All that was not synced is lost. */
+  /** Discards all unsynced writes. */
   public static final FaultKind POWER_LOSS =
       FaultKind.of(
           "power-loss targets",
           "restore-power",
           () -> new PowerLoss(new NodeEnding(Deed.KILL, PowerFaults::losePower)));
 
-  /** The same in the middle of a write, of which a part is kept. */
+  /** A power loss in the middle of a write, which keeps a part of that write. */
   public static final FaultKind TORN_WRITE =
       FaultKind.of(
           "torn-write targets",
@@ -65,7 +65,7 @@ public final class PowerFaults {
       if (hasDisks) {
         done.put("disks", "unused");
       }
-      return new Effect(done, effect.bite());
+      return new Effect(done, effect.probe());
     }
   }
 

@@ -20,32 +20,36 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
-/** Faults of the processes of nodes that last until they are healed: killed, paused, stopped. */
+/** Faults that kill, pause or stop the processes of nodes until the heal. */
 public final class ProcessFaults {
-  /** Nodes are killed, and started again. */
+  /** Kills nodes; the heal restarts them. */
   public static final FaultKind KILL =
       FaultKind.of(
           "kill targets",
           "restart",
           () ->
-              new Blow(
+              new ProcessMechanism(
                   Deed.KILL, always(Processes::kill), ProcessFaults::restart, NodeProbe::gone));
 
-  /** Nodes are paused, and go on. */
+  /** Pauses nodes; the heal resumes them. */
   public static final FaultKind PAUSE =
       FaultKind.of(
           "pause targets",
           "resume",
           () ->
-              new Blow(
+              new ProcessMechanism(
                   Deed.PAUSE, always(Processes::pause), ProcessFaults::resume, NodeProbe::silent));
 
-  /** Nodes end by themselves, and are started again. One that must be killed does not count. */
+  /**
+   * Stops nodes gracefully; the heal restarts them. It is not confirmed if a node has to be killed.
+   */
   public static final FaultKind STOP =
       FaultKind.of(
           "stop targets",
           "start",
-          () -> new Blow(Deed.STOP, ProcessFaults::stop, ProcessFaults::restart, NodeProbe::gone));
+          () ->
+              new ProcessMechanism(
+                  Deed.STOP, ProcessFaults::stop, ProcessFaults::restart, NodeProbe::gone));
 
   private ProcessFaults() {}
 
@@ -67,25 +71,25 @@ public final class ProcessFaults {
     };
   }
 
-  /** Ends a node in order; in words, how it did not. */
+  /** Stops a node gracefully. Returns a message if the node had to be killed. */
   static Optional<String> stop(Processes processes, Node node) {
     return processes.stop(node) == Ending.BY_ITSELF
         ? Optional.empty()
         : Optional.of(
             node.name()
-                + " did not end within "
+                + " did not stop within "
                 + Processes.PATIENCE.toSeconds()
-                + " s of being asked to, and was killed");
+                + " s of the request, and was killed");
   }
 
   /**
-   * Does one thing to the processes of nodes.
+   * Applies one action to the processes of the target nodes.
    *
-   * @param hit does it to a node; answers in words why it does not count, if so
-   * @param back registers the steps that take it back
-   * @param look looks whether it bites, when all are hit
+   * @param hit applies it to a node, and returns a reason if the fault cannot be confirmed
+   * @param back registers the steps that undo it
+   * @param look probes a node after the action has been applied to all targets
    */
-  private record Blow(
+  private record ProcessMechanism(
       Deed deed,
       BiFunction<Processes, Node, Optional<String>> hit,
       BiConsumer<ChosenNodes, Undo> back,
@@ -105,16 +109,16 @@ public final class ProcessFaults {
     public Effect inject(Parameters parameters, Cluster cluster, Undo undo) {
       var chosen = ChosenNodes.of(parameters, cluster, verb() + " nodes");
       if (chosen.isEmpty()) {
-        return Effect.nobody(verb(), parameters);
+        return Effect.noTarget(parameters);
       }
-      var bites = new ArrayList<ProbeResult>();
+      var results = new ArrayList<ProbeResult>();
       back.accept(chosen, undo);
       for (Node node : chosen.nodes()) {
         hit.apply(chosen.processes(), node)
-            .ifPresent(why -> bites.add(new ProbeResult(false, why)));
+            .ifPresent(why -> results.add(new ProbeResult(false, why)));
       }
-      chosen.nodes().forEach(node -> bites.add(look.apply(chosen.probe(), node)));
-      return new Effect(chosen.done(), ProbeResult.all(bites));
+      chosen.nodes().forEach(node -> results.add(look.apply(chosen.probe(), node)));
+      return new Effect(chosen.done(), ProbeResult.all(results));
     }
   }
 }

@@ -10,34 +10,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Faults that end nodes and start them again by themselves. */
+/** Faults that end nodes and restart them without waiting for the heal. */
 public final class RestartFaults {
-  /** Killed, and started again at once. */
+  /** Kills nodes and restarts them immediately. */
   public static final FaultKind BOUNCE =
       FaultKind.of(
           "bounce targets", "end-bounce", () -> new NodeEnding(Deed.KILL, RestartFaults::bounce));
 
-  /** Killed, started, and killed again as soon as it is up, and so on. */
+  /** Kills and restarts nodes repeatedly. */
   public static final FaultKind CRASH_LOOP =
       FaultKind.of(
           "crash-loop targets",
           "end-crash-loop",
           () -> new NodeEnding(Deed.KILL, RestartFaults::crashLoop));
 
-  /** Ended in order and started again, one after the other, each when the one before answers. */
+  /** Gracefully restarts nodes one at a time, each once the previous one responds. */
   public static final FaultKind ROLLING_RESTART =
       FaultKind.of(
           "rolling-restart targets",
           "end-rolling-restart",
           () -> new NodeEnding(Deed.STOP, RestartFaults::rollingRestart));
 
-  /** How long a node that ended stays down at least, or one that is up stays up. */
+  /** The minimum time for which a node stays down or up. */
   private static final Duration MOMENT = Duration.ofMillis(20);
 
   private RestartFaults() {}
 
   private static ProbeResult bounce(NodeEnding.Strike strike) {
-    var bite = strike.killTogether();
+    var result = strike.killTogether();
     for (Node node : strike.nodes()) {
       strike.goOn(
           "bounce",
@@ -48,29 +48,29 @@ public final class RestartFaults {
             return Optional.empty();
           });
     }
-    return bite;
+    return result;
   }
 
   private static ProbeResult crashLoop(NodeEnding.Strike strike) {
-    var bite = strike.killTogether();
+    var result = strike.killTogether();
     for (Node node : strike.nodes()) {
       var loop = new CrashLoop(node, strike);
       strike.undo().note("crashes", () -> node.name() + ": " + loop.crashes());
       strike.goOn("crash-loop", node, MOMENT, loop);
     }
-    return bite;
+    return result;
   }
 
   private static ProbeResult rollingRestart(NodeEnding.Strike strike) {
     var round = new Round(strike);
     var complaint = round.stopNext();
-    var bite = strike.chosen().probe().gone(strike.nodes().get(0));
+    var result = strike.chosen().probe().gone(strike.nodes().get(0));
     strike.undo().note("restarted", round::restarted);
     strike.goOn("rolling-restart", strike.nodes().get(0), MOMENT, round);
-    return complaint.map(why -> new ProbeResult(false, why)).orElse(bite);
+    return complaint.map(why -> new ProbeResult(false, why)).orElse(result);
   }
 
-  /** One node that crashes again and again; whose last start may have been cut short. */
+  /** Kills and restarts one node repeatedly. Its last start may be interrupted. */
   private static final class CrashLoop implements BackgroundTask.Step {
     private final Node node;
     private final NodeEnding.Strike strike;
@@ -101,7 +101,7 @@ public final class RestartFaults {
     }
   }
 
-  /** One round through the nodes. */
+  /** One pass of a rolling restart through the target nodes. */
   private static final class Round implements BackgroundTask.Step {
     private static final Duration ASK_AGAIN = Duration.ofMillis(50);
 

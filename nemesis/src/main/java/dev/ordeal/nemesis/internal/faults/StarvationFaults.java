@@ -14,13 +14,13 @@ import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Undo;
 import java.util.function.ToDoubleFunction;
 
-/** Faults that leave nodes little of what they live on, until healed. */
+/** Faults that limit the CPU time, memory or file descriptors of nodes until the heal. */
 public final class StarvationFaults {
-  /** Nodes get a share of a processor's time. */
+  /** Limits nodes to a share of one CPU. */
   public static final FaultKind STARVE_CPU =
       kind("starve-cpu targets share", "feed-cpu", Resource.CPU, StarvationFaults::share);
 
-  /** Nodes get only so much more memory. */
+  /** Limits how much more memory nodes can allocate. */
   public static final FaultKind STARVE_MEMORY =
       kind(
           "starve-memory targets memory-left",
@@ -28,12 +28,15 @@ public final class StarvationFaults {
           Resource.MEMORY,
           StarvationFaults::bytes);
 
-  /** Nodes can open only so many more files and connections. */
+  /** Limits how many more files and connections nodes can open. */
   public static final FaultKind STARVE_FILES =
       kind(
           "starve-files targets files-left", "feed-files", Resource.FILES, StarvationFaults::files);
 
-  /** A node that gave back descriptors in the meantime is pressed again. */
+  /**
+   * The limit is lowered again, up to this many times, if the node has closed descriptors
+   * meanwhile.
+   */
   private static final int PRESSES_MAX = 4;
 
   private static final double MEBI = 1024 * 1024;
@@ -94,12 +97,12 @@ public final class StarvationFaults {
     int presses = probe.resource() == Resource.FILES && left == 0 ? PRESSES_MAX : 1;
     for (int press = 0; press < presses; press++) {
       undo.add(probe.pressure().press(probe.node(), probe.resource(), left)::lift);
-      if (observer.first().bit()) {
+      if (observer.first().confirmed()) {
         return observer.result();
       }
     }
     var soFar = observer.result();
-    undo.biteAtHeal(observer::end, observer::result);
+    undo.probeAtHeal(observer::end, observer::result);
     observer.begin();
     return soFar;
   }

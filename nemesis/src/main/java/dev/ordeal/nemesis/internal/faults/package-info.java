@@ -1,5 +1,5 @@
 /**
- * The kinds of faults: each is declared in the file of its family, and listed in {@link
+ * The built-in fault kinds. Each is declared in the file of its family and listed in {@link
  * dev.ordeal.nemesis.internal.faults.FaultKinds}.
  */
 @NullMarked

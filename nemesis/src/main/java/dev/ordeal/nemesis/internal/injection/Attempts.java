@@ -7,12 +7,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tries all, even if one fails: what is to be healed must not wait for what cannot be. */
+/** Runs several steps even if some fail, so that one failed heal does not block the others. */
 public final class Attempts {
 
   private Attempts() {}
 
-  /** Something that may fail. */
+  /** An action that may fail. */
   public interface Attempt<T> {
     void on(T item) throws Exception;
   }
@@ -60,7 +60,9 @@ public final class Attempts {
     }
   }
 
-  /** Tries each; then throws the first failure, with the others attached. */
+  /**
+   * Runs the action for every item, and then throws the first failure with the others suppressed.
+   */
   public static <T> void each(Collection<T> items, Attempt<T> attempt) throws Exception {
     @Nullable Exception first = null;
     for (T item : items) {

@@ -9,60 +9,70 @@ import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.SetupFailure;
 import java.util.Optional;
 
-/** Asks a cluster for what a fault needs, and says by name, and with the cure, what it lacks. */
+/**
+ * Looks up the cluster capabilities that a fault needs. If one is missing, throws a {@code
+ * SetupFailure} that names it and gives a hint.
+ */
 public final class Capabilities {
 
   private Capabilities() {}
 
   /**
-   * A capability of a cluster.
+   * Returns a required capability of the cluster.
    *
-   * @param what what the cluster cannot do without it: {@code cut links}
+   * @param what the action that needs it, such as {@code cut links}
    */
   public static <C> C require(Cluster cluster, Class<C> capability, String what) {
     return require(cluster, capability, what, "");
   }
 
-  /** What it lacks is told in its own words, if it has any; else with this cure. */
-  private static <C> C require(Cluster cluster, Class<C> capability, String what, String cure) {
+  /** The message uses the cluster's own explanation if there is one, and the hint otherwise. */
+  private static <C> C require(Cluster cluster, Class<C> capability, String what, String hint) {
     return cluster
         .capability(capability)
         .orElseThrow(
-            () -> lack(cluster, what + cluster.whyNot(capability).map(": "::concat).orElse(cure)));
+            () -> lack(cluster, what + cluster.whyNot(capability).map(": "::concat).orElse(hint)));
   }
 
-  /** The processes, if this can be done to them. */
+  /** Returns the process capability, if it supports the given action. */
   public static Processes processes(Cluster cluster, Deed deed, String what) {
     var processes = require(cluster, Processes.class, what);
     requireNo(cluster, what, processes.objection(deed));
     return processes;
   }
 
-  /** The disks, which a backend of real nodes has only if it was asked for them. */
+  /**
+   * Returns the disk capability. Backends with real nodes have it only after {@code withDisks()}.
+   */
   public static Disks disks(Cluster cluster, String what) {
     return require(
         cluster,
         Disks.class,
         what,
-        ", since it lacks the capability Disks; build it with withDisks()");
+        " without the Disks capability: add .withDisks() to the backend");
   }
 
-  /** The clocks, which a backend of real nodes has only if it was asked for them. */
+  /**
+   * Returns the clock capability. Backends with real nodes have it only after {@code withClocks()}.
+   */
   public static Clocks clocks(Cluster cluster, String what) {
     return require(
-        cluster, Clocks.class, what, " unless its nodes are started for it: give it withClocks()");
+        cluster,
+        Clocks.class,
+        what,
+        " without the Clocks capability: add .withClocks() to the backend");
   }
 
-  /** The members, which a backend knows only if it was told how. */
+  /** Returns the membership capability, which the user must configure on the backend. */
   public static Membership membership(Cluster cluster, String what) {
     return require(
         cluster,
         Membership.class,
         what,
-        ", as nobody told it how: add .membership(...) to the backend");
+        " without the Membership capability: add .membership(...) to the backend");
   }
 
-  /** That what it has serves this, too. */
+  /** Throws a {@code SetupFailure} if the backend has an objection to the action. */
   public static void requireNo(Cluster cluster, String what, Optional<String> objection) {
     if (objection.isPresent()) {
       throw lack(cluster, what + ": " + objection.get());

@@ -9,29 +9,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The nodes that an injection hits: of its targets, those that live.
+ * The nodes that an injection affects, which are those of its targets that are alive.
  *
- * @param nodes in the cluster's order
- * @param processes their processes
- * @param probe looks at them
- * @param parameters what the injection was told
+ * @param nodes the nodes, in the cluster's order
+ * @param processes controls their processes
+ * @param probe probes them
+ * @param parameters the parameters of the injection
  */
 public record ChosenNodes(
     List<Node> nodes, Processes processes, NodeProbe probe, Parameters parameters) {
 
-  /** Whom these parameters mean now. */
+  /** Resolves the targets in these parameters against the current state of the cluster. */
   public static ChosenNodes of(Parameters parameters, Cluster cluster, String what) {
     var processes = Capabilities.require(cluster, Processes.class, what);
     var alive = parameters.nodes(cluster).stream().filter(processes::alive).toList();
     return new ChosenNodes(alive, processes, new NodeProbe(cluster, processes, alive), parameters);
   }
 
-  /** Whether there is nobody to hit. */
+  /** Returns whether no target is alive. */
   public boolean isEmpty() {
     return nodes.isEmpty();
   }
 
-  /** Their names and what was done to them, as the history has it. */
+  /** Returns the node names and the other parameters, for the history. */
   public Map<String, Object> done() {
     var done = new LinkedHashMap<String, Object>();
     done.put("nodes", nodes.stream().map(Node::name).toList());

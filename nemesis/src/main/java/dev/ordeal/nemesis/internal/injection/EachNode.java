@@ -7,19 +7,20 @@ import java.util.ArrayList;
 import java.util.function.Consumer;
 
 /**
- * Does the same to each of the nodes that it hits. It bites if it bites all of them.
+ * A mechanism that applies the same action to each target node. The fault is confirmed if it takes
+ * effect on all of them.
  *
- * @param what what a backend that lacks something cannot do: {@code stall nodes}
- * @param support refuses a cluster in which it cannot be done
- * @param hit what is done to a node
+ * @param what the action, such as {@code stall nodes}, for the message that a backend cannot do it
+ * @param support rejects a cluster that does not support the action
+ * @param hit the action for one node
  */
 public record EachNode(String what, Consumer<Cluster> support, Hit hit) implements Mechanism {
 
-  /** What is done to one node. */
+  /** The action for one node. */
   @FunctionalInterface
   public interface Hit {
 
-    /** Does it, and looks whether it bites. */
+    /** Applies the fault to the node, and probes whether it took effect. */
     ProbeResult on(Node node, Parameters parameters, Cluster cluster, Undo undo) throws Exception;
   }
 
@@ -32,12 +33,12 @@ public record EachNode(String what, Consumer<Cluster> support, Hit hit) implemen
   public Effect inject(Parameters parameters, Cluster cluster, Undo undo) throws Exception {
     var chosen = ChosenNodes.of(parameters, cluster, what);
     if (chosen.isEmpty()) {
-      return Effect.nobody(what, parameters);
+      return Effect.noTarget(parameters);
     }
-    var bites = new ArrayList<ProbeResult>();
+    var results = new ArrayList<ProbeResult>();
     for (Node node : chosen.nodes()) {
-      bites.add(hit.on(node, parameters, cluster, undo));
+      results.add(hit.on(node, parameters, cluster, undo));
     }
-    return new Effect(chosen.done(), ProbeResult.all(bites));
+    return new Effect(chosen.done(), ProbeResult.all(results));
   }
 }

@@ -6,35 +6,35 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an injection did, and what was seen of it.
+ * The outcome of an injection.
  *
- * @param done plain data, for the history
- * @param bite whether the fault was seen to bite
+ * @param done what the injection did, as plain data for the history
+ * @param probe whether the fault was confirmed
  */
-public record Effect(Map<String, Object> done, ProbeResult bite) {
+public record Effect(Map<String, Object> done, ProbeResult probe) {
 
-  /** Copies what was done, in its order. */
+  /** Copies the map, keeping its order. */
   public Effect {
     done = new LinkedHashMap<>(done);
   }
 
-  /** There was nobody to hit. */
-  public static Effect nobody(String what, Parameters parameters) {
+  /** Returns the outcome of an injection that found no target. */
+  public static Effect noTarget(Parameters parameters) {
     var done = new LinkedHashMap<String, Object>();
-    done.put("failed", "nobody to " + what + ": " + parameters.text(Parameters.TARGETS));
+    done.put("failed", "no node matches '" + parameters.text(Parameters.TARGETS) + "'");
     done.put("nodes", List.of());
     return new Effect(done, new ProbeResult(false, ""));
   }
 
-  /** The value of the nemesis op's completion. */
+  /** Returns the value for the completion of the nemesis operation. */
   Map<String, Object> value() {
     var value = new LinkedHashMap<>(done);
     if (!done.containsKey("failed")) {
       // Without a probe, the checker decides from the clients' failures.
       if (!"effect".equals(done.get("unverified"))) {
-        value.put("bit", bite.bit());
+        value.put("bit", probe.confirmed());
       }
-      value.put("probe", bite.how());
+      value.put("probe", probe.observation());
     }
     return value;
   }

@@ -8,22 +8,22 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * A kind of fault: all that there is to know of it, in one place.
+ * The definition of a built-in kind of fault.
  *
- * @param name the nemesis function that injects it, and its first word in a plan: {@code kill}
- * @param heal the nemesis function that takes it back: {@code restart}
- * @param parameters its keys, in the order in which a plan gives their values
- * @param mechanism makes what does it to a cluster, and sees it bite; anew for each trial, since it
- *     may remember what it did
+ * @param name the nemesis function that injects it, and its name in plan text, such as {@code kill}
+ * @param heal the nemesis function that heals it, such as {@code restart}
+ * @param parameters its keys, in the order in which plan text gives their values
+ * @param mechanism creates the code that injects and probes it; called once per trial, because a
+ *     mechanism may have state
  */
 public record FaultKind(
     String name, String heal, List<Key> parameters, Supplier<? extends Mechanism> mechanism) {
 
   /**
-   * A kind of fault.
+   * Defines a kind of fault.
    *
-   * @param form how a plan says it, with its keys in the places of their values: {@code slow shape
-   *     latency jitter}
+   * @param form its plan text with keys in place of values, such as {@code slow shape latency
+   *     jitter}
    */
   public static FaultKind of(String form, String heal, Supplier<? extends Mechanism> mechanism) {
     var words = List.of(form.split(" "));
@@ -71,7 +71,7 @@ public record FaultKind(
         .collect(Collectors.joining("", name, ""));
   }
 
-  /** These values by their keys, in the order of the keys. */
+  /** Maps this kind's keys, in order, to the given positional values. */
   public Map<String, String> byKey(String... values) {
     var byKey = new LinkedHashMap<String, String>();
     for (String value : values) {

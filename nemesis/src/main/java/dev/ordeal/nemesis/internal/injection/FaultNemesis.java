@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One kind of fault. Remembers each injection by the {@code id} of its op, until it is healed: by a
- * heal of that id, or by one without, which means all of this kind.
+ * The nemesis for one kind of fault. It tracks each injection by the {@code id} of its operation
+ * until it is healed. A heal with an id undoes that injection, and a heal without one undoes all
+ * injections of this kind.
  *
  * <p>Thread-safe. A lock per injection orders its injection and its heals; others do not wait.
  */
@@ -25,13 +26,13 @@ public final class FaultNemesis implements Nemesis {
   private final Mechanism mechanism;
   private final Selector selector;
   private final Holds holds;
-  private final Map<Object, Injection> inForce = new LinkedHashMap<>();
+  private final Map<Object, Injection> active = new LinkedHashMap<>();
   private long nameless;
 
   /**
-   * Has done nothing yet.
+   * Creates a nemesis without active injections.
    *
-   * @param selector finds the nodes and links that it is to hit
+   * @param selector resolves targets and shapes
    * @param holds shared by all kinds of fault in a plan
    */
   public FaultNemesis(FaultKind kind, Selector selector, Holds holds) {
@@ -41,7 +42,7 @@ public final class FaultNemesis implements Nemesis {
     this.selector = selector;
   }
 
-  /** What was injected, and the way back. */
+  /** An active injection and the steps that undo it. */
   private static final class Injection {
     private final @Nullable Object id;
     private final Undo undo;
@@ -52,8 +53,8 @@ public final class FaultNemesis implements Nemesis {
       this.id = id;
     }
 
-    /** Then it comes again under the same name, and there is nothing to heal but that. */
-    boolean hitNobody() {
+    /** An injection without a target is retried under the same id, and may then be replaced. */
+    boolean hadNoTarget() {
       return List.of().equals(done.get("nodes"));
     }
 
@@ -67,7 +68,7 @@ public final class FaultNemesis implements Nemesis {
     return Set.of(kind.name(), kind.heal());
   }
 
-  /** As {@link Mechanism#requireSupport}, for one fault of this kind. */
+  /** Calls {@link Mechanism#requireSupport} for a fault with these parameters. */
   public void requireSupport(Map<String, String> values, Cluster cluster) {
     mechanism.requireSupport(new Parameters(values, selector), cluster);
   }
@@ -91,23 +92,23 @@ public final class FaultNemesis implements Nemesis {
 
   private synchronized void register(Injection injection) {
     Object id = injection.id;
-    // A name that is in force already is not given up: nothing would heal what it stands for.
-    var before = id == null ? null : inForce.get(id);
-    boolean isNameless = id == null || before != null && !before.hitNobody();
-    inForce.put(isNameless ? ++nameless : id, injection);
+    // Never replace an active injection with the same id: it would not be healed.
+    var before = id == null ? null : active.get(id);
+    boolean isNameless = id == null || before != null && !before.hadNoTarget();
+    active.put(isNameless ? ++nameless : id, injection);
   }
 
   private synchronized List<Injection> active() {
-    return List.copyOf(inForce.values());
+    return List.copyOf(active.values());
   }
 
   private synchronized void forget(Injection injection) {
-    inForce.values().remove(injection);
+    active.values().remove(injection);
   }
 
   private synchronized List<Injection> chosen(Op op) {
     Object id = NemesisIds.in(op.value());
-    return id == null ? active() : Stream.ofNullable(inForce.get(id)).toList();
+    return id == null ? active() : Stream.ofNullable(active.get(id)).toList();
   }
 
   /**
@@ -121,7 +122,9 @@ public final class FaultNemesis implements Nemesis {
     return lifts;
   }
 
-  /** Takes these back, the last first; answers the nodes that they had hit, if any. */
+  /**
+   * Undoes the injections in reverse order. Returns the value for the heal's completion, or null.
+   */
   private @Nullable Object undo(List<Injection> injections) throws Exception {
     var healed = new ArrayList<>(injections);
     Collections.reverse(healed);
@@ -144,7 +147,7 @@ public final class FaultNemesis implements Nemesis {
               .sorted()
               .toList());
     }
-    told.putAll(bites(healed));
+    told.putAll(probeResults(healed));
     for (var injection : healed) {
       injection
           .undo
@@ -154,12 +157,10 @@ public final class FaultNemesis implements Nemesis {
     return told.isEmpty() ? null : told;
   }
 
-  /**
-   * What is known only now: whether each of them bit, if there is one of which it was not known.
-   */
-  private static Map<String, Object> bites(List<Injection> healed) {
-    var bites = healed.stream().flatMap(one -> one.undo.bites().stream()).toList();
-    return bites.isEmpty() ? Map.of() : new Effect(Map.of(), ProbeResult.all(bites)).value();
+  /** Returns the combined result of the probes that run at the heal, if there are any. */
+  private static Map<String, Object> probeResults(List<Injection> healed) {
+    var results = healed.stream().flatMap(one -> one.undo.probeResults().stream()).toList();
+    return results.isEmpty() ? Map.of() : new Effect(Map.of(), ProbeResult.all(results)).value();
   }
 
   @Override
@@ -168,21 +169,23 @@ public final class FaultNemesis implements Nemesis {
     mechanism.settle(cluster);
   }
 
-  /** Those of which nobody knew before whether they bit say it now, each for itself. */
+  /**
+   * Heals all injections, and reports a separate result for each one that is probed at its heal.
+   */
   @Override
   public @Nullable Object healAndTell(Cluster cluster) throws Exception {
     var late = active();
     heal(cluster);
     var told = new ArrayList<Object>();
     for (var injection : late) {
-      var bites = bites(List.of(injection));
-      if (!bites.isEmpty()) {
+      var results = probeResults(List.of(injection));
+      if (!results.isEmpty()) {
         var one = new LinkedHashMap<String, Object>();
         one.put("f", kind.name());
         if (injection.id != null) {
           one.put("id", injection.id);
         }
-        one.putAll(bites);
+        one.putAll(results);
         told.add(one);
       }
     }

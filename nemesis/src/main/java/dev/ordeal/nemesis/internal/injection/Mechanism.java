@@ -2,24 +2,27 @@ package dev.ordeal.nemesis.internal.injection;
 
 import dev.ordeal.harness.cluster.Cluster;
 
-/** How one kind of fault is done, and seen to bite; when, and to whom, is what the op says. */
+/**
+ * Injects and probes one kind of fault. The nemesis operation determines the time and the targets.
+ */
 public interface Mechanism {
 
   /**
-   * Says why this cluster's backend cannot do it, or cannot see it done, before the trial starts.
+   * Checks, before the trial starts, that the backend can inject and probe the fault.
    *
-   * @param parameters whom or what it is to hit, without a draw
-   * @throws dev.ordeal.harness.cluster.SetupFailure naming the fault and the backend
+   * @param parameters the fault's parameters, without a random seed
+   * @throws dev.ordeal.harness.cluster.SetupFailure if it cannot; the message names the fault and
+   *     the backend
    */
   void requireSupport(Parameters parameters, Cluster cluster);
 
   /**
-   * Injects one fault, and looks whether it bites.
+   * Injects one fault, and probes whether it took effect.
    *
-   * @param undo is told how to take back each step, before the step is done
+   * @param undo receives the undo step for each action before that action is performed
    */
   Effect inject(Parameters parameters, Cluster cluster, Undo undo) throws Exception;
 
-  /** Does what is left to do once all faults of this kind are taken back. */
+  /** Cleans up after all faults of this kind have been healed. */
   default void settle(Cluster cluster) {}
 }

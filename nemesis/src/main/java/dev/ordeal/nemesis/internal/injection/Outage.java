@@ -37,7 +37,7 @@ public final class Outage {
   public void start(List<Node> nodes) {
     nodes.forEach(node -> holds.remove(this, node));
     var free = new ArrayList<>(nodes.stream().filter(node -> !holds.isHeld(node)).toList());
-    // The order is part of what a seed means in a simulation.
+    // The order must not change, because it affects which simulated run a seed reproduces.
     Collections.reverse(free);
     processes.startTogether(free);
   }

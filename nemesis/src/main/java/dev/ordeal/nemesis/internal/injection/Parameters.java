@@ -14,17 +14,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a nemesis op says of the fault that it injects: its values by their keys, and the draw that
- * decides what chance decides.
+ * The parameters in the value of a nemesis operation, including the seed for its random choices.
  *
- * @param values as the op has them
- * @param selector finds the nodes and links that they mean
+ * @param values the value of the operation
+ * @param selector resolves targets and shapes
  */
 public record Parameters(Map<?, ?> values, Selector selector) {
-  /** The key of the nodes that a fault hits. */
+  /** The key of the nodes that a fault affects. */
   public static final String TARGETS = "targets";
 
-  /** The key of the links that a fault hits. */
+  /** The key of the links that a fault affects. */
   public static final String SHAPE = "shape";
 
   /** The key of the nodes, separated by commas, that a fault must not target. */
@@ -34,28 +33,32 @@ public record Parameters(Map<?, ?> values, Selector selector) {
     if (op.value() instanceof Map<?, ?> values) {
       return new Parameters(values, selector);
     }
-    throw new IllegalArgumentException("nemesis op " + op.f() + " says not what it aims at");
+    throw new IllegalArgumentException(
+        "nemesis op "
+            + op.f()
+            + " must have a map of parameters as its value, but had "
+            + op.value());
   }
 
-  /** The value of a key that it must have. */
+  /** Returns the value of a required key. */
   public String text(String key) {
     if (values.get(key) instanceof String text) {
       return text;
     }
-    throw new IllegalArgumentException("a nemesis op lacks its " + key + ": " + values);
+    throw new IllegalArgumentException("a nemesis op lacks the parameter " + key + ": " + values);
   }
 
-  /** Whether it has a value for this key. */
+  /** Returns whether the key has a value. */
   public boolean has(String key) {
     return values.containsKey(key);
   }
 
-  /** The name of this injection, by which it is healed; null if it has none. */
+  /** Returns the id by which the injection is healed, or null if it has none. */
   @Nullable Object id() {
     return values.get("id");
   }
 
-  /** All values but that of this key, in their order. */
+  /** Returns all text values except the id and the given key, in their order. */
   public Map<String, String> without(String key) {
     var others = new LinkedHashMap<String, String>();
     values.forEach(
@@ -68,12 +71,12 @@ public record Parameters(Map<?, ?> values, Selector selector) {
     return others;
   }
 
-  /** The same numbers each time. */
+  /** Returns a generator seeded by the operation. Every call yields the same sequence. */
   public RandomGenerator random() {
     return new SplittableRandom(values.get("draw") instanceof Long draw ? draw : 0);
   }
 
-  /** The nodes that it hits. */
+  /** Returns the target nodes, without exempt ones. */
   public List<Node> nodes(Cluster cluster) {
     return selector.nodes(text(TARGETS), targeted(cluster), random()).stream()
         .filter(node -> !isExempt(node))
@@ -93,7 +96,10 @@ public record Parameters(Map<?, ?> values, Selector selector) {
     };
   }
 
-  /** The links that it hits: one draw of them after the other, the same draws each time. */
+  /**
+   * Returns a supplier of successive random evaluations of the shape. Every call yields the same
+   * sequence.
+   */
   public Supplier<Grudge> links(Cluster cluster) {
     var shape = text(SHAPE);
     var random = random();

@@ -6,12 +6,12 @@ import dev.ordeal.harness.cluster.Node;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Finds the nodes and links that the words of a fault mean. */
+/** Resolves the targets and shapes in a fault's parameters to nodes and links. */
 public interface Selector {
 
-  /** The nodes that these targets mean now, as {@code minority} or {@code n1,n2}. */
+  /** Returns the nodes that targets such as {@code minority} or {@code n1,n2} currently select. */
   List<Node> nodes(String targets, Cluster cluster, RandomGenerator random);
 
-  /** The links of a cluster that a shape means, as {@code halves}. */
+  /** Returns the links that a shape such as {@code halves} selects. */
   Grudge links(String shape, Cluster cluster, RandomGenerator random);
 }

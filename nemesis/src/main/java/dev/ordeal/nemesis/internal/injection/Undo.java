@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** What takes a fault back: steps, the last first. One that fails stays, to be tried again. */
+/**
+ * The steps that heal one injection. They run in reverse order, and a step that fails is kept for
+ * the next attempt.
+ */
 public final class Undo {
   private final Deque<Step> steps = new ArrayDeque<>();
   private final List<Map.Entry<String, Supplier<String>>> notes = new ArrayList<>();
@@ -33,33 +36,39 @@ public final class Undo {
     return holds.links();
   }
 
-  /** One step back. */
+  /** One step of a heal. */
   public interface Step {
     void run() throws Exception;
   }
 
-  /** Adds to what the healing tells: what nobody could know before. An empty one says nothing. */
+  /** Adds an entry to the heal's completion, evaluated at the heal. An empty text is omitted. */
   public void note(String key, Supplier<String> words) {
     notes.add(Map.entry(key, words));
   }
 
-  /** Has the healing look whether the fault bit: of one that bites late, nobody knows before. */
-  public void biteAtHeal(Supplier<ProbeResult> look) {
+  /**
+   * Registers a probe that runs after the heal, for a fault whose effect is not known at its
+   * injection.
+   */
+  public void probeAtHeal(Supplier<ProbeResult> look) {
     looks.add(look);
   }
 
-  /** The same, of what must be looked at until the moment when the steps back begin. */
-  public void biteAtHeal(Runnable lastLook, Supplier<ProbeResult> look) {
+  /**
+   * Registers a probe that runs after the heal, and a last observation that runs just before the
+   * undo steps registered so far.
+   */
+  public void probeAtHeal(Runnable lastLook, Supplier<ProbeResult> look) {
     add(lastLook::run);
-    biteAtHeal(look);
+    probeAtHeal(look);
   }
 
-  /** What is seen of the fault now that it is healed, if that was to be looked at. */
-  List<ProbeResult> bites() {
+  /** Runs the probes that were registered for the heal, and returns their results. */
+  List<ProbeResult> probeResults() {
     return looks.stream().map(Supplier::get).toList();
   }
 
-  /** What is to be told, by key. */
+  /** Returns the entries for the heal's completion, by key. */
   Map<String, String> notes() {
     var told = new TreeMap<String, String>();
     for (var note : notes) {
@@ -71,12 +80,12 @@ public final class Undo {
     return told;
   }
 
-  /** Adds a step back; to be said before the step there is taken. */
+  /** Adds an undo step. Call this before performing the action that the step undoes. */
   public void add(Step step) {
     steps.push(step);
   }
 
-  /** Tries every step, even if one fails; then the first failure is thrown. */
+  /** Runs every step, even if one fails, and then throws the first failure. */
   void run() throws Exception {
     Attempts.each(
         List.copyOf(steps),

@@ -22,7 +22,7 @@ public enum ValueType {
   POSITIVE_DELAY("a time from 1 ns to a year", "50 ms", text -> time(text, Duration.ofNanos(1))),
   INTERVAL("a time from 1 ms to a year", "50 ms", text -> time(text, Duration.ofMillis(1))),
   MILLISECONDS("a time in whole milliseconds, at most a year", "400 ms", ValueType::milliseconds),
-  OFFSET("a time other than zero, at most 200 years either way", "2 s", ValueType::offset),
+  OFFSET("a non-zero time of at most 200 years in either direction", "2 s", ValueType::offset),
   RATE("a number above 0, up to 1000, and not 1", "1.5", ValueType::rate),
   SHARE("a number between 0 and 1, or a percentage", "0.05", ValueType::share),
   BANDWIDTH(

@@ -1,4 +1,4 @@
-/** How any fault is injected into a cluster and taken back, and what a kind of fault is made of. */
+/** The machinery for defining, injecting and healing faults that all fault kinds share. */
 @NullMarked
 package dev.ordeal.nemesis.internal.injection;
 

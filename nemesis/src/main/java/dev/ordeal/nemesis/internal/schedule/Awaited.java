@@ -8,14 +8,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A plan that waits until something happens.
+ * A plan that waits for a trigger, in the form that {@link TriggeredSchedule} needs.
  *
- * @param when what must happen, in words
- * @param ops what clients must do, if it is that; else the nemesis sees it
- * @param delay from that to the beginning of the plan
- * @param words the plan, in words
- * @param generator what the plan does where it stands
- * @param repeats whether it waits again when the plan is through
+ * @param when the trigger as plan text
+ * @param ops the client operations to count; empty if the nemesis watches for the trigger
+ * @param delay the time from the trigger to the start of the plan
+ * @param words the triggered plan as plan text
+ * @param generator creates the schedule of the triggered plan for its position in the whole plan
+ * @param repeats whether to wait for the trigger again after the plan has ended
  */
 public record Awaited(
     String when,
@@ -25,6 +25,6 @@ public record Awaited(
     Function<Place, Generator> generator,
     boolean repeats) {
 
-  /** So many ops of clients. */
+  /** A number of matching client operations to wait for. */
   public record Ops(long count, Predicate<Op> matches) {}
 }

@@ -13,22 +13,24 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects and heals one fault in turn, at times that depend on nothing but the seed and the moment
- * it began; and between its turns once more what did not bite, see {@link Turn}.
+ * The generator of a cycle. It alternately injects and heals one fault, at times that depend only
+ * on the seed and its start time. Between turns, it retries a fault that was not confirmed; see
+ * {@link Turn}.
  *
- * @param turns what to inject, and when
- * @param place where that stands in the plan
- * @param begunAt when it was first asked, in nanoseconds since the trial began; negative before
- * @param turn the present one; null before the first is drawn
+ * @param turns the faults and their times
+ * @param place the position of the cycle in the whole plan
+ * @param begunAt when it was first polled, in nanoseconds since the trial began; negative before
+ *     that
+ * @param turn the current turn; null before the first
  */
 public record CycleSchedule(Turns turns, Place place, long begunAt, @Nullable Turn turn)
     implements Generator {
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
-  /** So often at most a fault is tried in one turn, if something waits for the end of its plan. */
+  /** The maximum number of attempts per turn if another plan waits for this one to end. */
   private static final int MOST_TRIES = 5;
 
-  /** Begins when it is first asked. */
+  /** Returns a generator whose clock starts when it is first polled. */
   public static Generator of(Turns turns, Place place) {
     return new CycleSchedule(turns, place, -1, null);
   }
@@ -108,7 +110,7 @@ public record CycleSchedule(Turns turns, Place place, long begunAt, @Nullable Tu
     return new SplittableRandom(context.seed() ^ salt * GOLDEN);
   }
 
-  /** Each try has a draw of its own: nodes that had nothing to lose may have nothing again. */
+  /** Each attempt has its own seed, because the same nodes may again be unaffected. */
   private static long draw(FaultOps fault, Turn now, Context context) {
     long salt = fault.words().hashCode() + 2 * now.number() + ((long) now.tries() << 40);
     return new SplittableRandom(context.seed() ^ salt * GOLDEN).nextLong();

@@ -10,16 +10,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fault as the nemesis ops that inject and heal it.
+ * Builds the nemesis operations that inject and heal a fault.
  *
- * @param words the fault as a plan writes it
+ * @param words the fault as plan text
  * @param inject the function that injects it
  * @param heal the function that heals it
- * @param aim whom or what it hits
+ * @param aim its targets and other parameters
  */
 public record FaultOps(String words, String inject, String heal, Map<String, String> aim) {
 
-  /** Injects it under this name, with a draw for what chance decides. */
+  /** Returns the injection with this id, and with a seed for its random choices. */
   Op injection(String id, long draw) {
     var value = new LinkedHashMap<String, Object>(aim);
     value.put("id", id);
@@ -49,7 +49,7 @@ public record FaultOps(String words, String inject, String heal, Map<String, Str
     return event.isNemesis() && event.type().completes() && !PlanMarks.isMark(event.f());
   }
 
-  /** Heals what was injected under this name. */
+  /** Returns the heal of the injection with this id. */
   Op healing(String id) {
     return Op.invoke(heal, Map.of("id", id));
   }

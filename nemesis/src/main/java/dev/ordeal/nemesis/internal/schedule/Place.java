@@ -1,31 +1,33 @@
 package dev.ordeal.nemesis.internal.schedule;
 
 /**
- * Where a part of a plan stands in the whole.
+ * The position of a part within the whole plan.
  *
- * @param path from the whole plan to this part, so that no two injections get the same name
+ * @param path the path from the whole plan to this part, which makes the ids of injections unique
  * @param isAwaited whether another part of the plan begins when this one ends
  */
 public record Place(String path, boolean isAwaited) {
-  /** That of the whole plan. */
+  /** The position of the whole plan. */
   public static final Place WHOLE = new Place("", false);
 
-  /** That of a part of what stands here. */
+  /** Returns the position of a nested part. */
   public Place at(String part) {
     return new Place(path + part + ".", isAwaited);
   }
 
-  /** The same, for a part that another one waits for. */
+  /** Returns this position, marked as a part whose end another part waits for. */
   public Place awaited() {
     return new Place(path, true);
   }
 
-  /** The name of an injection. */
+  /** Returns the id of an injection. */
   String id(String words, long turn) {
     return words + " #" + path + (turn + 1);
   }
 
-  /** The name of an injection, which is not the first in its turn if there were tries before. */
+  /**
+   * Returns the id of an injection that follows {@code tries} earlier attempts in the same turn.
+   */
   String id(String words, long turn, int tries) {
     return id(words, turn) + (tries == 0 ? "" : ", try " + (tries + 1));
   }

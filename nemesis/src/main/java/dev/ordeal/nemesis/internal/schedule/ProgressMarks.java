@@ -6,18 +6,18 @@ import dev.ordeal.history.Op;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Nemesis ops that do nothing but tell, in the history, how far the plan has come. */
+/** Handles the nemesis operations that only record a plan's progress in the history. */
 public final class ProgressMarks implements Nemesis {
   /** A phase begins. */
   public static final String PHASE = "phase";
 
-  /** A trigger is waited for. */
+  /** The plan begins to wait for a trigger. */
   public static final String WATCH = "watch";
 
-  /** A trigger is waited for no more. */
+  /** The plan stops waiting for a trigger. */
   public static final String UNWATCH = "unwatch";
 
-  /** What a trigger waits for has happened. */
+  /** A trigger has fired. */
   public static final String HIT = "hit";
 
   /** A turn of a cycle is skipped, because its previous fault is still being healed. */

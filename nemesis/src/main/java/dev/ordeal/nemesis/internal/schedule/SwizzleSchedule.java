@@ -6,20 +6,20 @@ import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 
 /**
- * The rounds of a swizzle. After one in which nothing bit the next comes soon, and not only when
- * its period is over.
+ * The generator of a swizzle. If no fault of a round was confirmed, the next round starts early,
+ * without waiting for the end of the period.
  *
- * @param steps what is still to come
- * @param length how many ops a round has
- * @param completed how many ops have completed
- * @param hasBitten whether something in this round did
- * @param hasMissed whether something in this round did not
+ * @param steps the remaining operations
+ * @param length the number of operations in a round
+ * @param completed the number of operations that have completed
+ * @param hasConfirmed whether a fault of this round was confirmed
+ * @param hasMissed whether a fault of this round was reported as not confirmed
  */
 public record SwizzleSchedule(
-    Timetable.Timed steps, int length, long completed, boolean hasBitten, boolean hasMissed)
+    Timetable.Timed steps, int length, long completed, boolean hasConfirmed, boolean hasMissed)
     implements Generator {
 
-  /** Begins when it is first asked. */
+  /** Returns a generator whose clock starts when it is first polled. */
   public static Generator of(Swizzled swizzle, Place place) {
     var table = new SwizzleTimetable(swizzle, place);
     var steps = new Timetable.Timed(table, Timetable.Timed.NOT_BEGUN, 0);
@@ -33,7 +33,7 @@ public record SwizzleSchedule(
         .withRest(
             rest ->
                 new SwizzleSchedule(
-                    (Timetable.Timed) rest, length, completed, hasBitten, hasMissed));
+                    (Timetable.Timed) rest, length, completed, hasConfirmed, hasMissed));
   }
 
   @Override
@@ -41,15 +41,17 @@ public record SwizzleSchedule(
     if (!FaultOps.completes(event)) {
       return this;
     }
-    var told = ProbeResult.told(event);
-    boolean bitten = hasBitten || told.orElse(false);
+    var told = ProbeResult.reportedBy(event);
+    boolean confirmed = hasConfirmed || told.orElse(false);
     boolean missed = hasMissed || !told.orElse(true);
     if ((completed + 1) % length != 0) {
-      return new SwizzleSchedule(steps, length, completed + 1, bitten, missed);
+      return new SwizzleSchedule(steps, length, completed + 1, confirmed, missed);
     }
     long soon = event.time() + Turn.CALM.toNanos();
     var next =
-        missed && !bitten && steps.n() == completed + 1 ? steps.from(soon, context.seed()) : steps;
+        missed && !confirmed && steps.n() == completed + 1
+            ? steps.from(soon, context.seed())
+            : steps;
     return new SwizzleSchedule(next, length, completed + 1, false, false);
   }
 }

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** When whom a swizzle hits and heals. */
+/** The times and target nodes of a swizzle's injections and heals. */
 record SwizzleTimetable(Swizzled swizzle, Place place) implements Timetable {
 
-  /** How many are hit: the same in each round; who and in which order is not. */
+  /** Returns the number of nodes per round. It is constant, unlike the nodes and their order. */
   int size() {
     return swizzle.nodes(new SplittableRandom(0)).size();
   }
@@ -60,7 +60,7 @@ record SwizzleTimetable(Swizzled swizzle, Place place) implements Timetable {
     return nodes;
   }
 
-  /** Any order but this, if there is another. */
+  /** Returns a different random order, if there is one. */
   private List<String> another(List<String> order, long round, long seed) {
     var other = new ArrayList<>(order);
     var random = new Random(new SplittableRandom(seed + 2 * round + 1).nextLong());

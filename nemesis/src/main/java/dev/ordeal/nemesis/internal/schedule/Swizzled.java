@@ -6,14 +6,15 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * What a swizzle hits, and when.
+ * The targets and timing of a swizzle, in the form that {@link SwizzleSchedule} needs.
  *
- * @param hit the nodes that are hit in a round, which may be drawn
- * @param fault the fault of one of them
- * @param step from one injection or healing to the next
- * @param calm how long before the first
- * @param period from the beginning of one round to that of the next, unless the round takes longer
- * @param during how long after its beginning it begins no more rounds
+ * @param hit selects the nodes of a round, possibly at random
+ * @param fault returns the fault for one node
+ * @param step the time from one injection or heal to the next
+ * @param calm the fault-free delay before the first round
+ * @param period the time from the start of one round to the start of the next, unless a round takes
+ *     longer
+ * @param during the time after the start from which no more rounds start
  */
 public record Swizzled(
     Function<RandomGenerator, List<String>> hit,

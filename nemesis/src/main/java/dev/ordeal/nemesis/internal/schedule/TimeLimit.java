@@ -8,20 +8,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A generator for exactly so long: then, what it has injected and not healed is healed, each by its
- * name.
+ * Runs a generator for a fixed time, and then heals each of its injections that is still active.
  *
- * @param generator what goes on until then
- * @param nanos how long
- * @param end when, in nanoseconds since the trial began; negative before it was first asked
- * @param heals for each function that injects, the one that heals
- * @param open for the name of what is to be healed, the function that heals it
+ * @param generator the generator to limit
+ * @param nanos the time limit
+ * @param end the deadline, in nanoseconds since the trial began; negative until it is first polled
+ * @param heals maps each injecting function to its healing function
+ * @param open maps the id of each active injection to its healing function
  */
 public record TimeLimit(
     Generator generator, long nanos, long end, Map<String, String> heals, Map<Object, String> open)
     implements Generator {
 
-  /** This generator, for so long. */
+  /** Returns a generator that runs {@code generator} for exactly {@code length}. */
   public static Generator of(Generator generator, Duration length, Map<String, String> heals) {
     return new TimeLimit(generator, length.toNanos(), -1, heals, Map.of());
   }

@@ -9,21 +9,25 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Nemesis ops at times that are known from the beginning. */
+/** A sequence of nemesis operations whose times are known in advance. */
 @FunctionalInterface
 public interface Timetable {
-  /** The key, in the value of an invocation, of how long after its planned time it began. */
+  /**
+   * The key under which an invocation records how many milliseconds after its planned time it
+   * began.
+   */
   String LATE = "late-ms";
 
   /**
-   * The n-th op, with its time in nanoseconds since the beginning; none if there are no more.
+   * Returns the n-th operation, with its time in nanoseconds since the start, or empty if there are
+   * no more.
    *
-   * @param n from 0
-   * @param seed decides what is drawn
+   * @param n the index, from 0
+   * @param seed the seed for random choices
    */
   Optional<Op> at(long n, long seed);
 
-  /** Begins when it is first asked. */
+  /** Returns a generator whose clock starts when it is first polled. */
   static Generator of(Timetable table) {
     return new Timed(table, Timed.NOT_BEGUN, 0);
   }
@@ -40,7 +44,7 @@ public interface Timetable {
     return due.withValue(value);
   }
 
-  /** The ops of a timetable from the n-th on. */
+  /** Generates the operations of a timetable, from the n-th on. */
   record Timed(Timetable table, long begunAt, long n) implements Generator {
     static final long NOT_BEGUN = Long.MAX_VALUE;
 
@@ -61,7 +65,10 @@ public interface Timetable {
           : new Pending(Long.MAX_VALUE, waiting);
     }
 
-    /** The same with its next op due at this time, if that is sooner; and what follows it too. */
+    /**
+     * Returns a copy that is shifted so that its next operation is due at this time, if that is
+     * earlier than planned.
+     */
     Timed from(long time, long seed) {
       return table
           .at(n, seed)

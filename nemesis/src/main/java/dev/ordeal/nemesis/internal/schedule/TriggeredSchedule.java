@@ -9,43 +9,44 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until something happens, and goes on with a plan.
+ * The generator of a triggered plan: it waits for the trigger, and then runs the plan.
  *
- * <p>It says so by an op {@code watch}, which begins a watch in the nemesis and ends at once. What
- * the nemesis then sees comes back as an op {@code hit}; what clients do is seen here, and told by
- * an op {@code hit} too. So a history tells when what was waited for, and whether it came.
+ * <p>It first emits an operation {@code watch}, which starts a background watch in the nemesis and
+ * completes immediately. The nemesis reports log lines and leaders with an operation {@code hit}.
+ * This generator counts client operations itself, and then emits {@code hit}. The history thus
+ * shows when each trigger was awaited and whether it fired.
  *
- * @param plan the plan
- * @param place where it stands
- * @param turn how often it has come to its end before
- * @param stage how far it has come this time
+ * @param plan the trigger and the plan
+ * @param place the position in the whole plan
+ * @param turn how often the plan has already run to its end
+ * @param stage the progress of the current turn
  */
 public record TriggeredSchedule(Awaited plan, Place place, long turn, Stage stage)
     implements Generator {
 
-  /** How far a triggered plan has come. */
+  /** The progress of a triggered plan. */
   sealed interface Stage {
 
-    /** Has not said yet what it waits for. */
+    /** The {@code watch} operation has not been emitted yet. */
     record New() implements Stage {}
 
-    /** Waits; has seen some of the ops that it counts. */
+    /** Waiting for the trigger, after {@code seen} matching client operations. */
     record Waiting(long seen) implements Stage {}
 
-    /** What clients did is still to be reported. */
+    /** A client operation has fired the trigger, and {@code hit} has not been emitted yet. */
     record Seen(Op op) implements Stage {}
 
-    /** What clients did is being reported; when it was done. */
+    /** The {@code hit} operation is in flight; the trigger fired at {@code time}. */
     record Reporting(long time) implements Stage {}
 
-    /** Goes on at that time. */
+    /** The triggered plan starts at {@code time}. */
     record Due(long time, @Nullable String node) implements Stage {}
 
-    /** Does what it was to do. */
+    /** The triggered plan is running. */
     record Active(Generator generator, @Nullable String node) implements Stage {}
   }
 
-  /** Waits as soon as it is first asked. */
+  /** Returns a generator that begins to wait when it is first polled. */
   public static Generator of(Awaited plan, Place place) {
     return new TriggeredSchedule(plan, place, 0, new Stage.New());
   }
@@ -117,7 +118,7 @@ public record TriggeredSchedule(Awaited plan, Place place, long turn, Stage stag
     return new Stage.Active(rest, active.node());
   }
 
-  /** Puts the node that was told in the place of {@code it}. */
+  /** Replaces the target {@code it} with the node that fired the trigger. */
   private static Op named(Op op, @Nullable String node) {
     if (node == null
         || !(op.value() instanceof Map<?, ?> value)

@@ -9,33 +9,33 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One turn of a cycle: a fault, and how often it had to be tried.
+ * The state of one turn of a cycle: one fault and its retries.
  *
- * @param number from 0
- * @param planned when its fault comes, and for how long, by the rhythm
- * @param tries how many injections of it were healed, and had not bitten
- * @param span when the present try comes, and for how long
- * @param stage how far that has come
- * @param missed whether the last that was told of it is that it did not bite
+ * @param number the number of the turn, from 0
+ * @param planned the time span that the rhythm planned
+ * @param tries the number of earlier attempts, which were healed without being confirmed
+ * @param span the time span of the current attempt
+ * @param stage the progress of the current attempt
+ * @param missed whether the latest report was that the fault was not confirmed
  */
 record Turn(long number, Span planned, int tries, Span span, Stage stage, boolean missed) {
   private static final Duration MOMENT = Duration.ofMillis(100);
 
-  /** The shortest calm before what did not bite is tried again. */
+  /** The shortest fault-free time before an unconfirmed fault is retried. */
   static final Duration CALM = Duration.ofMillis(500);
 
-  /** A calm grows to so many times the shortest. */
+  /** The delay before a retry grows to this multiple of the shortest one. */
   private static final int LONGEST = 4;
 
-  /** How far a try has come. */
+  /** The progress of an attempt. */
   enum Stage {
-    /** Waits for its time. */
+    /** The injection is not due yet. */
     DUE,
-    /** Was given to the nemesis. */
+    /** The injection is in flight. */
     INJECTING,
-    /** Waits for its healing. */
-    IN_FORCE,
-    /** Its healing was given to the nemesis. */
+    /** The fault is active. */
+    ACTIVE,
+    /** The heal is in flight. */
     HEALING
   }
 
@@ -47,27 +47,27 @@ record Turn(long number, Span planned, int tries, Span span, Stage stage, boolea
     return new Turn(number, planned, tries, span, next, missed);
   }
 
-  /** When its next op comes, after the beginning of the plan. */
+  /** Returns when the next operation is due, relative to the start of the plan. */
   Duration due() {
     return stage == Stage.DUE ? span.from() : span.end();
   }
 
   /**
-   * After its injection is done. One that hit nobody comes again after a moment, and lasts as long
-   * as ever, unless it would run into the next turn.
+   * Returns the state after the injection has completed. An injection that found no target is
+   * retried shortly, with its full duration, unless it would overlap the next turn.
    */
   Turn injected(Op info, Duration now, Optional<Span> following, Duration during) {
     var soon = new Span(now.plus(MOMENT), span.lasting());
     boolean isRoom = following.map(next -> soon.end().compareTo(next.from()) <= 0).orElse(true);
-    return hitNobody(info) && isRoom && soon.from().compareTo(during) < 0
+    return hadNoTarget(info) && isRoom && soon.from().compareTo(during) < 0
         ? new Turn(number, planned, tries, soon, Stage.DUE, false)
-        : new Turn(number, planned, tries, span, Stage.IN_FORCE, isMiss(info, false));
+        : new Turn(number, planned, tries, span, Stage.ACTIVE, isMiss(info, false));
   }
 
   /**
-   * The next try, if this one is healed and did not bite: after a calm that grows from try to try,
-   * so that the system comes to itself and the fault has something to bite. It lasts as long, or at
-   * least a third as long if the next turn comes soon.
+   * Returns the next attempt, if this one was healed without being confirmed. The delay grows with
+   * each attempt, so that the system can recover first. If the next turn is near, the attempt is
+   * shortened to no less than a third of its planned duration.
    */
   Optional<Turn> again(Op heal, Duration now, Optional<Span> following) {
     if (!isMiss(heal, missed) || isFailed(heal)) {
@@ -85,13 +85,18 @@ record Turn(long number, Span planned, int tries, Span span, Stage stage, boolea
             new Turn(number, planned, tries + 1, new Span(from, lasting), Stage.DUE, false));
   }
 
-  private static boolean hitNobody(Op injection) {
+  private static boolean hadNoTarget(Op injection) {
     return injection.value() instanceof Map<?, ?> done && List.of().equals(done.get("nodes"));
   }
 
-  /** What bites late says so as it is healed; what says nothing leaves it at what was told. */
+  /**
+   * Some faults are confirmed only at their heal. A completion without a result keeps the previous
+   * one.
+   */
   private static boolean isMiss(Op info, boolean before) {
-    return ProbeResult.told(info).map(bit -> !bit).orElse(before || isFailed(info));
+    return ProbeResult.reportedBy(info)
+        .map(confirmed -> !confirmed)
+        .orElse(before || isFailed(info));
   }
 
   private static boolean isFailed(Op info) {

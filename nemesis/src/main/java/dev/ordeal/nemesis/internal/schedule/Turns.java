@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** The turns of a cycle: which fault comes in each, and when. */
+/** The turns of a cycle: which fault is injected in each turn, and when. */
 public interface Turns {
 
   /**
-   * When a fault comes, and for how long.
+   * The time span of one fault.
    *
-   * @param from from the beginning of the cycle to the injection
-   * @param lasting from the injection to the healing
+   * @param from the time from the start of the cycle to the injection
+   * @param lasting the time from the injection to the heal
    */
   record Span(Duration from, Duration lasting) {
     Duration end() {
@@ -19,18 +19,18 @@ public interface Turns {
     }
   }
 
-  /** The faults in words, which salt what is drawn for them. */
+  /** Returns the faults as plan text, which salts the seed of their random choices. */
   String words();
 
   /** Returns the number of the first turn. */
   long first();
 
-  /** The fault of a turn, counted from 0. */
+  /** Returns the fault of a turn. Turns are numbered from 0. */
   FaultOps fault(long turn, RandomGenerator random);
 
-  /** The span of a turn, after that of the turn before it; none if there are no more. */
+  /** Returns the span of a turn, given the previous span, or empty if there are no more turns. */
   Optional<Span> span(long turn, Optional<Span> before, RandomGenerator random);
 
-  /** From when after the beginning of the cycle no fault begins any more. */
+  /** Returns the time after the start of the cycle from which no more faults are injected. */
   Duration during();
 }

@@ -1,6 +1,6 @@
 /**
- * Schedules: generators that give the nemesis its ops at the times of a plan, and try again what
- * did not bite.
+ * Generators that emit nemesis operations at the times that a plan defines, and retry faults that
+ * were not confirmed.
  */
 @NullMarked
 package dev.ordeal.nemesis.internal.schedule;

@@ -1,6 +1,6 @@
 package dev.ordeal.nemesis.internal.text;
 
-/** The tokens of a plan's text, one after the other, and what is said where they do not fit. */
+/** Splits plan text into tokens, and creates syntax errors that show the position. */
 public final class PlanScanner {
   private static final String SIGNS = ",;:()[]=";
   private static final int AROUND = 40;
@@ -20,18 +20,18 @@ public final class PlanScanner {
   }
 
   /**
-   * A token.
+   * A token of plan text.
    *
-   * @param text a word, a sign, or what stands in quotes
-   * @param at where it begins
-   * @param end where it ends
+   * @param text a word, a punctuation sign, or the content of a quoted string
+   * @param at the index of its first character
+   * @param end the index after its last character
    */
   public record Token(Kind kind, String text, int at, int end) {
     public boolean is(String wanted) {
       return kind != Kind.STRING && kind != Kind.END && text.equals(wanted);
     }
 
-    /** Whether it may be a word of the user's. */
+    /** Returns whether this token is a word or a string, and so can be a user-defined name. */
     public boolean isText() {
       return kind == Kind.WORD || kind == Kind.STRING;
     }
@@ -41,7 +41,7 @@ public final class PlanScanner {
     return tokenAt(position);
   }
 
-  /** The one after the next. */
+  /** Returns the token after the next one, without consuming anything. */
   public Token second() {
     return tokenAt(peek().end);
   }
@@ -52,7 +52,7 @@ public final class PlanScanner {
     return token;
   }
 
-  /** Takes the next if it is this word or sign. */
+  /** Consumes the next token if it is this word or sign, and returns whether it did. */
   public boolean takeIf(String wanted) {
     if (!peek().is(wanted)) {
       return false;
@@ -61,7 +61,7 @@ public final class PlanScanner {
     return true;
   }
 
-  /** Takes these words and signs. */
+  /** Consumes these words and signs, or throws a syntax error. */
   public void expect(String... wanted) {
     for (String one : wanted) {
       if (!takeIf(one)) {
@@ -70,7 +70,7 @@ public final class PlanScanner {
     }
   }
 
-  /** The rest of this line, and the end of it. */
+  /** Consumes the rest of the line with its line break, and returns it without the break. */
   public String takeLine() {
     int end = text.indexOf('\n', position);
     int stop = end < 0 ? text.length() : end;
@@ -91,23 +91,24 @@ public final class PlanScanner {
     var found = peek();
     return failure(
         found.at,
-        wanted
-            + " is wanted, not "
-            + (found.kind == Kind.END ? "the end" : "'" + found.text + "'"));
+        "expected "
+            + wanted
+            + ", but found "
+            + (found.kind == Kind.END ? "the end of the text" : "'" + found.text + "'"));
   }
 
-  /** Names a place, and shows it. */
+  /** Returns a syntax error that gives the position and shows the surrounding text. */
   public IllegalArgumentException failure(int at, String what) {
     int from = Math.max(text.lastIndexOf('\n', Math.max(0, at - 1)) + 1, at - AROUND);
     int lineEnd = text.indexOf('\n', at);
     int to = Math.min(lineEnd < 0 ? text.length() : lineEnd, at + AROUND);
     return new PlanTextException(
-        "the plan cannot be read at character %d: %s%n  %s%n  %s^"
+        "cannot parse the plan at character %d: %s%n  %s%n  %s^"
             .formatted(
                 at + 1, what, text.substring(from, Math.max(from, to)), " ".repeat(at - from)));
   }
 
-  /** Has named the place already. */
+  /** A syntax error whose message already contains the position. */
   public static final class PlanTextException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -133,7 +134,7 @@ public final class PlanScanner {
     }
     int end = wordEnd(at);
     if (end == at) {
-      throw failure(at, "'" + first + "' stands for nothing here");
+      throw failure(at, "'" + first + "' is not allowed here");
     }
     return new Token(Kind.WORD, text.substring(at, end), at, end);
   }
@@ -167,6 +168,6 @@ public final class PlanScanner {
         content.append(c);
       }
     }
-    throw failure(at, "these quotes are not closed");
+    throw failure(at, "the closing quote is missing");
   }
 }

@@ -3,16 +3,16 @@ package dev.ordeal.nemesis.internal.text;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Words and strings, as plans write them. */
+/** Quotes words and values for plan text. */
 public final class Quotes {
   public static final Set<String> UNITS =
       Set.of("ns", "us", "ms", "s", "min", "h", "bytes", "bytes/s", "%", "MB", "GB");
 
-  /** What stands for something else where a word of the user's may stand. */
+  /** Keywords that must be quoted to be used as names. */
   private static final Set<String> RESERVED =
       Set.of("or", "undone", "without", "by", "x", "no", "logs", "there", "the");
 
-  /** What begins a plan. */
+  /** Keywords that begin a plan. */
   public static final Set<String> OPENERS =
       Set.of(
           "phases",
@@ -33,7 +33,10 @@ public final class Quotes {
 
   private Quotes() {}
 
-  /** A word as it is, if it stands for nothing else; else quoted. */
+  /**
+   * Returns the text unchanged if it is a plain word without a special meaning, and quoted
+   * otherwise.
+   */
   public static String word(String text) {
     boolean isPlain =
         WORD.matcher(text).matches()
@@ -44,7 +47,10 @@ public final class Quotes {
     return isPlain ? text : quoted(text);
   }
 
-  /** What a fault aims at: a word, a number, or a number with a unit; else quoted. */
+  /**
+   * Returns a parameter value unchanged if it is a plain word, a number or a number with a unit,
+   * and quoted otherwise.
+   */
   public static String value(String text) {
     var amount = AMOUNT.matcher(text);
     boolean isAmount = amount.matches() && UNITS.contains(amount.group(2));
@@ -59,7 +65,7 @@ public final class Quotes {
     return c < 128 && (Character.isLetterOrDigit(c) || "_*#|@%+./-".indexOf(c) >= 0);
   }
 
-  /** In quotes; a backslash stands before quotes and backslashes within. */
+  /** Returns the text in quotes, with quotes, backslashes and line breaks escaped. */
   public static String quoted(String text) {
     var quoted =
         text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r");

@@ -2,20 +2,23 @@ package dev.ordeal.nemesis.internal.text;
 
 import java.time.Duration;
 
-/** Durations forward and back, as {@link TimeText} writes them: {@code 30 s}, {@code -1500 ms}. */
+/**
+ * Formats and parses signed durations in the format of {@link TimeText}: {@code 30 s}, {@code -1500
+ * ms}.
+ */
 public final class SignedTime {
 
   private SignedTime() {}
 
-  /** With a minus in front if it leads back. */
+  /** Formats a duration, with a leading minus sign if it is negative. */
   public static String of(Duration duration) {
     return duration.isNegative() ? "-" + TimeText.of(duration.negated()) : TimeText.of(duration);
   }
 
   /**
-   * Reads what {@link #of} writes.
+   * Parses the text that {@link #of} returns.
    *
-   * @throws IllegalArgumentException if it is no such text
+   * @throws IllegalArgumentException if the text is not a duration
    */
   public static Duration parse(String text) {
     return text.startsWith("-")

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Durations as plans and faults write them: {@code 2 s}, {@code 1200 ms}. Those of plans are read
- * by {@code PlanParser}.
+ * Formats and parses durations in plan text, such as {@code 2 s} and {@code 1200 ms}. {@code
+ * PlanParser} parses the timing of plans itself.
  */
 public final class TimeText {
   private static final Pattern TEXT = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?) ?([a-z]+)");
 
   private TimeText() {}
 
-  /** In the largest unit that leaves nothing over. */
+  /** Formats a duration in the largest unit, up to seconds, that gives a whole number. */
   public static String of(Duration duration) {
     long nanos = duration.toNanos();
     if (nanos % 1_000_000_000 == 0) {
@@ -26,15 +26,15 @@ public final class TimeText {
   }
 
   /**
-   * Reads a number and a unit, such as {@code 1200 ms}, {@code 1.5s} or {@code 60 min}.
+   * Parses a number and a unit, such as {@code 1200 ms}, {@code 1.5s} or {@code 60 min}.
    *
-   * @throws IllegalArgumentException if it is no such text
+   * @throws IllegalArgumentException if the text is not a duration
    */
   public static Duration parse(String text) {
     var matcher = TEXT.matcher(text);
     if (!matcher.matches() || nanosPer(matcher.group(2)).isEmpty()) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no duration: write it like 2 s or 1200 ms");
+          "'" + text + "' is not a duration; write for example 2 s or 1200 ms");
     }
     var unit = BigDecimal.valueOf(nanosPer(matcher.group(2)).orElseThrow());
     var nanos = new BigDecimal(matcher.group(1)).multiply(unit).toBigInteger();

@@ -1,6 +1,6 @@
 /**
- * The text of plans in small: tokens, quotes and times. Plans themselves are read and written in
- * {@code dev.ordeal.nemesis}.
+ * The lexical parts of plan text: tokens, quoting and durations. Whole plans are parsed and printed
+ * in {@code dev.ordeal.nemesis}.
  */
 @NullMarked
 package dev.ordeal.nemesis.internal.text;

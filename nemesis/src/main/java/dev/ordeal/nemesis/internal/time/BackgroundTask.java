@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a fault goes on doing while it is in force, step after step, without keeping the nemesis: in
- * virtual time each step is an event of the simulation, so that the same seed gives the same run;
- * else the steps are taken by a thread of their own.
+ * Runs the repeated steps of an active fault without blocking the nemesis. In simulation, each step
+ * is a scheduled event, so runs stay deterministic. In real time, the steps run on a dedicated
+ * thread.
  */
 public final class BackgroundTask {
   private static final int FAILURES_MAX = 5;
@@ -26,14 +26,16 @@ public final class BackgroundTask {
 
   /** One step of a task. */
   public interface Step {
-    /** Takes it; answers how long after it the next one comes, if one does. */
+    /**
+     * Runs the step, and returns the delay until the next one, or empty if the task is finished.
+     */
     Optional<Duration> take() throws Exception;
   }
 
   /**
-   * Has not begun.
+   * Creates a task without starting it.
    *
-   * @param name of the thread that it has where time is real
+   * @param name the name of its thread, if it runs in real time
    */
   public BackgroundTask(Cluster cluster, String name, Step step) {
     this.cluster = cluster;
@@ -41,7 +43,7 @@ public final class BackgroundTask {
     this.step = step;
   }
 
-  /** Takes the first step after a time, on no account before this returns. */
+  /** Schedules the first step after the given delay. This method never runs the step itself. */
   public void begin(Duration first) {
     var time = cluster.capability(VirtualTime.class);
     if (time.isPresent()) {
@@ -63,7 +65,7 @@ public final class BackgroundTask {
     }
   }
 
-  /** Whether the time passed and nobody stopped it. */
+  /** Waits, and returns whether the time passed without the task being stopped. */
   private synchronized boolean waited(Duration pause) {
     long deadline = System.nanoTime() + pause.toNanos();
     try {
@@ -76,7 +78,7 @@ public final class BackgroundTask {
     return !stopped;
   }
 
-  /** One that fails is tried again, since another fault may be in its way; but not for ever. */
+  /** A failed step is retried a few times, because another fault may have caused the failure. */
   private Optional<Duration> next() {
     synchronized (this) {
       if (stopped) {
@@ -104,15 +106,15 @@ public final class BackgroundTask {
     return failures;
   }
 
-  /** Takes no further step; does not wait for one that is being taken, and so may be part of it. */
+  /** Cancels further steps without waiting for a running one, so a step may call this method. */
   public synchronized void end() {
     stopped = true;
     notifyAll();
   }
 
   /**
-   * No step is taken any more when this returns; one that is being taken is waited for, and is
-   * bounded by what the cluster bounds.
+   * Cancels further steps, and waits for a running one. Only the cluster's own timeouts bound the
+   * wait.
    */
   public synchronized void stop() {
     end();
@@ -129,7 +131,7 @@ public final class BackgroundTask {
     }
   }
 
-  /** In words, why it gave up, if it did. */
+  /** Returns the last failure if the task gave up after repeated failures. */
   public synchronized Optional<String> givenUp() {
     return failures < FAILURES_MAX ? Optional.empty() : Optional.of(String.valueOf(failure));
   }

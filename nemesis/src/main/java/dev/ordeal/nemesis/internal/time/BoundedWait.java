@@ -8,7 +8,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Runs a task that may hold up the nemesis only for a limited time. */
+/** Runs a task, but blocks the nemesis only for a limited time. */
 public final class BoundedWait {
   private BoundedWait() {}
 

@@ -9,23 +9,23 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks again and again for what a system does in its own time; the nemesis waits as long. */
+/** Polls for a condition in real or virtual time, blocking the nemesis meanwhile. */
 public final class Polling {
   private static final Duration LOOK = Duration.ofMillis(10);
 
   private Polling() {}
 
-  /** Lets time pass until this holds; whether it did, within so long. */
+  /** Waits until the condition holds, and returns whether it did before the timeout. */
   public static boolean until(Cluster cluster, Duration most, BooleanSupplier holds)
       throws InterruptedException {
     return lookUntil(cluster, most, LOOK, holds::getAsBoolean, held -> held);
   }
 
   /**
-   * Looks again and again until it has seen enough, or for so long.
+   * Polls until a result is accepted or the timeout expires.
    *
-   * @param between from each look to the next
-   * @return what it saw last
+   * @param between the polling interval
+   * @return the last result
    */
   public static <T> T lookUntil(
       Cluster cluster, Duration most, Duration between, Supplier<T> look, Predicate<T> isEnough)
@@ -44,7 +44,10 @@ public final class Polling {
     return virtual == null ? System.nanoTime() : virtual.now();
   }
 
-  /** The nemesis is no event of the simulation, so what is to happen may happen meanwhile. */
+  /**
+   * In virtual time, runs the simulation's due events. This is safe, because the nemesis is not
+   * itself an event.
+   */
   private static void pass(Duration time, @Nullable VirtualTime virtual)
       throws InterruptedException {
     if (virtual == null) {

@@ -1,6 +1,4 @@
-/**
- * What takes time, on the clock that the cluster lives by: the real one, or that of a simulation.
- */
+/** Waiting and background tasks that work both in real time and in a simulation's virtual time. */
 @NullMarked
 package dev.ordeal.nemesis.internal.time;
 

@@ -2,9 +2,12 @@ package dev.ordeal.nemesis.internal.triggers;
 
 import dev.ordeal.harness.cluster.Cluster;
 
-/** Something that may happen in a cluster, and that the nemesis can see. */
+/** An event in a cluster that the nemesis can watch for. */
 public interface Condition {
-  /** What clients do: there the schedule of the plan sees it, and the nemesis has nothing to do. */
+  /**
+   * The condition for triggers on client operations. The plan's schedule detects those, so it does
+   * nothing.
+   */
   Condition OF_CLIENTS =
       new Condition() {
         @Override
@@ -15,12 +18,12 @@ public interface Condition {
       };
 
   /**
-   * Says before the trial starts that it cannot be seen in this cluster.
+   * Checks, before the trial starts, that the event can be observed in this cluster.
    *
-   * @throws dev.ordeal.harness.cluster.SetupFailure naming what is missing
+   * @throws dev.ordeal.harness.cluster.SetupFailure if it cannot; the message names what is missing
    */
   void requireSupport(Cluster cluster);
 
-  /** Looks for it in the background, until the watch is closed. */
+  /** Watches for the event in the background until the watch is closed. */
   void watch(Cluster cluster, Watch watch);
 }

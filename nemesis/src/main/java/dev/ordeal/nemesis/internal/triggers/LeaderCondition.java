@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A node leads.
+ * The condition that the cluster has a leader, or a new one.
  *
- * @param words the condition, as the plan says it
- * @param anew whether it must be another than the first that is seen
+ * @param words the condition as plan text
+ * @param anew whether the leader must differ from the first one observed
  */
 public record LeaderCondition(String words, boolean anew) implements Condition {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
@@ -23,9 +23,9 @@ public record LeaderCondition(String words, boolean anew) implements Condition {
       throw new SetupFailure(
           "the plan waits until "
               + words
-              + ", but nobody told the "
+              + ", but the "
               + cluster.backend()
-              + " backend how to find the leader: add .leader(...) to the backend");
+              + " backend does not know how to find the leader: add .leader(...) to the backend");
     }
   }
 
@@ -37,14 +37,14 @@ public record LeaderCondition(String words, boolean anew) implements Condition {
             cluster,
             "watch",
             () -> {
-              leader.look().ifPresent(node -> watch.saw(node, node.name() + " leads"));
+              leader.look().ifPresent(node -> watch.saw(node, node.name() + " is the leader"));
               return Optional.of(BETWEEN_LOOKS);
             });
     watch.closes(looking::end);
     looking.begin(Duration.ZERO);
   }
 
-  /** Who leads, from look to look. */
+  /** Tracks the leader across polls. */
   private static final class Leader {
     private final Leadership leadership;
     private final boolean anew;
@@ -55,7 +55,7 @@ public record LeaderCondition(String words, boolean anew) implements Condition {
       this.anew = anew;
     }
 
-    /** The leader that was waited for, if it leads now. */
+    /** Returns the current leader, if it satisfies the condition. */
     Optional<Node> look() {
       var leader = ask();
       if (leader.isEmpty()) {
@@ -66,7 +66,7 @@ public record LeaderCondition(String words, boolean anew) implements Condition {
       return anew && (before.isEmpty() || before.equals(last)) ? Optional.empty() : leader;
     }
 
-    /** Who cannot be asked just now, because of a fault, leads as little as one that says no. */
+    /** A query that fails, for example because of a fault, counts as finding no leader. */
     private Optional<Node> ask() {
       try {
         return leadership.leader();

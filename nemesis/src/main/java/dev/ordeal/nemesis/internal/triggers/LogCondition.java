@@ -9,11 +9,11 @@ import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
 /**
- * A node prints a line.
+ * The condition that a node logs a matching line.
  *
- * @param words the condition, as the plan says it
+ * @param words the condition as plan text
  * @param nodes the targets whose logs are followed
- * @param pattern is found in the line
+ * @param pattern the pattern to find in a line
  */
 public record LogCondition(String words, String nodes, Pattern pattern, Selector selector)
     implements Condition {
@@ -21,7 +21,8 @@ public record LogCondition(String words, String nodes, Pattern pattern, Selector
 
   @Override
   public void requireSupport(Cluster cluster) {
-    Capabilities.require(cluster, Logs.class, "follow logs, as the plan wants: when " + words);
+    Capabilities.require(
+        cluster, Logs.class, "follow logs, which this trigger requires: when " + words);
   }
 
   @Override

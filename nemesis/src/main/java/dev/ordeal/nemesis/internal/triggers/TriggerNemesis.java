@@ -13,16 +13,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Watches in the background, and tells when what is waited for has happened. */
+/** The nemesis that watches for triggers in the background, and signals when one fires. */
 public final class TriggerNemesis implements Nemesis {
   private final Function<String, Condition> conditions;
   private final Map<Object, Watch> open = new ConcurrentHashMap<>();
   private volatile Signals signals = Signals.NONE;
 
   /**
-   * Waits for nothing yet.
+   * Creates a nemesis without open watches.
    *
-   * @param conditions the conditions that words mean
+   * @param conditions maps the text of a trigger to its condition
    */
   public TriggerNemesis(Function<String, Condition> conditions) {
     this.conditions = conditions;
@@ -41,7 +41,8 @@ public final class TriggerNemesis implements Nemesis {
   @Override
   public @Nullable Object invoke(Op op, Cluster cluster) {
     if (!(op.value() instanceof Map<?, ?> value) || value.get("id") == null) {
-      throw new IllegalArgumentException(op.f() + " says not which watch: " + op.value());
+      throw new IllegalArgumentException(
+          op.f() + " must have an id in its value, but the value was " + op.value());
     }
     Object id = value.get("id");
     close(id);
@@ -75,7 +76,7 @@ public final class TriggerNemesis implements Nemesis {
     watch.close();
   }
 
-  /** Watches no more. */
+  /** Closes all watches. */
   @Override
   public void heal(Cluster cluster) {
     open.forEach(this::close);

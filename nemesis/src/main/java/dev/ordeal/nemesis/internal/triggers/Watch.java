@@ -4,14 +4,14 @@ import dev.ordeal.harness.cluster.Node;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Something that is waited for: it tells once, and can be closed from any thread. */
+/** A wait for one trigger. It fires at most once, and can be closed from any thread. */
 public final class Watch {
   private final Teller teller;
   private final List<Runnable> closing = new ArrayList<>();
   private boolean told;
   private boolean closed;
 
-  /** Is told what is waited for, when it happens. */
+  /** Is notified when the trigger fires. */
   interface Teller {
     void tell(Watch watch, Node node, String saw);
   }
@@ -20,7 +20,7 @@ public final class Watch {
     this.teller = teller;
   }
 
-  /** It happened at this node; only the first time counts, and only while somebody waits. */
+  /** Fires the watch for this node, unless it has already fired or is closed. */
   void saw(Node node, String what) {
     if (isFirst()) {
       teller.tell(this, node, what);
@@ -33,7 +33,10 @@ public final class Watch {
     return first;
   }
 
-  /** Is run when this is closed; at once if that is past. */
+  /**
+   * Registers an action to run when this watch is closed. Runs it now if the watch is already
+   * closed.
+   */
   void closes(Runnable close) {
     synchronized (this) {
       if (!closed) {
@@ -44,7 +47,7 @@ public final class Watch {
     close.run();
   }
 
-  /** Idempotent. */
+  /** Closes this watch. Idempotent. */
   void close() {
     List<Runnable> all;
     synchronized (this) {

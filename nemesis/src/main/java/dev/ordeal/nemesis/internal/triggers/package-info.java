@@ -1,4 +1,4 @@
-/** What a plan can wait for, watched in the background: lines in logs, and who leads. */
+/** Background watches for the triggers of plans: log lines and leader changes. */
 @NullMarked
 package dev.ordeal.nemesis.internal.triggers;
 
