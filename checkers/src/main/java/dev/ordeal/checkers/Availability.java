@@ -8,32 +8,32 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What clients got while faults were in force.
+ * The results of client operations while faults were active.
  *
- * <p>A fault is certainly in force from the report of its injection to where its healing begins.
- * Operations that did not succeed count if they had longer in that time than 99 % of the successful
- * ones take in the calm: a fault that is shorter than that stops nobody. An answer that comes so
- * shortly after the beginning of the fault to who had asked before it may have been under way, and
- * shows nothing.
+ * <p>A fault is certainly active from the report of its injection until its heal begins. An
+ * unsuccessful operation counts only if it had more time within that period than 99 % of the
+ * successful fault-free operations take, so a shorter fault is never reported as an outage. A
+ * success within that much time after the injection does not count if its request was sent before
+ * the injection, because the response may already have been in flight.
  *
- * @param spells each injection that was applied, in order
+ * @param spells one entry per applied fault, in order
  */
 public record Availability(List<Spell> spells) {
 
-  /** Copies its parts. */
+  /** Creates an instance with a copy of the list. */
   public Availability {
     spells = List.copyOf(spells);
   }
 
   /**
-   * The time in which one injection was in force.
+   * The period in which one fault was active.
    *
-   * @param kind the function that injected it
-   * @param id its name; may be empty
-   * @param span from its injection to its healing
-   * @param functions per function what clients tried meanwhile
-   * @param error what most often went wrong meanwhile, in words; may be empty
-   * @param sequel what came of all that was asked for since it began
+   * @param kind the nemesis function that injected the fault
+   * @param id the name of the fault; may be empty
+   * @param span the time from the injection to the heal
+   * @param functions the attempts and successes of each client function in that time
+   * @param error a description of the most frequent error in that time; may be empty
+   * @param sequel the outcome of all operations that were invoked after the injection
    */
   public record Spell(
       String kind,
@@ -43,12 +43,12 @@ public record Availability(List<Spell> spells) {
       String error,
       Sequel sequel) {
 
-    /** Copies its functions, in their order. */
+    /** Creates an instance with a copy of the map that keeps its order. */
     public Spell {
       functions = Collections.unmodifiableMap(new LinkedHashMap<>(functions));
     }
 
-    /** What was tried of these functions together; of all if none is named. */
+    /** Returns the sum of the attempts of the given functions, or of all if none is given. */
     public Tries of(Collection<String> some) {
       return functions.entrySet().stream()
           .filter(tries -> some.isEmpty() || some.contains(tries.getKey()))
@@ -57,28 +57,28 @@ public record Availability(List<Spell> spells) {
     }
   }
 
-  /** How many operations were tried, and how many of them succeeded. */
+  /** The number of operations that were attempted, and the number of those that succeeded. */
   public record Tries(int tried, int ok) {
-    /** Both together. */
+    /** Returns the sum of these counts and the given ones. */
     public Tries plus(Tries other) {
       return new Tries(tried + other.tried, ok + other.ok);
     }
 
-    /** Whether clients tried, and nothing succeeded. */
+    /** Returns whether operations were attempted and none succeeded. */
     public boolean isInVain() {
       return tried > 0 && ok == 0;
     }
   }
 
-  /** What came after a fault was injected, until the history ends. */
+  /** The outcome of the operations between the injection of a fault and the end of the history. */
   public enum Sequel {
-    /** Nobody asked for anything. */
+    /** No operation was invoked. */
     SILENCE,
-    /** Clients asked as long as there were faults, and nothing succeeded any more. */
+    /** No operation succeeded, and clients stopped before all faults were healed. */
     CUT_OFF,
-    /** Clients asked even after all faults were healed, and nothing succeeded any more. */
+    /** No operation succeeded, although clients continued after all faults were healed. */
     FAILURE,
-    /** Something succeeded, under the fault or after it. */
+    /** An operation succeeded, during the fault or after it. */
     SUCCESS
   }
 }

@@ -5,14 +5,14 @@ import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import java.util.Map;
 
-/** Measures from a history what clients got while faults were active. */
+/** Computes from a history how available a system was while faults were active. */
 public final class AvailabilityOf {
   private AvailabilityOf() {}
 
   /**
    * Returns the availability during each fault.
    *
-   * @param faultKinds the functions of the nemesis that inject, each with the one that heals it
+   * @param faultKinds maps each nemesis function that injects a fault to the one that heals it
    */
   public static Availability history(History history, Map<String, String> faultKinds) {
     return history(history, faultKinds, Expectations.standard());

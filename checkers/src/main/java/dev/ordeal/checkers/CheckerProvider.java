@@ -1,14 +1,14 @@
 package dev.ordeal.checkers;
 
 /**
- * A checker with a name, offered by a library through {@link java.util.ServiceLoader}, so that a
- * stored run can be judged again by name.
+ * A named checker that a library provides through {@link java.util.ServiceLoader}, so that a stored
+ * run can be checked again by that name.
  */
 public interface CheckerProvider {
 
-  /** The name, in kebab case; no two checkers on a class path share one. */
+  /** Returns the checker's name in kebab case. It must be unique on the class path. */
   String name();
 
-  /** The checker. */
+  /** Returns the checker. */
   Checker checker();
 }

@@ -20,16 +20,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The checkers that have a name: those of this library, and what {@link CheckerProvider}s add. */
+/** The registry of named checkers: the built-in ones and those of {@link CheckerProvider}s. */
 public final class Checkers {
 
   private Checkers() {}
 
   /**
-   * The checker of this name, if there is one, or the one that {@link ServiceCheckers#named},
-   * {@link ElectionCheckers#named}, {@link DetectorCheckers#named}, {@link RouteCheckers#named} or
-   * {@link IsolationCheckers#named} makes of the figures in it; what a run was judged by is stored
-   * as a name.
+   * Returns the checker with the given name, or empty if there is none. A stored run refers to its
+   * checker by name. Names that contain parameters are resolved by {@link ServiceCheckers#named},
+   * {@link ElectionCheckers#named}, {@link DetectorCheckers#named}, {@link RouteCheckers#named} and
+   * {@link IsolationCheckers#named}.
+   *
+   * @throws IllegalStateException if two checkers have the same name
    */
   public static Optional<Checker> named(String name) {
     return Optional.ofNullable(all().get(name))
@@ -41,7 +43,7 @@ public final class Checkers {
         .or(() -> IsolationCheckers.named(name));
   }
 
-  /** The names of all checkers, in order. */
+  /** Returns the names of all registered checkers in alphabetical order. */
   public static Set<String> names() {
     return Collections.unmodifiableSet(all().keySet());
   }
@@ -83,7 +85,7 @@ public final class Checkers {
         throw new IllegalStateException(
             "two checkers are named "
                 + provider.name()
-                + ": rename the one of "
+                + ": rename the one provided by "
                 + provider.getClass().getName());
       }
     }

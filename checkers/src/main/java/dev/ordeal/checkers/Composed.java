@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Several checkers of one history. What one of them does not know another may, so the history is
- * read once, in the words of all.
+ * Runs several checkers on one history. Each may know functions that the others do not, so the
+ * history is interpreted once, with the union of their vocabularies.
  */
 final class Composed implements Checker {
   private final Map<String, Checker> parts;
@@ -16,7 +16,8 @@ final class Composed implements Checker {
 
   Composed(Map<String, ? extends Checker> parts) {
     if (parts.isEmpty()) {
-      throw new IllegalArgumentException("a checker made of no parts would acquit everything");
+      throw new IllegalArgumentException(
+          "parts must not be empty, because a checker without parts would accept every history");
     }
     this.parts = new LinkedHashMap<>(parts);
     vocabulary =
@@ -40,7 +41,7 @@ final class Composed implements Checker {
     return Verdict.compose(verdicts);
   }
 
-  /** Who does not say what he can read gets what was recorded. */
+  /** A checker that declares no vocabulary gets the history as it was recorded. */
   private static Verdict judge(Checker part, Reading reading) {
     return part.vocabulary() == Vocabulary.ofEverything()
         ? part.check(reading.recorded())

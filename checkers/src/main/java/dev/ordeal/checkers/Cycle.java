@@ -7,43 +7,45 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Transactions of which each must come before the next one, and the last before the first: so there
- * is no order of them. A verdict carries its cycles as plain data among its {@link Verdict#stats},
- * under {@link #STAT}; {@link #in} reads them.
+ * A dependency cycle: each transaction must precede the next one and the last must precede the
+ * first, so they have no serial order. A verdict stores its cycles as plain data in its {@link
+ * Verdict#stats} under {@link #STAT}, and {@link #in} reads them.
  *
- * @param steps from each transaction to the next
+ * @param steps the dependency from each transaction to the next
  */
 public record Cycle(List<Step> steps) {
-  /** The figure of a verdict that holds its cycles: a list of what {@link #plain} makes. */
+  /**
+   * The key of a verdict's statistics that holds its cycles, as a list of {@link #plain} results.
+   */
   public static final String STAT = "cycles";
 
-  /** Copies its steps. */
+  /** Creates a cycle with a copy of the list. */
   public Cycle {
     steps = List.copyOf(steps);
   }
 
   /** Why a transaction must come before the next one. */
   public enum Reason {
-    /** The next one saw what it wrote. */
+    /** The next transaction read a write of this one (a write-read dependency). */
     SAW,
-    /** The next one wrote over what it wrote, or behind it. */
+    /** The next transaction overwrote or appended to a write of this one (write-write). */
     OVERWROTE,
-    /** It did not see what the next one wrote. */
+    /** This transaction did not see a write of the next one (a read-write anti-dependency). */
     MISSED,
-    /** It had ended when the next one began. */
+    /** This transaction had ended when the next one began (a real-time dependency). */
     ENDED_BEFORE
   }
 
   /**
-   * From a transaction to the next one.
+   * The dependency from one transaction to the next.
    *
-   * @param transaction the position of its invocation in the history
-   * @param reason why it must come before the next
-   * @param because the same as a sentence, with the value and the key
+   * @param transaction the position of the transaction's invocation in the history
+   * @param reason why the transaction must precede the next one
+   * @param because the reason as a sentence that names the key and the value
    */
   public record Step(int transaction, Reason reason, String because) {}
 
-  /** As plain data, for the figures of a verdict. */
+  /** Returns this cycle as plain data for the statistics of a verdict. */
   public List<Map<String, Object>> plain() {
     return steps.stream()
         .map(
@@ -58,7 +60,7 @@ public record Cycle(List<Step> steps) {
         .toList();
   }
 
-  /** The cycles of a verdict and of its parts; what is no cycle is passed over. */
+  /** Returns the cycles of a verdict and of its parts. Malformed entries are skipped. */
   public static List<Cycle> in(Verdict verdict) {
     var cycles = new ArrayList<Cycle>();
     if (verdict.stats().get(STAT) instanceof List<?> all) {

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Until when a checker may look for an answer; then it tells what it knows.
+ * A time limit for checking. When it expires, a checker reports what it has found so far.
  *
- * <p>A checker reads no clock, so whoever has one says when the time is over:
+ * <p>Checkers never read a clock, so the caller decides when the time is over:
  *
  * <pre>{@code
  * long begin = System.nanoTime();
@@ -15,12 +15,12 @@ import java.util.function.BooleanSupplier;
  * Verdict verdict = deadline.judge(checker, history);
  * }</pre>
  *
- * <p>It holds for all that judges on this thread meanwhile, however deep in a composed checker. A
- * checker that may take long asks for {@link #current} when it begins. Without a deadline there are
- * budgets in steps, so that a history always gets the same verdict.
+ * <p>During that call the deadline applies to every checker on the thread, including the parts of a
+ * composed checker. A checker that may take long calls {@link #current} when it begins. Without a
+ * deadline, searches are limited by a number of steps, so that the verdict is deterministic.
  */
 public final class Deadline {
-  /** There is none. */
+  /** The deadline that never expires. */
   public static final Deadline NONE = new Deadline(Duration.ZERO, () -> false);
 
   private static final ThreadLocal<Deadline> CURRENT = ThreadLocal.withInitial(() -> NONE);
@@ -34,21 +34,21 @@ public final class Deadline {
   }
 
   /**
-   * A deadline.
+   * Returns a deadline.
    *
-   * @param length how long judging may take in all, for verdicts to tell
-   * @param isOver whether that has passed; asked often, and by several threads
+   * @param length the total time that checking may take; used only in messages
+   * @param isOver returns whether that time has passed; called often, and from several threads
    */
   public static Deadline of(Duration length, BooleanSupplier isOver) {
     return new Deadline(length, isOver);
   }
 
-  /** The one that holds for this thread, or {@link #NONE}. */
+  /** Returns the deadline of the current thread, or {@link #NONE}. */
   public static Deadline current() {
     return CURRENT.get();
   }
 
-  /** What a checker says of a history by then. */
+  /** Checks a history with this deadline set for the current thread, and returns the verdict. */
   public Verdict judge(Checker checker, History history) {
     Deadline before = CURRENT.get();
     CURRENT.set(this);
@@ -59,12 +59,12 @@ public final class Deadline {
     }
   }
 
-  /** Whether the time is over. */
+  /** Returns whether this deadline has expired. */
   public boolean isOver() {
     return isOver.getAsBoolean();
   }
 
-  /** How long it was, as a verdict tells it: {@code 60 s}. */
+  /** Returns the length of this deadline as verdicts print it, such as {@code 60 s}. */
   @Override
   public String toString() {
     if (this == NONE) {

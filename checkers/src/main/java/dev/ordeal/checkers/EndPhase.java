@@ -13,27 +13,35 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The end of a history, after all faults were healed: what some promises are about.
+ * Locates the final phase of a history, which follows the heal of all faults. Some guarantees, such
+ * as liveness, can only be checked in that phase.
  *
- * <p>A trial marks where it begins by {@code heal}. Histories of other tools, and of trials that
- * were killed, have no such mark. Where no fault was injected, or each was taken back, there is
- * nothing to come back from; else nobody can tell what would have been.
+ * <p>A trial marks the beginning of the phase with the nemesis op {@code heal}. Histories of other
+ * tools and of killed trials have no such mark. If no fault was injected or every fault was healed,
+ * such a history needs no recovery. Otherwise it does not show whether the system would have
+ * recovered.
  */
 public final class EndPhase {
   private static final String BREAKS_OFF = "break-off";
 
-  /** How other tools name what ends a fault. */
+  /** The names that other tools give to functions that end a fault. */
   private static final Pattern ENDS =
       Pattern.compile("(heal|stop|end|recover|resume|restart|reset|repair|restore|undo)\\b.*");
 
   private EndPhase() {}
 
-  /** The position of the completion that heals for good, if no fault comes after it. */
+  /**
+   * Returns the position of the final heal's completion; empty if there is none, or if a fault
+   * follows it.
+   */
   public static OptionalInt begin(History history) {
     return FinalHeal.position(history);
   }
 
-  /** The completions that are ok of what clients invoked after a position. */
+  /**
+   * Returns the {@code ok} completions of the client operations of function {@code f} that were
+   * invoked after the given position.
+   */
   public static Stream<Op> oks(History history, int after, String f) {
     return IntStream.range(after + 1, history.size())
         .filter(at -> history.type(at) == Type.OK && history.f(at).equals(f))
@@ -41,7 +49,10 @@ public final class EndPhase {
         .mapToObj(history::get);
   }
 
-  /** Whether no fault was injected, or the last thing that the nemesis did was to end one. */
+  /**
+   * Returns whether the history ends without an active fault: no fault was injected, or the last
+   * nemesis op ended one and left no other active.
+   */
   public static boolean isCalm(History history) {
     for (int at = history.size() - 1; at >= 0; at--) {
       if (history.process(at) == Op.NEMESIS && !PlanMarks.isMark(history.f(at))) {
@@ -57,7 +68,7 @@ public final class EndPhase {
         .anyMatch(fault -> !fault.id().isEmpty() && !fault.isHealed());
   }
 
-  /** Who kills processes ends that by a start; to others it is the start of a fault. */
+  /** After a {@code kill}, {@code start} ends a fault. Otherwise it begins one. */
   private static boolean ends(History history, int at) {
     String f = history.f(at);
     return ENDS.matcher(f).matches()
@@ -65,8 +76,9 @@ public final class EndPhase {
   }
 
   /**
-   * The same history, told as one that breaks off: what clients had not yet done in its end phase
-   * convicts nobody, for they may have had time left.
+   * Returns a copy of a history that is marked as interrupted. Operations that had not succeeded in
+   * its final phase are then no violation, because they might have had time left. A history without
+   * a final phase is returned unchanged.
    */
   public static History brokenOff(History history) {
     if (begin(history).isEmpty()) {
@@ -79,20 +91,24 @@ public final class EndPhase {
     return cut.build();
   }
 
-  /** The verdict on a promise of the end where there was nothing to come back from. */
+  /**
+   * Returns the valid verdict for a guarantee about the final phase that was not checked, because
+   * the history has no final heal and no fault to recover from.
+   */
   public static Verdict skipped() {
-    return Verdict.valid().withStats(Map.of("skipped", "the history has no heal mark"));
+    return Verdict.valid().withStats(Map.of("skipped", "the history has no final heal"));
   }
 
   /**
-   * The verdict on a promise that nothing but the end shows, for a history that has none.
+   * Returns the unknown verdict for a guarantee that needs a final phase, for a history that has
+   * none.
    *
-   * @param what what cannot be told, as in {@code whether everybody gets the lock}
+   * @param what the open question, such as {@code whether every client gets the lock}
    */
   public static Verdict untold(String what) {
     return Verdict.unknown(
         what
-            + " only shows after the final heal, and the history ends before it: let the trial run"
-            + " to its end");
+            + " can only be decided after the final heal, but the history ends before it: let the"
+            + " trial run to its end");
   }
 }

@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a verdict rests on: what was done, how it ended, which faults it happened under.
+ * The facts that support a verdict: which operations ran, how they ended, and under which faults.
  *
- * @param operations per function: how its operations ended
- * @param faults per kind of fault: how often it was applied, and what was in flight meanwhile
- * @param gaps what is missing, a sentence each; a gap makes a trial inconclusive
- * @param notes what a reader should know though nothing is missing, a sentence each
+ * @param operations the outcomes of each client function
+ * @param faults for each kind of fault, how often it was applied and how many operations it
+ *     overlapped
+ * @param gaps the missing evidence, one sentence each. A gap makes an otherwise valid run
+ *     inconclusive
+ * @param notes remarks that do not affect the verdict, one sentence each
  * @param causes the typed causes of those gaps that have one
  * @param noteKinds the kinds of those notes that have one; the notes are ordered by their kinds
  */
@@ -26,7 +28,7 @@ public record Evidence(
     List<String> notes,
     List<Gap> causes,
     Map<String, NoteKind> noteKinds) {
-  /** What a note is about, the most important first. */
+  /** The subject of a note. The most important kind comes first. */
   public enum NoteKind {
     /** A node crashed, or cannot start. */
     CRASH,
@@ -42,7 +44,7 @@ public record Evidence(
 
   private static final Evidence NONE = new Evidence(Map.of(), Map.of(), List.of());
 
-  /** Copies its parts. */
+  /** Creates evidence with copies of the collections, and sorts the notes by kind. */
   public Evidence {
     operations = Collections.unmodifiableMap(new LinkedHashMap<>(operations));
     faults = Collections.unmodifiableMap(new LinkedHashMap<>(faults));
@@ -72,18 +74,18 @@ public record Evidence(
     this(operations, faults, gaps, notes, List.of());
   }
 
-  /** Evidence without notes. */
+  /** Creates evidence without notes. */
   public Evidence(
       Map<String, Tally> operations, Map<String, FaultTally> faults, List<String> gaps) {
     this(operations, faults, gaps, List.of());
   }
 
-  /** No evidence at all. */
+  /** Returns empty evidence. */
   public static Evidence none() {
     return NONE;
   }
 
-  /** What a reader should know, a sentence. */
+  /** Returns evidence that consists of one note, which should be a full sentence. */
   public static Evidence noting(String note) {
     return new Evidence(Map.of(), Map.of(), List.of(), List.of(note));
   }
@@ -109,12 +111,15 @@ public record Evidence(
     return new Evidence(Map.of(), Map.of(), gaps.stream().map(Gap::text).toList(), List.of(), gaps);
   }
 
-  /** The same evidence, of which nobody says what is missing. */
+  /** Returns a copy of this evidence without its gaps. */
   public Evidence withoutGaps() {
     return new Evidence(operations, faults, List.of(), notes, List.of(), noteKinds);
   }
 
-  /** This evidence and that. Tallies of the same name are the same tallies, not added up. */
+  /**
+   * Returns the union of this evidence and the given one. Tallies with the same name are not added
+   * up: the one in {@code more} replaces the other.
+   */
   public Evidence and(Evidence more) {
     var allOperations = new LinkedHashMap<>(operations);
     allOperations.putAll(more.operations);
@@ -137,37 +142,37 @@ public record Evidence(
     return List.copyOf(all);
   }
 
-  /** How the operations of one function ended, in numbers. */
+  /** The number of operations of one function, in total and by outcome. */
   public record Tally(int invoked, int ok, int fail, int info) {}
 
   /**
-   * How one kind of fault was applied.
+   * The counts for one kind of fault.
    *
    * @param applied how often it was injected
-   * @param bit how often a probe saw that it bit
+   * @param bit how often a probe confirmed that it took effect
    * @param healed how often it was healed
-   * @param inFlight client operations whose interval met one that bit
-   * @param unprobed when each was there, if nobody probed whether it bit, as in histories of other
-   *     tools; empty if somebody did
+   * @param inFlight the number of client operations that overlapped a confirmed fault
+   * @param unprobed when each fault was active, if faults were not probed, as in histories of other
+   *     tools; otherwise empty
    */
   public record FaultTally(int applied, int bit, int healed, int inFlight, List<Span> unprobed) {
 
-    /** Copies its spans. */
+    /** Creates a tally with a copy of the list. */
     public FaultTally {
       unprobed = List.copyOf(unprobed);
     }
 
-    /** Of a fault that was probed. */
+    /** Creates the tally of a kind of fault that was probed. */
     public FaultTally(int applied, int bit, int healed, int inFlight) {
       this(applied, bit, healed, inFlight, List.of());
     }
   }
 
   /**
-   * When a fault was there.
+   * The period in which a fault was active.
    *
-   * @param from since the trial began
-   * @param to since the trial began; empty if nobody healed it
+   * @param from the beginning, measured from the start of the run
+   * @param to the end, measured from the start of the run; empty if the fault was never healed
    */
   public record Span(Duration from, Optional<Duration> to) {}
 }

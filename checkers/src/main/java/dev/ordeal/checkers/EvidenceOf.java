@@ -15,27 +15,33 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The evidence that a history itself gives: what was done, and which faults it met. */
+/** Derives {@link Evidence} from a history: which operations ran, and under which faults. */
 public final class EvidenceOf {
   private EvidenceOf() {}
 
-  /** As below, with nothing expected beyond the default. */
+  /**
+   * Returns the evidence of a history with the {@linkplain Expectations#standard default
+   * expectations}; see {@link #history(History, Map, Expectations)}.
+   */
   public static Evidence history(History history, Map<String, String> faultKinds) {
     return history(history, faultKinds, Expectations.standard());
   }
 
   /**
-   * Tallies the operations of clients and the faults of the nemesis, and says what is missing.
+   * Counts the client operations and the faults of a history, and reports the evidence gaps.
    *
-   * <p>A fault counts as applied when its injection has an info whose value is not a map with
-   * {@code failed}; as one that bit when that map, or that of its heal, has {@code bit} with {@code
-   * true}, which is what a probe saw. A heal speaks for all that it heals. A client operation was
-   * in flight during a fault if its interval meets the span from the invocation of an injection
-   * that bit to the completion of its heal: of the same {@code id} if the injection had one, else
-   * the next of this kind, or of everything ({@code heal}), or the end of the history.
+   * <p>A fault counts as applied if its injection has an {@code info} completion whose value is not
+   * a map with the key {@code failed}. It counts as confirmed if the value of that completion, or
+   * of its heal's, maps {@code bit} to {@code true}, which records that a probe saw the effect. The
+   * value of a heal applies to every fault that it heals.
    *
-   * @param faultKinds the functions of the nemesis that inject, each with the one that heals it
-   * @param expected which functions must have succeeded when
+   * <p>A client operation was in flight during a confirmed fault if it overlaps the time from the
+   * invocation of the injection to the completion of its heal. That heal is the one with the same
+   * {@code id} if the injection has one, and otherwise the next heal of this kind or of all faults
+   * ({@code heal}). A fault without a heal lasts until the end of the history.
+   *
+   * @param faultKinds maps each nemesis function that injects a fault to the one that heals it
+   * @param expected which functions must succeed, and in which phases
    */
   public static Evidence history(
       History history, Map<String, String> faultKinds, Expectations expected) {
@@ -43,27 +49,31 @@ public final class EvidenceOf {
   }
 
   /**
-   * The evidence of a history that no plan of ours made, as an imported one.
+   * Returns the evidence of a history whose fault plan is unknown, such as an imported one.
    *
-   * <p>Which functions of the nemesis inject what is told by their names. Nobody expected anything
-   * of it, so that a function never succeeded is a note, and no gap. Gaps are that there is nothing
-   * to judge, that nothing succeeded after a fault, and what probes of ours did not see.
+   * <p>The roles of the nemesis functions are inferred from their names. There are no expectations,
+   * so a function that never succeeded gives a note, not a gap. A gap is reported if there are no
+   * client operations, if nothing succeeded after a fault, or if Ordeal's probes did not confirm a
+   * fault.
    */
   public static Evidence recorded(History history) {
     return RunEvidence.imported(history);
   }
 
-  /** Which functions of the nemesis inject in such a history, each with one that heals it. */
+  /**
+   * Infers from their names which nemesis functions of a history inject faults, and maps each to a
+   * function that heals it, or to an empty string if none does.
+   */
   public static Map<String, String> recordedKinds(History history) {
     return new RecordedFaults(history).kinds();
   }
 
   /**
-   * What a checker said of a history, with all that the history itself tells beside: the evidence,
-   * and under {@code recovery} in its stats how the system bore the faults.
+   * Returns a checker's verdict with the evidence of the history added, and with the {@link
+   * Recovery} metrics in its statistics under {@code recovery}.
    *
-   * @param faultKinds the functions of the nemesis that inject, each with the one that heals it
-   * @param expected which functions must have succeeded when
+   * @param faultKinds maps each nemesis function that injects a fault to the one that heals it
+   * @param expected which functions must succeed, and in which phases
    */
   public static Verdict complete(
       Verdict verdict, History history, Map<String, String> faultKinds, Expectations expected) {
@@ -71,11 +81,11 @@ public final class EvidenceOf {
   }
 
   /**
-   * The same for a run of a cluster: whether its nodes were asked at all, who holds what its
-   * workload leases, and how long faults kept them away.
+   * Returns a checker's verdict on a cluster with the evidence and the recovery metrics added. Also
+   * checks that clients really used the nodes, and whether faults isolated the holder of a {@link
+   * Lease} for long enough to let it expire.
    *
-   * @param nodes the names of the nodes that clients connect to: process p to the one at p modulo
-   *     their number
+   * @param nodes the nodes that clients connect to: process p uses the one at p modulo their number
    */
   public static Verdict complete(
       Verdict verdict,
@@ -87,8 +97,9 @@ public final class EvidenceOf {
   }
 
   /**
-   * Completes the verdict on a trial that ran to its end. In addition to the evidence, it checks
-   * that every node works again, and reports {@code no-progress} for one that does not respond.
+   * Returns the verdict on a trial that ran to its end, with the evidence and the recovery metrics
+   * added. Also checks that every node works again, and reports {@code no-progress} for one that
+   * does not respond.
    *
    * @param recovery the time that nodes have to recover; zero skips that check
    */
@@ -101,11 +112,13 @@ public final class EvidenceOf {
       Duration recovery) {
     var timeline = FaultTimeline.of(history, faultKinds);
     var responses = new NodeResponses(timeline, nodes, expected.exempt());
-    var unasked = UnaskedNodes.gap(history, nodes).stream().toList();
+    var unasked =
+        UnaskedNodes.gap(history, nodes).map(text -> new Gap(Gap.Cause.OTHER, text)).stream()
+            .toList();
     var observed =
         verdict
             .withEvidence(RunEvidence.planned(timeline, expected))
-            .withEvidence(new Evidence(Map.of(), Map.of(), unasked));
+            .withEvidence(Evidence.missing(unasked));
     var complete =
         RecoveryMeter.measure(timeline, nodes.size() > 1)
             .withNodes(NodeRecovery.of(timeline, responses))

@@ -9,23 +9,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which functions must have succeeded when, lest a verdict be inconclusive: data, stored with a
- * run.
+ * Specifies which functions must succeed, and in which phases, for a run to be conclusive. The
+ * expectations are stored with the run.
  *
- * <p>Unless told otherwise, a function that clients invoked must have been ok once, and one that
- * they invoked after everything was healed must have been ok there. Nothing is asked of the time of
- * a fault: a system may be unavailable by design then. Whose system is not says so: {@code
- * expects("read", DURING)}, or {@code during("kill")} if it stands crashes, not partitions.
+ * <p>By default, every function that clients invoked must succeed at least once, and a function
+ * that they invoked after the final heal must succeed in that phase too. Nothing has to succeed
+ * during a fault, because a system may be unavailable then by design. For a system that should stay
+ * available, use {@code expects("read", DURING)}, or {@code during("kill")} as the phase if it
+ * tolerates crashes but not network partitions.
  *
- * @param phases per function, the phases in which it must succeed beyond the default
+ * @param phases for each function, the phases in which it must succeed in addition to the default
  * @param exempt the functions that need not succeed at all
- * @param lease what clients hold for a time, which faults must outlast to matter to it
+ * @param lease the lease that clients hold, if any. Faults must outlast it to test its expiry
  */
 public record Expectations(
     Map<String, List<Phase>> phases, Set<String> exempt, Optional<Lease> lease) {
   private static final Expectations STANDARD = new Expectations(Map.of(), Set.of());
 
-  /** Copies its parts, in their order. */
+  /** Creates expectations with copies of the collections that keep their order. */
   public Expectations {
     var copy = new LinkedHashMap<String, List<Phase>>();
     phases.forEach((f, all) -> copy.put(f, List.copyOf(all)));
@@ -33,17 +34,17 @@ public record Expectations(
     exempt = Collections.unmodifiableSet(new LinkedHashSet<>(exempt));
   }
 
-  /** Without a lease. */
+  /** Creates expectations without a lease. */
   public Expectations(Map<String, List<Phase>> phases, Set<String> exempt) {
     this(phases, exempt, Optional.empty());
   }
 
-  /** The default, and nothing beyond it. */
+  /** Returns the default expectations: no additional phases, no exempt functions and no lease. */
   public static Expectations standard() {
     return STANDARD;
   }
 
-  /** These, and this function in these phases, too. */
+  /** Returns a copy in which function {@code f} must also succeed in each of the given phases. */
   public Expectations expects(String f, Phase... more) {
     var all = new LinkedHashMap<>(phases);
     var ofThis = new LinkedHashSet<>(phases.getOrDefault(f, List.of()));
@@ -52,7 +53,10 @@ public record Expectations(
     return new Expectations(all, exempt, lease);
   }
 
-  /** These, but nothing of this function: that it never succeeds says nothing. */
+  /**
+   * Returns a copy in which function {@code f} need not succeed at all. By default, a run in which
+   * a function never succeeds is inconclusive.
+   */
   public Expectations expectsNothingOf(String f) {
     var all = new LinkedHashMap<>(phases);
     all.remove(f);
@@ -61,7 +65,7 @@ public record Expectations(
     return new Expectations(all, more, lease);
   }
 
-  /** These, and that clients hold this, too. */
+  /** Returns a copy that declares the lease that clients hold. */
   public Expectations expects(Lease held) {
     return new Expectations(phases, exempt, Optional.of(held));
   }

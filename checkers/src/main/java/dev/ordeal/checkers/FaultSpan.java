@@ -7,20 +7,20 @@ import dev.ordeal.history.Op;
 import java.util.List;
 
 /**
- * When a fault was there, as the nemesis told it. Times are nanoseconds since the trial began; what
- * nobody healed lasts until {@link Long#MAX_VALUE}.
+ * The period in which a fault was active, as the nemesis recorded it. Times are in nanoseconds
+ * since the run began. A fault that was never healed lasts until {@link Long#MAX_VALUE}.
  *
- * @param kind the function that injected it: {@code partition}
- * @param asked when it was asked for: before that there was nothing of it
- * @param done when it was in force for certain
- * @param healing when its healing began, until which it was in force for certain
- * @param healed when it was healed for certain
- * @param injection the op that reported it, whose value says whom it hit
+ * @param kind the nemesis function that injected it, such as {@code partition}
+ * @param asked when the injection began; the fault had no effect before
+ * @param done when the fault was certainly active
+ * @param healing when the heal began; the fault was certainly active until then
+ * @param healed when the fault was certainly healed
+ * @param injection the op that reported the injection; its value names the affected nodes or links
  */
 public record FaultSpan(
     String kind, long asked, long done, long healing, long healed, Op injection) {
 
-  /** The faults of a history, in the order in which they began. */
+  /** Returns the faults of a history in the order in which they began. */
   public static List<FaultSpan> of(History history) {
     return FaultTimeline.inferred(history).faults().stream().map(FaultSpan::of).toList();
   }

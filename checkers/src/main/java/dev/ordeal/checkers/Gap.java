@@ -27,7 +27,7 @@ public record Gap(Cause cause, String function, Phase.Part part, String text) {
     FAILED_STEP,
     /** A main function of the workload hardly ever succeeded between faults. */
     HARDLY_EXERCISED,
-    /** The run was killed or broke before its end. */
+    /** The run was killed or failed with an error before its end. */
     INTERRUPTED,
     /** Clients never reached a node. */
     NODE_NOT_REACHED,
@@ -35,7 +35,7 @@ public record Gap(Cause cause, String function, Phase.Part part, String text) {
     NODE_NOT_RECOVERED,
     /** A fault never took effect, and another one was active during most of its injections. */
     OVERLAPPING_FAULT,
-    /** Anything else; the text says what. */
+    /** Any other cause, which the text describes. */
     OTHER
   }
 

@@ -5,12 +5,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients hold for a time only, as data: a lock, a session, an office.
+ * Describes something that clients hold for a limited time, such as a lock, a session or
+ * leadership.
  *
- * @param what in a word: {@code lock}
- * @param gained the function whose ok gives it to a process
- * @param returned the function with which the process gives it back
- * @param length how long it lasts if nothing is heard of the holder; zero if nobody said
+ * @param what its name in messages, such as {@code lock}
+ * @param gained the function that grants it to a process when it succeeds
+ * @param returned the function with which the process releases it
+ * @param length the time after which it expires if the holder is unreachable; zero if unknown
  */
 public record Lease(String what, String gained, String returned, Duration length) {
   /**
@@ -19,10 +20,15 @@ public record Lease(String what, String gained, String returned, Duration length
    */
   public static final String NON_HOLDER = "non-holder";
 
-  /** Refuses a negative length. */
+  /**
+   * Creates a lease.
+   *
+   * @throws IllegalArgumentException if the length is negative
+   */
   public Lease {
     if (length.isNegative()) {
-      throw new IllegalArgumentException("a lease of " + length + ": give it more than 0");
+      throw new IllegalArgumentException(
+          "the length of a lease must not be negative, but was " + length);
     }
   }
 
@@ -31,7 +37,7 @@ public record Lease(String what, String gained, String returned, Duration length
     return input instanceof Map<?, ?> fields && fields.containsKey(NON_HOLDER);
   }
 
-  /** The same, which lasts so long. */
+  /** Returns a copy of this lease with the given length. */
   public Lease lasting(Duration newLength) {
     return new Lease(what, gained, returned, newLength);
   }

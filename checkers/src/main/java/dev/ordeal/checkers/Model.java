@@ -8,45 +8,51 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a system promises to be, as if one client used it at a time: a state and its steps.
+ * The sequential specification of a system: a state, and the effect of each call if clients use the
+ * system one at a time.
  *
- * <p>Only {@link #initial}, {@link #step} and {@link #name} must be written. All else declares what
- * follows from the steps anyway and makes answers faster: a model that cannot tell leaves it.
+ * <p>Only {@link #initial}, {@link #step} and {@link #name} must be implemented. The other methods
+ * declare properties that follow from the steps, mostly to speed up checking. If in doubt, keep
+ * their defaults.
  *
- * @param <S> the state: immutable, with value equality
+ * @param <S> the type of the state, which must be immutable and have value equality
  */
 public interface Model<S> {
 
-  /** The state before anything happened. */
+  /** Returns the state before the first call. */
   S initial();
 
-  /** Where a call leads from a state, or why it cannot happen there. */
+  /** Returns the state after applying a call to a state, or the reason why the call is illegal. */
   Step<S> step(S state, Call call);
 
-  /** The name of the model, in kebab case, as verdicts show it. */
+  /** Returns the name of this model in kebab case, as verdicts show it. */
   String name();
 
-  /** A model made of these three, which leaves all else. */
+  /** Returns a model with the given name, initial state and step function, and all defaults. */
   static <S> Model<S> of(String name, S initial, BiFunction<S, Call, Step<S>> step) {
     return new PlainModel<>(name, initial, step);
   }
 
-  /** Whether the model speaks of this function; by any other, nothing can be judged. */
+  /**
+   * Returns whether this model defines the function. A history with an undefined function gets an
+   * unknown verdict. The default is true.
+   */
   default boolean knows(String f) {
     return true;
   }
 
   /**
-   * The functions that the model {@link #knows}, and what it can read of their inputs and answers.
-   * A history that says anything else is not judged, so that no step need defend itself.
+   * Returns the functions that this model {@link #knows}, and the shapes of their inputs and
+   * results. A history with any other operation is not checked, so {@link #step} need not validate
+   * what the vocabulary declares.
    */
   default Vocabulary vocabulary() {
     return Vocabulary.ofCalls(name(), first -> knows(first.f()) && !isUnknown(first));
   }
 
   /**
-   * What a history lacks that the model must know before it can judge; a sentence without a full
-   * stop.
+   * Returns which information this model needs but the history lacks, as a sentence without a full
+   * stop. The default is empty, which means that nothing is missing.
    */
   default Optional<String> lackingIn(History history) {
     return Optional.empty();
@@ -58,151 +64,163 @@ public interface Model<S> {
       return step(initial(), call) instanceof Illegal<S> rule
           && rule.name().equals(Illegal.UNKNOWN_FUNCTION);
     } catch (RuntimeException broken) {
-      // Whoever judges will meet it again, and say so.
+      // The checker will get the same exception, and report it.
       return false;
     }
   }
 
   /**
-   * The well-known type that this model is an instance of: a declaration that lets a faster
-   * algorithm judge it.
+   * Returns the well-known data type that this model implements, so that a specialised, faster
+   * algorithm can check it. The default is {@link Structure.None}.
    */
   default Structure structure() {
     return new Structure.None();
   }
 
-  /** What a call does in the words of its {@link #structure}. */
+  /**
+   * Returns the role of a call in this model's {@link #structure}. The default is {@link
+   * Role#OTHER}.
+   */
   default Role role(Call call) {
     return Role.OTHER;
   }
 
   /**
-   * The key of the independent object that a call goes to, if the model is made of such: each is
-   * then judged by itself, with the same model and its {@link #initial} state (Herlihy and Wing's
-   * locality). Either all calls of a history have one, or it is judged as a whole.
+   * Returns the key of the object that a call accesses, if the model consists of independent
+   * objects. Each object is then checked separately, with this model and its {@link #initial} state
+   * (Herlihy and Wing's locality). Unless every call of a history has a key, the history is checked
+   * as a whole. The default is empty.
    */
   default Optional<Object> key(Call call) {
     return Optional.empty();
   }
 
   /**
-   * Whether no step asks for the {@link Call#process}: calls that differ in nothing else are then
-   * interchangeable.
+   * Returns whether the steps ignore {@link Call#process}, so that calls that differ only in their
+   * process are interchangeable. The default is false.
    */
   default boolean isAnonymous() {
     return false;
   }
 
   /**
-   * Whether a call is legal in every state and leads to the same state from all of them, like a
-   * write: what stood before is then lost, and nobody can tell whether another such call came just
-   * before it. In a model with keys: from all states in which the other keys hold the same.
+   * Returns whether a call, like a write, is legal in every state and always leads to the same
+   * state. The previous state is then lost, so an overwrite immediately before it is unobservable.
+   * In a model with keys, this must hold for all states that agree on the other keys. The default
+   * is false.
    */
   default boolean isOverwrite(Call call) {
     return false;
   }
 
   /**
-   * Whether a call with this answer is legal in every state, like an append: so nobody can tell
-   * whether it came just before a call that {@link #isOverwrite}. A hint that shortens searches; a
-   * model that cannot tell says no.
+   * Returns whether a call with this result, like an append, is legal in every state. It is then
+   * unobservable immediately before a call that {@link #isOverwrite}. This hint shortens searches;
+   * if in doubt, return false. The default is {@link #isOverwrite}.
    */
   default boolean isBlind(Call call) {
     return isOverwrite(call);
   }
 
   /**
-   * Whether a call with this answer, or one that nobody saw end, never changes any state: a hint
-   * that shortens searches. A model that cannot tell says no.
+   * Returns whether a call, with this result or with an unknown one, never changes any state. This
+   * hint shortens searches; if in doubt, return the default, false.
    */
   default boolean isPure(Call call) {
     return false;
   }
 
   /**
-   * Whether a call that nobody saw end can be left out from this state on, without losing any order
-   * that the promise allows: a hint that shortens searches. It may say yes if, from every state
-   * that can follow, the call is illegal or changes nothing; or if its effect can help no other
-   * call, given that it is the last call of its process. A model that cannot tell says no.
+   * Returns whether an indeterminate call can be left out from this state on without losing any
+   * legal order. That is the case if the call is illegal or changes nothing in every reachable
+   * state, or if its effect cannot make another call legal, given that it is the last call of its
+   * process. This hint shortens searches; if in doubt, return the default, false.
    */
   default boolean isNeedless(S state, Call call) {
     return false;
   }
 
   /**
-   * Whether a call whose answer was seen is illegal here and in every state that can follow, so
-   * that it should have come earlier: a hint that shortens searches. A model that cannot tell says
-   * no.
+   * Returns whether a call with a known result is illegal in this state and in every reachable one,
+   * so that it had to take effect earlier. This hint shortens searches; if in doubt, return the
+   * default, false.
    */
   default boolean isHopeless(S state, Call call) {
     return false;
   }
 
   /**
-   * Whether a call whose answer was seen is illegal here and in every state that can follow before
-   * a call that {@link #isOverwrite} is taken: like a read of less than what a log holds that only
-   * grows. A hint that shortens searches; a model that cannot tell says no.
+   * Returns whether a call with a known result is illegal in this state and in every state that is
+   * reachable without a call that {@link #isOverwrite}. An example is a read that returned fewer
+   * entries than an append-only log already holds. This hint shortens searches; if in doubt, return
+   * false. The default is {@link #isHopeless}.
    */
   default boolean isHopelessWithoutOverwrite(S state, Call call) {
     return isHopeless(state, call);
   }
 
   /**
-   * An operation as a model sees it.
+   * An operation as it is passed to a model.
    *
-   * @param process the process that called; processes may own things
+   * @param process the calling process, which matters to models with ownership
    * @param f the function
    * @param input the value of the invocation
-   * @param seen whether somebody saw the answer; if not, any answer fits
-   * @param output the answer, if it was seen
+   * @param seen whether the result is known; if not, the model must accept any result
+   * @param output the result, if it is known
    */
   record Call(
       int process, String f, @Nullable Object input, boolean seen, @Nullable Object output) {}
 
-  /** Where a call leads. */
+  /**
+   * The outcome of applying a call to a state: the next state, or the rule that the call violates.
+   */
   sealed interface Step<S> {
 
-    /** The call can happen and leads to this state. */
+    /** Returns the step of a legal call that leads to the given state. */
     static <S> Step<S> to(S state) {
       return new To<>(state);
     }
 
-    /** The call cannot happen here, because of this broken rule. */
+    /**
+     * Returns the step of a call that is illegal in this state; {@code because} is the violated
+     * rule.
+     */
     static <S> Step<S> illegal(String because) {
       return new Illegal<>(because);
     }
 
     /**
-     * The model has no word for the function of the call, in whatever state: the end of a {@code
-     * switch}. A history with such a call is not judged, where {@link #illegal} would convict it.
+     * Returns the step of a call whose function the model does not define in any state. Use it in
+     * the {@code default} branch of a {@code switch}. A history with such a call gets an unknown
+     * verdict, whereas {@link #illegal} would make it invalid.
      */
     static <S> Step<S> unknown(Call call) {
       return new Illegal<>(Illegal.UNKNOWN_FUNCTION, "the model does not know " + call.f());
     }
 
-    /** The call cannot happen here; to break this rule is an anomaly with a name. */
+    /** Returns the step of an illegal call whose violation is reported as the named anomaly. */
     static <S> Step<S> illegal(String name, String because) {
       return new Illegal<>(name, because);
     }
   }
 
-  /** The call can happen and leads to {@code state}. */
+  /** The step of a legal call, which leads to {@code state}. */
   record To<S>(S state) implements Step<S> {}
 
   /**
-   * The call cannot happen.
+   * The step of an illegal call.
    *
-   * @param name the anomaly that it would be, in kebab case
-   * @param because the broken rule, a sentence without a full stop
+   * @param name the name of the anomaly to report, in kebab case
+   * @param because the violated rule, as a sentence without a full stop
    */
   record Illegal<S>(String name, String because) implements Step<S> {
-    /** The name of an anomaly that has no name of its own. */
+    /** The default name of the anomaly, if the model gives no more specific one. */
     public static final String NONLINEARIZABLE = "nonlinearizable";
 
-    /** No anomaly: see {@link Step#unknown}. */
+    /** Marks an undefined function rather than an anomaly; see {@link Step#unknown}. */
     static final String UNKNOWN_FUNCTION = "unknown-function";
 
-    /** The call cannot happen, and what it would be has no name of its own. */
+    /** Creates the step of an illegal call that is reported as {@link #NONLINEARIZABLE}. */
     public Illegal(String because) {
       this(NONLINEARIZABLE, because);
     }

@@ -10,28 +10,28 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a fault did to one node, as the nemesis told it. Times are nanoseconds since the trial
- * began; what nobody healed lasts until {@link Long#MAX_VALUE}.
+ * The effect of a fault on one node, as the nemesis recorded it. Times are in nanoseconds since the
+ * run began. A fault that was never healed lasts until {@link Long#MAX_VALUE}.
  *
- * @param how what became of the node
- * @param asked when the fault was asked for: before that the node was well
- * @param done when it was in force for certain
- * @param healing when its healing began, until which it was in force for certain
- * @param healed when it was healed for certain
- * @param injection the op that reported it
+ * @param how how the fault affected the node
+ * @param asked when the injection began; the node was unaffected before
+ * @param done when the fault was certainly active
+ * @param healing when the heal began; the fault was certainly active until then
+ * @param healed when the fault was certainly healed
+ * @param injection the op that reported the injection
  */
 public record NodeFault(
     String node, How how, long asked, long done, long healing, long healed, Op injection) {
 
-  /** What becomes of a node. */
+  /** How a fault affects a node. */
   public enum How {
-    /** It does not run, and nobody but the nemesis starts it again. */
+    /** The node is down until the nemesis restarts it. */
     DOWN,
-    /** It runs, and does nothing. */
+    /** The node is paused or stalled. */
     STILL,
-    /** It does not hear most others, or they do not hear it. */
+    /** The node is partitioned from most other nodes, in at least one direction. */
     CUT_OFF,
-    /** Something else: it starts by itself, its disk fails, it is slow. */
+    /** Any other effect: the node restarts by itself, its disk fails, or it is slow. */
     DISTURBED
   }
 
@@ -47,8 +47,8 @@ public record NodeFault(
           "partition", How.CUT_OFF);
 
   /**
-   * What the faults of a history did to these nodes, in the order in which they began. A fault that
-   * names no node did nothing to a single one.
+   * Returns the effects of a history's faults on the given nodes, in the order in which the faults
+   * began. A fault that does not target a particular node is left out.
    */
   public static List<NodeFault> of(History history, Collection<String> nodes) {
     var faults = new ArrayList<NodeFault>();
@@ -73,7 +73,7 @@ public record NodeFault(
         fault.injection());
   }
 
-  /** Whether something that lasted from here to there may have met it. */
+  /** Returns whether this fault may overlap the given interval, in nanoseconds and inclusive. */
   public boolean meets(long from, long to) {
     return asked <= to && healed >= from;
   }

@@ -4,29 +4,32 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A part of a trial, as its faults divide it: where an operation that is expected to succeed must
- * have begun.
+ * A part of a run, defined by its faults, in which an operation can be expected to succeed. An
+ * operation belongs to the phases in which it is invoked.
  *
- * @param part which part
- * @param kind for {@link Part#DURING}, the function that injects the fault in question; empty for
- *     any fault
+ * @param part the part of the run
+ * @param kind for {@link Part#DURING}, the nemesis function that injects the fault; empty for any
+ *     fault
  */
 public record Phase(Part part, String kind) {
 
-  /** The parts; an operation belongs to all that its beginning lies in. */
+  /** The parts of a run. They overlap, so an operation can belong to several. */
   public enum Part {
-    /** The whole trial. */
+    /** The whole run. */
     ANYTIME,
     /** Before the first fault was injected. */
     BEFORE,
-    /** While a fault was in force; an operation must end there, too. */
+    /** While a fault was active. The operation must also complete before the fault is healed. */
     DURING,
-    /** When a fault had come and gone, and no fault was in force. */
+    /** After a fault was healed, while no other fault was active. */
     AFTER,
-    /** After everything was healed, when the final generator runs. */
+    /** The final phase: after all faults were healed, while the final generator runs. */
     END;
 
-    /** How a gap ends when no operation lay in the phase at all. */
+    /**
+     * The suffix with which older stored runs mark a gap about a phase without any operation.
+     * Current gaps have the cause {@link Gap.Cause#NOT_INVOKED} instead.
+     */
     public static final String UNTRIED = ": nobody tried.";
 
     /**
@@ -45,43 +48,51 @@ public record Phase(Part part, String kind) {
     }
   }
 
-  /** The whole trial. */
+  /** The whole run. */
   public static final Phase ANYTIME = new Phase(Part.ANYTIME, "");
 
-  /** Before the first fault. */
+  /** The time before the first fault. */
   public static final Phase BEFORE = new Phase(Part.BEFORE, "");
 
-  /** While any fault was in force. */
+  /** The time in which any fault is active. */
   public static final Phase DURING = new Phase(Part.DURING, "");
 
-  /** In the calm after a fault. */
+  /** The fault-free time after a fault. */
   public static final Phase AFTER = new Phase(Part.AFTER, "");
 
-  /** After everything was healed. */
+  /** The final phase, after all faults were healed. */
   public static final Phase END = new Phase(Part.END, "");
 
-  /** Refuses a kind where it means nothing. */
+  /**
+   * Creates a phase.
+   *
+   * @throws IllegalArgumentException if a kind is given and the part is not {@link Part#DURING}
+   */
   public Phase {
     if (part != Part.DURING && !kind.isEmpty()) {
-      throw new IllegalArgumentException("only DURING takes a kind of fault, not " + part);
+      throw new IllegalArgumentException(
+          "part must be DURING if a kind of fault is given, but was " + part);
     }
   }
 
-  /** While a fault of this kind was in force. */
+  /** Returns the phase in which a fault of the given kind, such as {@code kill}, is active. */
   public static Phase during(String kind) {
     return new Phase(Part.DURING, kind);
   }
 
-  /** The word that {@link #of} takes: {@code anytime}, {@code during}, {@code during kill}. */
+  /**
+   * Returns the name of this phase as {@link #of} parses it, such as {@code anytime}, {@code
+   * during} or {@code during kill}.
+   */
   public String word() {
     var word = part.name().toLowerCase(Locale.ROOT);
     return kind.isEmpty() ? word : word + " " + kind;
   }
 
   /**
-   * The phase that prints as this word.
+   * Returns the phase with the given {@linkplain #word name}.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if there is no such phase
    */
   public static Phase of(String word) {
     int space = word.indexOf(' ');
@@ -91,6 +102,7 @@ public record Phase(Part part, String kind) {
         return new Phase(part, space < 0 ? "" : word.substring(space + 1));
       }
     }
-    throw new IllegalArgumentException("no phase is called " + word);
+    throw new IllegalArgumentException(
+        "phase must be anytime, before, during, after or end, but was " + word);
   }
 }

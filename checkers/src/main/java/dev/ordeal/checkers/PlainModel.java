@@ -2,7 +2,7 @@ package dev.ordeal.checkers;
 
 import java.util.function.BiFunction;
 
-/** A model that declares nothing but its steps. */
+/** A model that has only a name, an initial state and a step function. */
 record PlainModel<S>(String name, S initial, BiFunction<S, Model.Call, Model.Step<S>> rule)
     implements Model<S> {
 

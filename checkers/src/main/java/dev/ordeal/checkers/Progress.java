@@ -22,21 +22,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether every process gets what it asks for once the faults are healed: in the final
- * phase, after the nemesis' last {@code heal}, each process that is not retired by an info and
- * invoked the function there has to see it succeed there.
+ * Checks liveness: every client is served once the faults are healed. Each process that invokes the
+ * function in the final phase, after the last {@code heal} of the nemesis, must succeed there at
+ * least once, unless an indeterminate operation ({@code info}) retires it.
  *
- * <p>Who came late is not judged: who had less time until the end of the history than the slowest
- * success took, or, if nobody succeeded, less than half of the phase. So a process that replaces a
- * retired one in the last moment, or an operation that a torn journal cut off, convicts nobody. The
- * exception is a phase that has had no success, and more failures than indeterminate operations,
- * since a failure in its first half: occasional timeouts, which keep replacing processes, do not
- * excuse it.
+ * <p>A process that started late is exempt: one that had less time until the end of the history
+ * than the slowest success took or, if no process succeeded, less than half of the phase. So a
+ * process that replaces a retired one at the last moment, or an operation that a truncated journal
+ * cut off, is no violation. This exemption does not apply if, since a failure in the first half of
+ * the phase, there was no success and there were more failures than indeterminate operations.
+ * Occasional timeouts, which keep replacing processes, therefore do not hide a violation.
  *
  * <p>{@link #refusable} and {@link #contended} exempt further processes, with a note.
  *
- * <p>A history without that phase convicts nobody either. It acquits if no fault was left in force
- * and everybody who asked was served.
+ * <p>A history without a final phase is never invalid. It is valid if no fault is still active and
+ * every client was served, and unknown otherwise.
  */
 public final class Progress implements Checker {
   private final String f;
@@ -49,7 +49,12 @@ public final class Progress implements Checker {
     CONTENDED
   }
 
-  /** Of this function, with which a process asks for what these words say: {@code the lock}. */
+  /**
+   * Creates a checker for one function.
+   *
+   * @param f the function that must succeed
+   * @param what what the function requests, for messages, such as {@code the lock}
+   */
   public Progress(String f, String what) {
     this(f, what, Kind.PLAIN);
   }
@@ -61,24 +66,25 @@ public final class Progress implements Checker {
   }
 
   /**
-   * The same of what may be refused for good, as a transaction that conflicts with another one:
-   * only faults make it a question whether anybody is served. A standby may reject every request
-   * while another node serves its clients.
+   * Returns a copy for a request that a correct system may reject permanently, such as a
+   * conflicting transaction. A fault-free history without a final phase is then valid even if a
+   * process was never served. A standby may reject every request while another node serves its
+   * clients.
    */
   public Progress refusable() {
     return new Progress(f, what, Kind.REFUSABLE);
   }
 
   /**
-   * Returns a copy for a resource that processes hold in turns, such as a lock. It need not be
-   * fair: a process may go without while the resource still changes hands at the end. A standby may
+   * Returns a copy for a resource that processes hold in turns, such as a lock. The resource need
+   * not be fair: a process may remain unserved if others still acquire it at the end. A standby may
    * reject every request while another node serves its clients.
    */
   public Progress contended() {
     return new Progress(f, what, Kind.CONTENDED);
   }
 
-  /** What one process tried in the final phase. */
+  /** The attempts of one process in the final phase. */
   private static final class Attempts {
     int number;
     boolean succeeded;
@@ -86,7 +92,7 @@ public final class Progress implements Checker {
     int last = -1;
     long since;
 
-    /** How long it asked until it first succeeded; 0 while it has not. */
+    /** The nanoseconds from the first attempt to the first success; 0 without a success. */
     long waited;
 
     boolean unsatisfied() {
@@ -108,15 +114,15 @@ public final class Progress implements Checker {
     Op heal = history.get(begin.getAsInt());
     var failure = NemesisValue.of(heal.value()).failure();
     if (failure.isPresent()) {
-      return Verdict.unknown("the heal failed: " + failure.get());
+      return Verdict.unknown("the final heal failed: " + failure.get());
     }
     return judge(history, heal);
   }
 
-  /** Who was served without an end needs none, if there was nothing to come back from. */
+  /** A history needs no final phase if no fault is active and every process was served. */
   private Verdict withoutEnd(History history) {
     if (!EndPhase.isCalm(history)) {
-      return EndPhase.untold("whether everybody gets " + what);
+      return EndPhase.untold("whether every client gets " + what);
     }
     return attempts(history, -1).entrySet().stream()
         .filter(one -> one.getValue().unsatisfied() && kind != Kind.REFUSABLE)
@@ -124,7 +130,7 @@ public final class Progress implements Checker {
         .map(
             one ->
                 EndPhase.untold(
-                    "whether p%d, which asked %s for %s in vain, ever gets it,"
+                    "whether p%d, which asked %s for %s without success, ever gets it"
                         .formatted(one.getKey(), times(one.getValue().number), what)))
         .orElseGet(EndPhase::skipped);
   }
@@ -150,19 +156,17 @@ public final class Progress implements Checker {
     stats.put("late", late);
     if (!anomalies.isEmpty()) {
       return wasNeverReached(history)
-          ? Verdict.unknown("nobody could ever connect to ask for " + what).withStats(stats)
+          ? Verdict.unknown("no client could ever connect to request " + what).withStats(stats)
           : Verdict.of(anomalies).withStats(stats);
     }
     if (satisfied == 0) {
       String why =
           attempts.isEmpty()
               ? "no process invoked " + f + " in the final phase"
-              : "of all that invoked "
-                  + f
-                  + " in time in the final phase, nobody knows how it ended";
+              : "every " + f + " that was invoked early enough in the final phase is indeterminate";
       return Verdict.unknown(why).withStats(stats);
     }
-    String reason = satisfied + " processes got their " + f + " in the final phase";
+    String reason = satisfied + " processes completed " + f + " in the final phase";
     var evidence = new Evidence(Map.of(), Map.of(), List.of(), notes);
     return new Verdict(Validity.VALID, List.of(), reason, evidence, stats, Map.of());
   }
@@ -174,10 +178,13 @@ public final class Progress implements Checker {
     }
     var exemptions = new ProgressExemptions(history, heal, f);
     var notes = new ArrayList<String>();
-    remove(unserved, exemptions::isAtStandby, "their nodes rejected them, as a standby does")
+    remove(
+            unserved,
+            exemptions::isAtStandby,
+            "their nodes rejected the requests, as a standby does")
         .ifPresent(notes::add);
     if (kind == Kind.CONTENDED) {
-      String why = "it was still changing hands when the recovery time was over";
+      String why = "other processes were still acquiring it when the recovery time ended";
       remove(unserved, exemptions::isOutrun, why).ifPresent(notes::add);
     }
     return notes;
@@ -233,8 +240,8 @@ public final class Progress implements Checker {
   }
 
   /**
-   * Whether nobody ever got as far as to ask. That tells of the client, or of where it looks; a
-   * system that always says no has said so.
+   * Returns whether no request was ever sent. That points to the client or its address, not to the
+   * system: a system that rejects every request has at least responded.
    */
   private boolean wasNeverReached(History history) {
     var causes =
@@ -280,7 +287,10 @@ public final class Progress implements Checker {
   private Anomaly noProgress(History history, Op heal, int process, Attempts tried) {
     Op last = history.get(tried.last);
     var witness = Stream.concat(Stream.of(heal, last), history.completion(last).stream()).toList();
-    String ended = history.completion(last).isEmpty() ? "the last is still open" : "none was ok";
+    String ended =
+        history.completion(last).isEmpty()
+            ? "the last request is still pending"
+            : "no request succeeded";
     String because =
         "p%d asked %s for %s in the final phase, which began at %s, and %s"
             .formatted(process, times(tried.number), what, Notation.moment(heal.time()), ended);

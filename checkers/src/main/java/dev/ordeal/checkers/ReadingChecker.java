@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.function.Function;
 
 /**
- * Reads a history before it judges, and judges nothing that it could not read. What it finds is
- * told in the words of the record.
+ * A checker that first interprets a history with a vocabulary, and returns an unknown verdict if
+ * that fails. Witnesses show the ops as they were recorded.
  */
 record ReadingChecker(Vocabulary vocabulary, Function<Reading, Verdict> judge) implements Checker {
 

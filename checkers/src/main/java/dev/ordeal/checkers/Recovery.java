@@ -12,29 +12,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a system bore its faults and came back from them, in numbers that its history alone gives.
+ * Metrics of how a system performed during its faults and how it recovered, computed from the
+ * history alone.
  *
- * <p>A <em>storm</em> is a time in which at least one fault is in force, from the invocation that
- * injects it to the completion that heals it; all else is <em>calm</em>. Loads are those of the
- * main part of a trial, before everything is healed in the end, and an operation belongs to where
- * it begins. A recovery counts from the healing, or, if nothing is in flight then, from the first
- * operation that is asked for after it; time in other storms does not count, since that is not this
- * fault's.
+ * <p>A <em>fault window</em> is a period in which at least one fault is active, from the invocation
+ * of the injection to the completion of the heal. The remaining, fault-free time is the
+ * <em>baseline</em>. Loads cover the main phase of a run, before the final heal, and an operation
+ * belongs to the period in which it is invoked. A recovery time is measured from the heal or, if no
+ * operation is in flight then, from the next invocation. It excludes time in other fault windows.
  *
- * <p>Fault tolerance rate, recovery time and performance under faults are the measures that the
- * articles on chaos testing of consensus systems and of cloud services name.
+ * <p>Fault tolerance rate, recovery time and performance under faults are the usual metrics in the
+ * literature on chaos testing of consensus systems and cloud services.
  *
- * @param calm what clients got in the calm
- * @param storm what clients got under faults
- * @param calmThroughput ok operations a second in the calm: the greater of the rate before the
- *     first fault and the median of all calm windows, as a cold start lowers the one and a slow
- *     recovery the other; empty if there is not a window of calm
- * @param window how much calm time a throughput is counted over: that in which the calm has 50 ok
- *     operations, at least 100 ms and at most 1 s
- * @param longest the longest unavailability: a span without any ok, counted from the first
- *     operation that was asked for in it
- * @param faults each injection that was applied, in order
- * @param kinds the same per kind: the loads together, of times the longest
+ * @param calm the load in the baseline
+ * @param storm the load in fault windows
+ * @param calmThroughput the successful operations per second in the baseline. It is the greater of
+ *     the rate before the first fault and the median rate of all baseline windows, because a cold
+ *     start lowers the former and a slow recovery the latter. Empty if the baseline is shorter than
+ *     one window
+ * @param window the length of the windows over which throughput is measured: the time in which the
+ *     baseline has 50 successful operations, but at least 100 ms and at most 1 s
+ * @param longest the longest unavailability: a period without a success, measured from the first
+ *     invocation in it
+ * @param faults the metrics of each applied fault, in order
+ * @param kinds the metrics of each kind of fault, with the loads combined and the longest of the
+ *     times
  * @param nodes the metrics of each node that serves clients, by name, if there are several. All
  *     other metrics describe the cluster as a whole.
  */
@@ -49,7 +51,7 @@ public record Recovery(
     Map<String, OfNode> nodes) {
   private static final String STAT = "recovery";
 
-  /** Copies its parts. */
+  /** Creates metrics with copies of the collections. */
   public Recovery {
     faults = List.copyOf(faults);
     kinds = Collections.unmodifiableMap(new LinkedHashMap<>(kinds));
@@ -106,61 +108,65 @@ public record Recovery(
   }
 
   /**
-   * What a load of operations came to. A fail is no success: a history does not tell a refusal by
-   * the rules from one by weakness, and so calm and storm are compared.
+   * The outcome of a set of operations. A {@code fail} counts as unsuccessful, because a history
+   * does not distinguish a regular rejection from one that a fault caused. Compare the load in
+   * fault windows with the baseline for that reason.
    *
-   * @param operations how many began
-   * @param ok how many of them ended ok
-   * @param latency from invocation to ok; empty if none was ok
+   * @param operations the number of invoked operations
+   * @param ok the number of successful operations
+   * @param latency the latency of the successful operations; empty if there are none
    */
   public record Load(long operations, long ok, Optional<Latency> latency) {
-    /** Which share was ok, from 0 to 1; empty of nothing. */
+    /**
+     * Returns the share of successful operations, from 0 to 1; empty if there are no operations.
+     */
     public OptionalDouble share() {
       return operations == 0 ? OptionalDouble.empty() : OptionalDouble.of((double) ok / operations);
     }
   }
 
-  /** Quantiles (nearest rank) of the time from invocation to ok. */
+  /** Nearest-rank percentiles of the time from invocation to successful completion. */
   public record Latency(Duration p50, Duration p95, Duration p99, Duration max) {}
 
   /**
-   * A span without success.
+   * A period without a successful operation.
    *
-   * @param from since the trial began
-   * @param to since the trial began
+   * @param from the beginning, measured from the start of the run
+   * @param to the end, measured from the start of the run
    */
   public record Outage(Duration from, Duration to) {
-    /** How long it lasted. */
+    /** Returns the length of this period. */
     public Duration length() {
       return to.minus(from);
     }
   }
 
   /**
-   * A moment of success after a healing.
+   * The moment at which a system had recovered after a heal.
    *
-   * @param at since the trial began
-   * @param after how long it took in calm, and while operations were asked for
-   * @param index the position of its op in the history
+   * @param at the time since the start of the run
+   * @param after the recovery time, which counts only fault-free time in which clients were active
+   * @param index the position of the successful op in the history
    */
   public record Comeback(Duration at, Duration after, int index) {}
 
   /**
-   * One injection, and what came after its healing.
+   * One fault, and the recovery after its heal.
    *
-   * @param kind the function that injected it
+   * @param kind the nemesis function that injected it
    * @param id its name; may be empty
-   * @param injected when, since the trial began
-   * @param healed when, since the trial began; empty if it never was
-   * @param storm what clients got while it was in force
-   * @param longest the longest unavailability that met it, or what came between it and the next
-   *     injection
-   * @param firstOk the first success after the healing
-   * @param throughput the first moment from which on a window of calm has 90 % of the calm
+   * @param injected when it was injected, measured from the start of the run
+   * @param healed when it was healed, measured from the start of the run; empty if it never was
+   * @param storm the load while it was active
+   * @param longest the longest unavailability that overlaps the time from this injection until the
+   *     next one after its heal
+   * @param firstOk the first success after the heal
+   * @param throughput the beginning of the first fault-free window with 90 % of the baseline
    *     throughput
-   * @param watched how long it could be watched after its healing, in calm, and while operations
-   *     were asked for; of what did not come back, all that is known is that it took longer
-   * @param measured the same for the throughput: up to the last whole window of the main part
+   * @param watched the fault-free time after the heal in which clients were active. If {@code
+   *     firstOk} is empty, it is a lower bound of the recovery time
+   * @param measured the corresponding lower bound for {@code throughput}, which ends at the last
+   *     whole window of the main phase
    */
   public record Healed(
       String kind,
@@ -175,16 +181,16 @@ public record Recovery(
       Duration measured) {}
 
   /**
-   * All injections of a kind.
+   * The metrics of all faults of one kind.
    *
-   * @param injected how many there were
-   * @param healed how many of them were healed
-   * @param storm what clients got while one was in force
+   * @param injected the number of injections
+   * @param healed the number of those that were healed
+   * @param storm the load while such a fault was active
    * @param longest the longest unavailability
-   * @param returned after how many healings there was a success
-   * @param firstOk the longest time until there was
-   * @param regained after how many healings the throughput was back
-   * @param throughput the longest time until it was
+   * @param returned the number of heals after which an operation succeeded
+   * @param firstOk the longest time from a heal to the first success
+   * @param regained the number of heals after which the throughput recovered
+   * @param throughput the longest time from a heal until the throughput recovered
    */
   public record OfKind(
       int injected,
@@ -197,8 +203,9 @@ public record Recovery(
       Optional<Duration> throughput) {}
 
   /**
-   * The share that is ok in storm, relative to the one in calm: 1 if faults harm nobody; empty if
-   * either cannot be told.
+   * Returns the success rate in fault windows divided by the success rate in the baseline, which is
+   * 1 if the faults did no harm. Empty if either period has no operations, or if nothing succeeded
+   * in the baseline.
    */
   public OptionalDouble faultToleranceRate() {
     var inCalm = calm.share();
@@ -208,19 +215,22 @@ public record Recovery(
         : OptionalDouble.of(inStorm.getAsDouble() / inCalm.getAsDouble());
   }
 
-  /** The verdict with this among its stats, as plain data. */
+  /** Returns a copy of the verdict with these metrics in its statistics, as plain data. */
   Verdict addedTo(Verdict verdict) {
     var stats = new LinkedHashMap<String, @Nullable Object>(verdict.stats());
     stats.put(STAT, RecoveryData.plain(this));
     return verdict.withStats(stats);
   }
 
-  /** Whether a verdict's figure of this name is not the checker's own but a recovery. */
+  /** Returns whether this key of a verdict's statistics holds the recovery metrics. */
   public static boolean isStat(String name) {
     return name.equals(STAT);
   }
 
-  /** What a verdict, fresh or read back, says of recovery; empty if it says nothing readable. */
+  /**
+   * Returns the recovery metrics of a new or stored verdict; empty if they are missing or
+   * malformed.
+   */
   public static Optional<Recovery> in(Verdict verdict) {
     return RecoveryData.read(verdict.stats().get(STAT));
   }

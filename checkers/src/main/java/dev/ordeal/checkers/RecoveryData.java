@@ -18,7 +18,10 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A recovery as plain data, and back; times in nanoseconds. What is not known is left out. */
+/**
+ * Converts {@link Recovery} to and from plain data. Times are in nanoseconds, and unknown values
+ * are omitted.
+ */
 final class RecoveryData {
 
   private RecoveryData() {}
@@ -117,7 +120,7 @@ final class RecoveryData {
     return data;
   }
 
-  /** The recovery that plain data says; empty if it says none, as strangers' files may. */
+  /** Parses plain data; returns empty if it is malformed, as it may be in an untrusted file. */
   static Optional<Recovery> read(@Nullable Object data) {
     if (!(data instanceof Map<?, ?> map)) {
       return Optional.empty();
@@ -247,7 +250,8 @@ final class RecoveryData {
 
   private static <T> T checked(@Nullable Object value, String name, Class<T> kind) {
     if (!kind.isInstance(value)) {
-      throw new IllegalArgumentException(name + " is no " + kind.getSimpleName() + ": " + value);
+      throw new IllegalArgumentException(
+          name + " must be a " + kind.getSimpleName() + ", but was " + value);
     }
     return kind.cast(value);
   }

@@ -12,7 +12,7 @@ public final class RecoveryOf {
   /**
    * Returns the recovery metrics of a history.
    *
-   * @param faultKinds the functions of the nemesis that inject, each with the one that heals it
+   * @param faultKinds maps each nemesis function that injects a fault to the one that heals it
    */
   public static Recovery history(History history, Map<String, String> faultKinds) {
     return RecoveryMeter.measure(FaultTimeline.of(history, faultKinds), false);

@@ -3,71 +3,87 @@ package dev.ordeal.checkers;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a call does, in the words of a {@link Structure}. */
+/** The meaning of a call in terms of a {@link Structure}, such as a read or a write. */
 public sealed interface Role {
-  /** None that its structure knows; a history with such a call is left to the search. */
+  /** A call that the structure does not define. The general search checks a history with one. */
   Role OTHER = new Other();
 
-  /** Found nothing to take. */
+  /** A call that tried to remove a value from a collection and found it empty. */
   Role TAKE_NOTHING = new TakeNothing();
 
-  /** Takes a lock, or a permit. */
+  /** A call that acquires a lock or a permit. */
   Role ACQUIRE = new Acquire();
 
-  /** Gives a lock back, or a permit. */
+  /** A call that releases a lock or a permit. */
   Role RELEASE = new Release();
 
-  /** See {@link #OTHER}. */
+  /** The type of {@link #OTHER}. */
   record Other() implements Role {}
 
-  /** Sets the value. */
+  /** A call that sets the value of a register. */
   record Write(@Nullable Object value) implements Role {}
 
-  /** Answers the value; of a call that nobody saw end the value means nothing. */
+  /**
+   * A call that returns the current value. The value is meaningless if the call is indeterminate.
+   */
   record Read(@Nullable Object value) implements Role {}
 
-  /** Sets the value to another one if it is what was expected, which it was if somebody saw it. */
+  /**
+   * A call that sets the value to {@code to} if it is {@code from}. If the call's result is known,
+   * the comparison succeeded.
+   */
   record CompareAndSet(@Nullable Object from, @Nullable Object to) implements Role {}
 
-  /** Adds a value to a collection. */
+  /** A call that adds a value to a collection. */
   record Put(@Nullable Object value) implements Role {}
 
-  /** Takes this value out; of a call that nobody saw end the value means nothing. */
+  /**
+   * A call that removes and returns a value. The value is meaningless if the call is indeterminate.
+   */
   record Take(@Nullable Object value) implements Role {}
 
-  /** See {@link #TAKE_NOTHING}. */
+  /** The type of {@link #TAKE_NOTHING}. */
   record TakeNothing() implements Role {}
 
-  /** See {@link #ACQUIRE}. */
+  /** The type of {@link #ACQUIRE}. */
   record Acquire() implements Role {}
 
-  /** See {@link #RELEASE}. */
+  /** The type of {@link #RELEASE}. */
   record Release() implements Role {}
 
-  /** Adds an amount to a counter. */
+  /** A call that adds an amount to a counter. */
   record Add(long amount) implements Role {}
 
-  /** Sets the balances of some accounts. */
+  /** A call that sets the balances of some accounts. */
   record Open(Map<String, Long> balances) implements Role {}
 
-  /** Moves an amount from one account to another; it may be illegal where too little is there. */
+  /** A call that moves an amount between two accounts. The model may forbid an overdraft. */
   record Transfer(String from, String to, long amount) implements Role {}
 
-  /** Answers the balances of some accounts; of a call that nobody saw end they mean nothing. */
+  /**
+   * A call that returns the balances of some accounts. They are meaningless if the call is
+   * indeterminate.
+   */
   record Balances(Map<String, Long> balances) implements Role {}
 
-  /** Answers an id that was never given before; unseen, the id means nothing. */
+  /** A call that returns a new, unique id. The id is meaningless if the call is indeterminate. */
   record Issue(@Nullable Object id) implements Role {}
 
-  /** Grants a lock by a token; of a call that nobody saw end the token means nothing. */
+  /**
+   * A call that acquires a lock and returns a fencing token. The token is meaningless if the call
+   * is indeterminate.
+   */
   record Grant(long token) implements Role {}
 
-  /** Gives a lock back that was granted by this token. */
+  /** A call that releases the lock that was granted with this fencing token. */
   record Return(long token) implements Role {}
 
-  /** Sets the value, by the right of a token. */
+  /** A call that writes a value with a fencing token. */
   record TokenWrite(long token, @Nullable Object value) implements Role {}
 
-  /** Answers the value and the token that set it; at first there is none, and the token is 0. */
+  /**
+   * A call that returns the value and the fencing token that wrote it. Initially there is no value,
+   * and the token is 0.
+   */
   record TokenRead(long token, @Nullable Object value) implements Role {}
 }

@@ -3,7 +3,7 @@ package dev.ordeal.checkers;
 import java.util.Comparator;
 import java.util.List;
 
-/** The order of the anomalies in every verdict. An anomaly's name is its stored identifier. */
+/** The severity classes by which every verdict orders its anomalies, derived from their names. */
 enum Severity {
   /** Acknowledged data is gone: {@code lost-write}, {@code lost-job}, {@code vanished-account}. */
   DATA_LOSS,

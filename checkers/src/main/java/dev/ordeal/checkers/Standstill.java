@@ -1,11 +1,12 @@
 package dev.ordeal.checkers;
 
-/** Recognizes stored gaps about faults after which nothing succeeded. */
+/** Recognises the gaps of older stored runs that report that nothing succeeded after a fault. */
 public final class Standstill {
   private Standstill() {}
 
   /**
-   * Returns whether the sentence of a stored gap says that nothing came after a fault.
+   * Returns whether the text of a gap from an older stored run reports that nothing succeeded after
+   * a fault.
    *
    * @deprecated use {@link Evidence#causes}, which does not depend on the wording
    */

@@ -4,93 +4,114 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A well-known type that a model is an instance of; a model that declares one, and the {@link Role}
- * of each call in it, is judged by the algorithm made for it wherever a history allows that.
+ * A well-known data type that a model implements. If a model declares a structure and the {@link
+ * Role} of each call, a specialised algorithm checks every history that it applies to.
  *
- * <p>What is declared must follow from the model's steps. An order that an algorithm finds is
- * replayed through the steps, and a witness is judged by them, so a wrong declaration is found out.
+ * <p>The declaration must agree with the model's steps. A wrong declaration is detected, because
+ * the steps replay every order and verify every witness that the algorithm finds.
  */
 public sealed interface Structure {
 
-  /** Whether this is a register in the words of {@link Register.Words#KEYED}. */
+  /**
+   * Returns whether this is a register whose calls have the format {@link Register.Words#KEYED}.
+   */
   default boolean isKeyedRegister() {
     return this instanceof Register register && register.words() == Register.Words.KEYED;
   }
 
-  /** No well-known type: the search decides. */
+  /** No well-known data type. The general search checks the history. */
   record None() implements Structure {}
 
   /**
-   * A register: {@link Role.Write} sets it, {@link Role.Read} answers what was set last, {@link
-   * Role.CompareAndSet} does both.
+   * A register: {@link Role.Write} sets its value, {@link Role.Read} returns the last value that
+   * was set, and {@link Role.CompareAndSet} does both.
    *
-   * @param initial what is read before anything is written
-   * @param words how calls say what they do
+   * @param initial the value before the first write
+   * @param words the format of the calls
    */
   record Register(@Nullable Object initial, Words words) implements Structure {
 
-    /** The words of a register; those that are known are read without an object for each call. */
+    /**
+     * The format of a register's calls. A known format is read without allocating an object per
+     * call.
+     */
     public enum Words {
-      /** Only {@link Model#role} and {@link Model#key} understand them. */
+      /** A custom format, which only {@link Model#role} and {@link Model#key} can interpret. */
       ITS_OWN,
       /**
-       * {@code write [key value]}, and {@code read [key nil]}, which answers {@code [key value]}.
+       * The format {@code write [key value]}, and {@code read [key nil]} with the result {@code
+       * [key value]}.
        */
       KEYED
     }
 
-    /** A register that has words of its own. */
+    /** Creates a register whose calls have a custom format. */
     public Register(@Nullable Object initial) {
       this(initial, Words.ITS_OWN);
     }
   }
 
-  /** First in, first out: {@link Role.Put}, {@link Role.Take}, {@link Role.TakeNothing}. */
+  /**
+   * A FIFO queue with the roles {@link Role.Put}, {@link Role.Take} and {@link Role.TakeNothing}.
+   */
   record Queue() implements Structure {}
 
-  /** Last in, first out: {@link Role.Put}, {@link Role.Take}, {@link Role.TakeNothing}. */
+  /**
+   * A LIFO stack with the roles {@link Role.Put}, {@link Role.Take} and {@link Role.TakeNothing}.
+   */
   record Stack() implements Structure {}
 
   /**
-   * The best comes out first: {@link Role.Put}, {@link Role.Take}, {@link Role.TakeNothing}.
+   * A priority queue with the roles {@link Role.Put}, {@link Role.Take} and {@link
+   * Role.TakeNothing}.
    *
-   * @param bestFirst orders values; of two that compare as equal either may come out
+   * @param bestFirst the order in which values are removed; equal values may be removed in any
+   *     order
    */
   record PriorityQueue(Comparator<Object> bestFirst) implements Structure {}
 
-  /** A lock that only its holder releases: {@link Role.Acquire}, {@link Role.Release}. */
+  /**
+   * A lock that only its holder may release, with the roles {@link Role.Acquire} and {@link
+   * Role.Release}.
+   */
   record OwnedLock() implements Structure {}
 
   /**
-   * So many permits, whoever holds them: {@link Role.Acquire} takes one, {@link Role.Release} gives
-   * one back.
+   * A semaphore whose permits have no owner: {@link Role.Acquire} takes a permit and {@link
+   * Role.Release} returns one.
    *
-   * @param permits how many there are at first; 1 is a mutex without owners
-   * @param bounded whether a release beyond that is illegal
+   * @param permits the initial number of permits; 1 gives a mutex without an owner
+   * @param bounded whether a release that exceeds the initial number is illegal
    */
   record Permits(int permits, boolean bounded) implements Structure {}
 
-  /** A counter: {@link Role.Add} adds, {@link Role.Read} answers the sum as a Long. */
+  /**
+   * A counter: {@link Role.Add} adds to it, and {@link Role.Read} returns the sum as a {@code
+   * Long}.
+   */
   record Counter(long initial) implements Structure {}
 
   /**
-   * Accounts that money moves between, each empty at first: {@link Role.Open}, {@link
-   * Role.Transfer}, {@link Role.Balances}.
+   * Bank accounts, each initially empty, with the roles {@link Role.Open}, {@link Role.Transfer}
+   * and {@link Role.Balances}.
    */
   record Accounts() implements Structure {}
 
-  /** Ids that are given once: {@link Role.Issue}. */
+  /** A generator of unique ids, with the role {@link Role.Issue}. */
   record UniqueIds() implements Structure {}
 
-  /** A log that only grows: {@link Role.Put} appends, {@link Role.Read} answers the whole list. */
+  /** An append-only log: {@link Role.Put} appends, and {@link Role.Read} returns the whole list. */
   record Log() implements Structure {}
 
-  /** A set that only grows: {@link Role.Put} adds, {@link Role.Read} answers all, as a list. */
+  /**
+   * A grow-only set: {@link Role.Put} adds, and {@link Role.Read} returns all elements as a list.
+   */
   record GrowOnlySet() implements Structure {}
 
   /**
-   * A lock that grants tokens, and a register that takes no write with an older token than the
-   * last: {@link Role.Grant}, {@link Role.Return}, {@link Role.TokenWrite}, {@link Role.TokenRead}.
+   * A lock that grants fencing tokens, and a register that rejects a write whose token is older
+   * than that of the last write. The roles are {@link Role.Grant}, {@link Role.Return}, {@link
+   * Role.TokenWrite} and {@link Role.TokenRead}.
    */
   record FencedRegister() implements Structure {}
 }

@@ -15,20 +15,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Endings that a client may have got wrong. They change no verdict: but what is recorded as
- * <em>fail</em> though it happened accuses a sound system, and what is recorded as <em>info</em>
- * though it was never sent lets a flawed one go.
+ * Finds operations whose outcome a client may have recorded wrongly. The resulting notes do not
+ * change the verdict, but such mistakes can: an operation that is recorded as {@code fail} although
+ * it took effect makes a correct system look buggy, and one that is recorded as {@code info}
+ * although it was never sent can hide a bug.
  */
 public final class SuspiciousEndings {
-  /** Fewer may be chance. */
+  /** Fewer indeterminate operations than this may be a coincidence. */
   private static final int ENOUGH = 3;
 
-  /** So many reads meet some of what was written, if anything was. */
+  /** Among this many reads, some should find a value if any was written. */
   private static final int MANY = 20;
 
   private SuspiciousEndings() {}
 
-  /** What a reader should look at, a sentence each; mostly nothing. */
+  /** Returns notes on the suspicious outcomes of a history, one sentence each; usually none. */
   public static List<String> of(History history) {
     return evidence(history).notes();
   }
@@ -49,7 +50,7 @@ public final class SuspiciousEndings {
         .and(Evidence.noting(Evidence.NoteKind.OBSERVATION, endings.unsent().stream().toList()));
   }
 
-  /** How operations ended, as far as they did. */
+  /** Counts the outcomes of the completed operations. */
   private static final class Endings {
     private final Map<String, Integer> unknown = new LinkedHashMap<>();
     private final Set<String> known = new HashSet<>();
@@ -81,9 +82,9 @@ public final class SuspiciousEndings {
       return Optional.ofNullable(firstUnsent)
           .map(
               first ->
-                  ("%d of %d operations ended as info but never reached a node, first %s at %s"
-                          + " (%s): let them fail, as Outcomes.standard() does, lest they excuse a"
-                          + " flaw.")
+                  ("%d of %d operations are indeterminate (info) although they were never sent,"
+                       + " first %s at %s (%s). Record them as fail, as Outcomes.standard() does,"
+                       + " or they can hide a bug.")
                       .formatted(
                           unsent,
                           all,
@@ -93,7 +94,8 @@ public final class SuspiciousEndings {
     }
 
     /**
-     * Whether this is a key without a value: what is read, and what is answered if none is there.
+     * Returns whether this is {@code [key nil]}: the input of a read, or its result for a missing
+     * key.
      */
     private static boolean isOfKey(@Nullable Object value) {
       return value instanceof List<?> pair && pair.size() == 2 && pair.get(1) == null;
@@ -103,17 +105,19 @@ public final class SuspiciousEndings {
       return found > 0 || notFound < MANY
           ? Optional.empty()
           : Optional.of(
-              "None of %d reads found a value: look at how the client takes it from the answer."
+              ("None of %d reads found a value: check how the client extracts the value from the"
+                      + " response.")
                   .formatted(notFound));
     }
 
-    /** Functions that prove nothing. */
+    /** Returns a note for each function whose operations are all indeterminate. */
     List<String> unknown() {
       return unknown.entrySet().stream()
           .filter(of -> of.getValue() >= ENOUGH && !known.contains(of.getKey()))
           .map(
               of ->
-                  "All %d %s ended as info, so they prove nothing: look at what the client throws."
+                  ("All %d %s operations are indeterminate (info), so they prove nothing: check"
+                          + " which exception the client throws.")
                       .formatted(of.getValue(), of.getKey()))
           .toList();
     }

@@ -11,25 +11,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a plan of faults waited for, and whether it happened, as the ops of the nemesis tell: each
- * {@code watch} says {@code when} and which {@code plan}, each {@code hit} of the same {@code id}
- * that it did.
+ * Finds the triggers of a fault plan in a history, and when they fired. A nemesis op {@code watch}
+ * records the condition ({@code when}) and the {@code plan}. An op {@code hit} with the same {@code
+ * id} records that the trigger fired.
  */
 public final class TriggersOf {
 
   private TriggersOf() {}
 
   /**
-   * Something that was waited for.
+   * A condition that a fault plan waited for.
    *
-   * @param when what, in the words of the plan
-   * @param plan what was to be done then
-   * @param watched how often it was waited for
-   * @param hits when it happened, in nanoseconds since the trial began
+   * @param when the condition, as the plan's text describes it
+   * @param plan the plan that starts when the condition holds
+   * @param watched how often the plan waited for the condition
+   * @param hits when the trigger fired, in nanoseconds since the run began
    */
   public record Trigger(String when, String plan, int watched, List<Long> hits) {
 
-    /** Copies its hits. */
+    /** Creates a trigger with a copy of the list. */
     public Trigger {
       hits = List.copyOf(hits);
     }
@@ -45,12 +45,12 @@ public final class TriggersOf {
         && !PlanMarks.isMark(history.f(at));
   }
 
-  /** Whether the nemesis only says by this that it waits for something, or that it came. */
+  /** Returns whether this nemesis function only records that a trigger waits, or that it fired. */
   public static boolean isTrigger(String f) {
     return PlanMarks.isTrigger(f);
   }
 
-  /** What was waited for in a trial, in the order in which that began. */
+  /** Returns the triggers of a history, in the order in which they began to wait. */
   public static List<Trigger> history(History history) {
     var alike = new LinkedHashMap<List<String>, List<Moment>>();
     for (var watch : FaultTimeline.of(history, Map.of()).watches()) {

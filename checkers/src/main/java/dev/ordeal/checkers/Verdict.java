@@ -8,15 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a checker says of a history, and what that rests on.
+ * The result of checking a history, with its anomalies and evidence.
  *
  * @param validity valid, unknown or invalid
- * @param anomalies what is wrong, each with its witness, data loss first; not empty if and only if
- *     invalid
- * @param reason why it is unknown, or a sentence on what was shown; may be empty
- * @param evidence what the verdict rests on
- * @param stats plain data: figures such as steps, operations, the linearization order
- * @param parts the verdicts that this one is made of, by name
+ * @param anomalies the violations with their witnesses, data loss first; not empty if and only if
+ *     the verdict is invalid
+ * @param reason why the verdict is unknown, or a sentence on what was verified; may be empty
+ * @param evidence the facts that support the verdict
+ * @param stats statistics as plain data, such as search steps, operations or the linearization
+ *     order
+ * @param parts the verdicts that this one is composed of, by name
  * @param counts how often each anomaly occurred, by name, in the order of {@code anomalies}. A
  *     checker may keep fewer witnesses than it counts. The default for a name is "at least" the
  *     number of its witnesses.
@@ -30,13 +31,16 @@ public record Verdict(
     Map<String, Verdict> parts,
     Map<String, Count> counts) {
 
-  /** The three answers, from best to worst; of composed answers the worst wins. */
+  /**
+   * The three results of a check, from best to worst. A composed verdict has the worst of its
+   * parts.
+   */
   public enum Validity {
-    /** The promise holds in this history. */
+    /** The history satisfies the guarantee. */
     VALID,
-    /** Nobody can tell: a budget ran out, or the evidence does not suffice. */
+    /** The checker could not decide, because its budget ran out or the evidence is insufficient. */
     UNKNOWN,
-    /** The promise is broken, and a witness shows it. */
+    /** The history violates the guarantee, and a witness proves it. */
     INVALID
   }
 
@@ -71,7 +75,11 @@ public record Verdict(
     }
   }
 
-  /** Refuses an invalid verdict that shows no anomaly, and an anomaly in any other. */
+  /**
+   * Creates a verdict, and sorts its anomalies by severity.
+   *
+   * @throws IllegalArgumentException if an invalid verdict has no anomaly, or any other has one
+   */
   public Verdict {
     anomalies = Severity.ranked(anomalies);
     counts = completed(counts, anomalies);
@@ -79,7 +87,7 @@ public record Verdict(
     parts = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
     if ((validity == Validity.INVALID) == anomalies.isEmpty()) {
       throw new IllegalArgumentException(
-          "a verdict is invalid if and only if it shows an anomaly: "
+          "a verdict must have anomalies if and only if it is INVALID, but was "
               + validity
               + " with "
               + anomalies.size()
@@ -107,23 +115,26 @@ public record Verdict(
     return Collections.unmodifiableMap(counts);
   }
 
-  /** The promise holds. */
+  /** Returns a valid verdict without evidence or statistics. */
   public static Verdict valid() {
     return new Verdict(Validity.VALID, List.of(), "", Evidence.none(), Map.of(), Map.of());
   }
 
-  /** Nobody can tell, because of this. */
+  /** Returns a verdict that states that the checker could not decide, for the given reason. */
   public static Verdict unknown(String reason) {
     return new Verdict(Validity.UNKNOWN, List.of(), reason, Evidence.none(), Map.of(), Map.of());
   }
 
-  /** Invalid if there is an anomaly, else valid. */
+  /** Returns an invalid verdict with the given anomalies, or a valid one if the list is empty. */
   public static Verdict of(List<Anomaly> anomalies) {
     var validity = anomalies.isEmpty() ? Validity.VALID : Validity.INVALID;
     return new Verdict(validity, anomalies, "", Evidence.none(), Map.of(), Map.of());
   }
 
-  /** The verdict made of these: the worst answer, all anomalies, the first reason. */
+  /**
+   * Combines named verdicts into one. It has the worst validity, all anomalies and all evidence of
+   * the parts, and the reason of the first part with that validity unless all are valid.
+   */
   public static Verdict compose(Map<String, Verdict> parts) {
     var validity = Validity.VALID;
     var anomalies = new ArrayList<Anomaly>();
@@ -148,12 +159,12 @@ public record Verdict(
     return Count.atLeast(Math.max(one.number(), other.number()));
   }
 
-  /** The same verdict, resting on more evidence. */
+  /** Returns a copy of this verdict with the given evidence added. */
   public Verdict withEvidence(Evidence more) {
     return new Verdict(validity, anomalies, reason, evidence.and(more), stats, parts, counts);
   }
 
-  /** The same verdict with other figures. */
+  /** Returns a copy of this verdict with its statistics replaced by the given ones. */
   public Verdict withStats(Map<String, ? extends @Nullable Object> newStats) {
     return new Verdict(
         validity, anomalies, reason, evidence, new LinkedHashMap<>(newStats), parts, counts);

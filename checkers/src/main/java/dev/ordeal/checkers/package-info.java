@@ -1,4 +1,7 @@
-/** Checkers and verdicts: a checker is a pure function of a history, its verdict shows evidence. */
+/**
+ * Checkers and verdicts. A checker is a pure function from a history to a verdict, which contains
+ * the anomalies that were found and the evidence that supports it.
+ */
 @NullMarked
 package dev.ordeal.checkers;
 

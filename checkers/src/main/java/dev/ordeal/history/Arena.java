@@ -12,16 +12,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a history, one after the other in one array of bytes; strings are in a dictionary.
+ * Stores the values of a history consecutively in one byte array, with strings in a dictionary.
  *
- * <p>A value is a tag and what it holds: a long its {@link Varint}, a map its size and per entry
- * the number of its key and the value, so {@code {"token": 17}} takes five bytes.
+ * <p>A value is a tag followed by its content. A long is a {@link Varint}, and a map is its size
+ * followed by the key's dictionary index and the value of each entry. So {@code {"token": 17}}
+ * takes five bytes.
  *
- * <p>A long list of longs has no tags for its items, and says how many bytes they take: many
- * checkers need no more of it than a {@link LongList}.
+ * <p>A long list of longs stores its length in bytes and no tags for its items, because many
+ * checkers only need it as a {@link LongList}.
  *
- * <p>Reading is what checkers do most. So a short list at the top of a value, such as {@code [key
- * value]}, is a view: an item of it that nobody asks for is never read.
+ * <p>Checkers mostly read. A short top-level list such as {@code [key value]} is therefore returned
+ * as a view that decodes an item only when it is accessed.
  */
 final class Arena {
   static final byte NULL = 0;
@@ -34,13 +35,15 @@ final class Arena {
   static final byte MAP = 7;
   static final byte LONGS = 8;
 
-  /** A longer list is read at once; in a shorter one, items are found by skipping those before. */
+  /**
+   * The maximum size of a list that is decoded lazily, by skipping the items before the wanted one.
+   */
   static final int SHORT = 4;
 
   private static final VarHandle WORD =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  /** The values, and then a word of nothing. */
+  /** The values, followed by eight bytes of padding. */
   private final byte[] bytes;
 
   private final String[] strings;
@@ -50,7 +53,7 @@ final class Arena {
     this.strings = strings;
   }
 
-  /** Where reading goes on. */
+  /** A read position. */
   static final class Cursor {
     int at;
 
@@ -59,7 +62,7 @@ final class Arena {
     }
   }
 
-  /** The value that comes next; nothing of it keeps this arena. */
+  /** Decodes the next value. The result holds no reference to this arena. */
   @Nullable Object read(Cursor cursor) {
     return read(cursor, false);
   }
@@ -75,7 +78,7 @@ final class Arena {
       case LIST -> list(cursor, isView);
       case MAP -> map(cursor, isView);
       case LONGS -> isView ? longs(cursor) : PlainData.list(longs(cursor).toArray());
-      default -> throw new AssertionError("an arena holds an unknown tag");
+      default -> throw new AssertionError("unknown tag in the packed values of a history");
     };
   }
 
@@ -83,20 +86,20 @@ final class Arena {
     return strings[number];
   }
 
-  /** The value at a position; a short list keeps this arena, and reads its items when asked. */
+  /** Returns the value at a position. A short list is a lazy view that references this arena. */
   @Nullable Object value(int at) {
     byte tag = bytes[at];
     if (tag == LONG) {
       return signed(at + 1);
     }
-    // Steps of a transaction hold lists, perhaps long ones: to skip them costs as much as to read.
+    // The steps of a transaction may hold long lists, which cost as much to skip as to decode.
     if (tag == LIST && isShortList(at) && bytes[at + 2] != LIST) {
       return new ShortList(this, at + 2);
     }
     return tag == NULL ? null : read(new Cursor(at), true);
   }
 
-  /** What the value at a position is, seen as a pair; its longs are read. */
+  /** Classifies the value at a position as a pair, and stores its longs in {@code into}. */
   Pair pair(int at, long[] into) {
     int first = at + 2;
     if (bytes[at] != LIST || bytes[at + 1] != 2 || bytes[first] != LONG) {
@@ -111,7 +114,7 @@ final class Arena {
     return Pair.LONGS;
   }
 
-  /** The items of a list that lie one after the other, after its size. */
+  /** A lazy view of a short list, whose items follow its size. */
   private static final class ShortList extends PlainData.View {
     private final Arena arena;
     private final int first;
@@ -138,17 +141,17 @@ final class Arena {
     }
   }
 
-  /** The byte at a position: the tag of a value, or a size below 128. */
+  /** Returns the byte at a position: the tag of a value, or a size below 128. */
   byte at(int position) {
     return bytes[position];
   }
 
-  /** Whether the list at a position is a short one; its size is then the byte behind its tag. */
+  /** Returns whether the list at a position is short. Its size is then the byte after its tag. */
   boolean isShortList(int at) {
     return bytes[at + 1] >= 0 && bytes[at + 1] <= SHORT;
   }
 
-  /** Where the value after that at a position begins. */
+  /** Returns the position of the value that follows the one at a position. */
   int next(int at) {
     byte tag = bytes[at];
     if (tag == LONG || tag == STRING) {
@@ -171,8 +174,8 @@ final class Arena {
   }
 
   /**
-   * Whether two lists of steps {@code [f key value]} are the same, but for the values of the steps
-   * of one f. Equal values have equal bytes.
+   * Returns whether two lists of steps {@code [f key value]} are equal, ignoring the values of the
+   * steps whose function is {@code but}. Equal values have equal bytes.
    */
   boolean isSameSteps(int one, int other, String but) {
     int from = one + 2;
@@ -198,7 +201,7 @@ final class Arena {
     return isSame;
   }
 
-  /** Whether a list of three begins with a string here. */
+  /** Returns whether the value at a position is a list of three items that begins with a string. */
   boolean isStep(int at) {
     return bytes[at] == LIST && bytes[at + 1] == 3 && bytes[at + 2] == STRING;
   }
@@ -207,7 +210,7 @@ final class Arena {
     return (long) WORD.get(bytes, at);
   }
 
-  /** The long whose bytes begin at a position. */
+  /** Decodes the long whose bytes begin at a position. */
   private long signed(int at) {
     long word = word(at);
     long ends = Varint.ends(word);
@@ -271,7 +274,7 @@ final class Arena {
     return number;
   }
 
-  /** Whether the bytes between two positions are those between two others. */
+  /** Returns whether a byte range of this arena equals a byte range of another. */
   boolean isSame(int from, int to, Arena that, int itsFrom, int itsTo) {
     return Arrays.equals(bytes, from, to, that.bytes, itsFrom, itsTo);
   }

@@ -8,8 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs values into an {@link Arena}; strings get their numbers in the order in which they first
- * come.
+ * Packs values into an {@link Arena}. Strings are numbered in the order of their first occurrence.
  */
 final class ArenaWriter {
   private final Map<String, Integer> numbers = new HashMap<>();
@@ -85,9 +84,9 @@ final class ArenaWriter {
   }
 
   /**
-   * Takes back what was written from a position on if the same stands at an earlier one.
+   * Discards the bytes written since {@code from} if they equal those at {@code earlier}.
    *
-   * @return where it stands
+   * @return the position of the copy that is kept
    */
   int once(int from, int earlier) {
     int length = size - from;
@@ -129,8 +128,7 @@ final class ArenaWriter {
     if (size == bytes.length) {
       if (size == Integer.MAX_VALUE - 8) {
         throw new MalformedHistoryException(
-            "the values of a history take more than 2 GiB: write shorter values, or less of"
-                + " them");
+            "the values of a history must not exceed 2 GiB in total: use shorter or fewer values");
       }
       bytes = Arrays.copyOf(bytes, (int) Math.min(Integer.MAX_VALUE - 8L, size * 2L));
     }

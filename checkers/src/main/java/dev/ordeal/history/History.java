@@ -11,15 +11,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable, well-formed sequence of ops.
+ * An immutable, well-formed sequence of {@linkplain Op ops}: the invocations and completions of all
+ * clients and of the nemesis.
  *
- * <p>Well-formed: time never goes back; a process, the nemesis too, begins only while it has
- * nothing open; a completion ends what its process has open, under the same {@code f}; after an
- * info a client process is retired; the nemesis completes only with info. What is open at the end
- * stays open.
+ * <p>A history is well-formed if these rules hold:
  *
- * <p>Inside, a history is a few columns and one array of packed values, so that a million
- * operations take some tens of megabytes; every {@link Op} it hands out is made anew.
+ * <ul>
+ *   <li>Time never decreases.
+ *   <li>A client process has at most one pending operation. The nemesis may have several.
+ *   <li>A completion ends a pending operation of its process, and has the same {@code f}.
+ *   <li>A client process is retired after an {@code info}, and invokes nothing more.
+ *   <li>The nemesis completes its operations only with {@code info}.
+ * </ul>
+ *
+ * <p>Operations may still be pending at the end.
+ *
+ * <p>A history is stored as a few columns and one array of packed values, so a million operations
+ * take some tens of megabytes. Every {@link Op} that it returns is a new object.
  */
 public final class History implements Iterable<Op> {
   private static final Type[] TYPES = Type.values();
@@ -54,9 +62,9 @@ public final class History implements Iterable<Op> {
   }
 
   /**
-   * The history of these ops, in this order; positions are given anew.
+   * Returns the history of the given ops, in their order. Their indexes are reassigned.
    *
-   * @throws MalformedHistoryException if they break a rule of histories
+   * @throws MalformedHistoryException if the ops do not form a well-formed history
    */
   public static History of(List<Op> ops) {
     var builder = builder();
@@ -64,26 +72,26 @@ public final class History implements Iterable<Op> {
     return builder.build();
   }
 
-  /** Something to add ops to, one by one. */
+  /** Returns a builder to which ops are added one by one. */
   public static HistoryBuilder builder() {
     return new HistoryBuilder();
   }
 
   /**
-   * The history that a text in the notation of histories says; the inverse of {@link #toString}.
+   * Parses a history in the text {@link Notation}. This is the inverse of {@link #toString}.
    *
-   * @throws MalformedHistoryException if a line says no op, or breaks a rule of histories
+   * @throws MalformedHistoryException if a line cannot be parsed, or the history is not well-formed
    */
   public static History parse(String text) {
     return Notation.parse(text);
   }
 
-  /** The number of ops. */
+  /** Returns the number of ops. */
   public int size() {
     return times.length;
   }
 
-  /** The op at a position. */
+  /** Returns the op at a position, counted from 0. */
   public Op get(int index) {
     var cursor = new Arena.Cursor(values[index]);
     Object value = arena.read(cursor);
@@ -92,61 +100,66 @@ public final class History implements Iterable<Op> {
         index, times[index], processes[index], type(index), f(index), value, error, cause(index));
   }
 
-  /** The value of the op at a position; it may be a view that keeps the values of the history. */
+  /**
+   * Returns the value of the op at a position. It may be a view that keeps all values of this
+   * history in memory.
+   */
   public @Nullable Object value(int index) {
     return arena.value(values[index]);
   }
 
   /**
-   * Reads a value that is a pair {@code [a b]} of longs, or {@code [a nil]}, without making an
-   * object of it.
+   * Reads the value at a position as a pair of longs {@code [a b]} or {@code [a nil]}, without
+   * allocating an object.
    *
-   * @param into takes a and b
+   * @param into receives a at index 0 and b at index 1
+   * @return which kind of pair the value is
    */
   public Pair pair(int index, long[] into) {
     return arena.pair(values[index], into);
   }
 
-  /** What a value is, seen as a pair. */
+  /** The kinds of value that {@link History#pair} distinguishes. */
   public enum Pair {
-    /** Two longs. */
+    /** A pair of two longs. */
     LONGS,
-    /** A long, and nil. */
+    /** A pair of a long and nil. */
     LONG_AND_NIL,
-    /** Anything else. */
+    /** Any other value. */
     NONE
   }
 
   /**
-   * How a value is built, whatever its scalars are: two values have the same outline only if their
-   * lists have the same sizes, their maps the same keys, and what stands at each place is of the
-   * same type; of a long list it says which types there are, and of steps {@code [f key value]}
-   * also each f. 0 if a value is too intricate to tell.
+   * Returns a fingerprint of the structure of the value at a position, or 0 if the value is too
+   * complex. Two values have the same outline only if their lists have the same sizes, their maps
+   * have the same keys, and their scalars have the same types. The contents of scalars are ignored.
+   * The outline of a long list records only which types occur, and that of transaction steps {@code
+   * [f key value]} also records each {@code f}.
    */
   public long outline(int index) {
     return Outline.of(arena, values[index]);
   }
 
   /**
-   * Whether the values at two positions are surely the same steps {@code [f key value]}, but for
-   * what the steps of one f hold: what a transaction read is told by its answer alone. No object is
-   * made of them.
+   * Returns whether the values at two positions are certainly equal lists of transaction steps
+   * {@code [f key value]}, without allocating the lists. The values of steps whose function is
+   * {@code but} are ignored, because only a transaction's completion holds what it read.
    */
   public boolean isSameSteps(int one, int other, String but) {
     return arena.isSameSteps(values[one], values[other], but);
   }
 
-  /** The time of the op at a position, in nanoseconds since the trial began. */
+  /** Returns the time of the op at a position, in nanoseconds since the run began. */
   public long time(int index) {
     return times[index];
   }
 
-  /** The process of the op at a position. */
+  /** Returns the process of the op at a position. */
   public int process(int index) {
     return processes[index];
   }
 
-  /** The type of the op at a position. */
+  /** Returns the type of the op at a position. */
   public Type type(int index) {
     return TYPES[types[index]];
   }
@@ -156,23 +169,33 @@ public final class History implements Iterable<Op> {
     return causes[index] < 0 ? null : CAUSES[causes[index]];
   }
 
-  /** The function of the op at a position. */
+  /** Returns the function of the op at a position. */
   public String f(int index) {
     return arena.string(fs[index]);
   }
 
-  /** The position of the other half of the op at a position, or -1 while it is open. */
+  /**
+   * Returns the position of an invocation's completion or of a completion's invocation, or -1 for
+   * an invocation that never completed.
+   */
   public int partner(int index) {
     return partners[index];
   }
 
-  /** How the operation ended that begins at a position; one that is open, as an info would. */
+  /**
+   * Returns the type of the completion of the operation that is invoked at a position, or {@code
+   * INFO} if it never completed.
+   */
   public Type outcome(int invocation) {
     int end = partners[invocation];
     return end < 0 ? Type.INFO : type(end);
   }
 
-  /** The op that began what this completion ended. */
+  /**
+   * Returns the invocation that belongs to a completion.
+   *
+   * @throws IllegalArgumentException if the argument is an invocation
+   */
   public Op invocation(Op completion) {
     if (!completion.type().completes()) {
       throw new IllegalArgumentException(completion + " is an invocation, not a completion");
@@ -180,7 +203,11 @@ public final class History implements Iterable<Op> {
     return get(partners[completion.index()]);
   }
 
-  /** The op that ended what this invocation began, if anything did. */
+  /**
+   * Returns the completion of an invocation, or empty if the operation never completed.
+   *
+   * @throws IllegalArgumentException if the argument is a completion
+   */
   public Optional<Op> completion(Op invocation) {
     if (invocation.type().completes()) {
       throw new IllegalArgumentException(invocation + " is a completion, not an invocation");
@@ -189,33 +216,33 @@ public final class History implements Iterable<Op> {
     return at < 0 ? Optional.empty() : Optional.of(get(at));
   }
 
-  /** All ops in order. */
+  /** Returns all ops in order. */
   public Stream<Op> stream() {
     return IntStream.range(0, size()).mapToObj(this::get);
   }
 
-  /** Where clients begin their operations, in order. */
+  /** Returns the positions of the clients' invocations in order. */
   public IntStream invocations() {
     return IntStream.range(0, size())
         .filter(at -> types[at] == Type.INVOKE.ordinal() && processes[at] != Op.NEMESIS);
   }
 
-  /** The operations of clients, in the order of their invocations. */
+  /** Returns the client operations in the order of their invocations. */
   public Stream<Operation> operations() {
     return invocations().mapToObj(this::get).map(op -> new Operation(op, completion(op)));
   }
 
-  /** The ops of clients, in order. */
+  /** Returns the ops of all clients in order, without those of the nemesis. */
   public Stream<Op> clientOps() {
     return IntStream.range(0, size()).filter(at -> processes[at] != Op.NEMESIS).mapToObj(this::get);
   }
 
-  /** The completions of {@code f} by clients that are ok. */
+  /** Returns the {@code ok} completions of the client operations of function {@code f}. */
   public Stream<Op> oks(String f) {
     return clientOps().filter(op -> op.type() == Type.OK && op.f().equals(f));
   }
 
-  /** The last op of a type and a function, if there is any; by whom does not matter. */
+  /** Returns the last op of any process that has the given type and function, if there is one. */
   public Optional<Op> last(Type type, String f) {
     for (int at = size() - 1; at >= 0; at--) {
       if (types[at] == type.ordinal() && f(at).equals(f)) {
@@ -226,8 +253,8 @@ public final class History implements Iterable<Op> {
   }
 
   /**
-   * The history of the operations whose invocation passes, each with its completion; positions are
-   * given anew.
+   * Returns a history of the operations whose invocation matches a predicate, each with its
+   * completion. The indexes are reassigned.
    */
   public History filter(Predicate<Op> invocation) {
     var builder = builder();
@@ -260,7 +287,8 @@ public final class History implements Iterable<Op> {
         && arena.sameAs(that.arena)) {
       return true;
     }
-    // The order of a map's keys is packed but means nothing, so unequal bytes may be equal ops.
+    // The bytes record the order of a map's keys, which equality ignores, so different bytes may be
+    // equal ops.
     return IntStream.range(0, size()).allMatch(at -> get(at).equals(that.get(at)));
   }
 
@@ -269,7 +297,7 @@ public final class History implements Iterable<Op> {
     return 31 * Arrays.hashCode(times) + Arrays.hashCode(processes);
   }
 
-  /** This history in its notation, a line per op, in columns. */
+  /** Returns this history in the text {@link Notation}, with one op per line in aligned columns. */
   @Override
   public String toString() {
     return Notation.print(this);

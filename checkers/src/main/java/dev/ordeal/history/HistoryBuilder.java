@@ -3,7 +3,10 @@ package dev.ordeal.history;
 import dev.ordeal.history.Op.Type;
 import java.util.Arrays;
 
-/** Takes the ops of a history one by one, and refuses the first that breaks a rule; mutable. */
+/**
+ * Builds a {@link History} op by op, and rejects an op that would make it malformed. This class is
+ * mutable.
+ */
 public final class HistoryBuilder {
   private final ArenaWriter arena = new ArenaWriter();
 
@@ -21,20 +24,21 @@ public final class HistoryBuilder {
 
   HistoryBuilder() {}
 
-  /** The number of ops so far. */
+  /** Returns the number of ops added so far. */
   public int size() {
     return size;
   }
 
-  /** The time of the last op, in nanoseconds since the trial began; 0 if there is none. */
+  /** Returns the time of the last op, in nanoseconds since the run began, or 0 if there is none. */
   public long lastTime() {
     return size == 0 ? 0 : times[size - 1];
   }
 
   /**
-   * Adds an op at the end; its index is given anew.
+   * Appends an op, and reassigns its index.
    *
-   * @throws MalformedHistoryException if the op breaks a rule; the builder stays as it was
+   * @throws MalformedHistoryException if the op would make the history malformed; the builder is
+   *     then unchanged
    */
   public HistoryBuilder add(Op op) {
     checkTimeAndProcess(op);
@@ -81,7 +85,7 @@ public final class HistoryBuilder {
     arena.write(op.value());
     arena.write(op.error());
     if (partner >= 0) {
-      // Mostly, who wrote answers what he wrote.
+      // The completion of a write usually repeats its input, which is then stored only once.
       values[size] = arena.once(values[size], values[partner]);
     }
     size++;
@@ -103,20 +107,20 @@ public final class HistoryBuilder {
 
   private void checkTimeAndProcess(Op op) {
     if (op.time() < 0) {
-      throw malformed(op, "its time is before the trial began: count from the trial's start");
+      throw malformed(op, "time must not be negative: measure it from the start of the run");
     }
     if (op.time() < lastTime()) {
       throw malformed(
           op,
-          "time goes back, the op before it is at "
+          "time must not decrease, but the previous op is at "
               + Notation.seconds(lastTime())
-              + ": order ops by time");
+              + ": sort the ops by time");
     }
     if (op.process() == Op.UNPLACED) {
-      throw malformed(op, "it has no process: give it one with withProcess");
+      throw malformed(op, "the op has no process: set one with withProcess");
     }
     if (op.process() < Op.NEMESIS) {
-      throw malformed(op, "processes count from 0, and -1 is the nemesis");
+      throw malformed(op, "process must be at least 0, or -1 for the nemesis");
     }
   }
 
@@ -127,29 +131,34 @@ public final class HistoryBuilder {
     }
     if (before == OpenInvocations.RETIRED) {
       throw malformed(
-          op, "an info has retired this process: what comes after needs a fresh process number");
+          op, "this process was retired by an info: use a new process number for later operations");
     }
     throw malformed(
         op,
-        "a process does one thing at a time, and this one has "
+        "a process may have only one pending operation, but "
             + arena.string(fs[before])
             + " (op "
             + before
-            + ") open: complete it first");
+            + ") is still pending: complete it first");
   }
 
   private int checkCompletes(Op op) {
     int invocation = op.isNemesis() ? nemesis.invocationOf(op) : open.get(op.process());
     if (invocation < 0) {
-      throw malformed(op, "it completes nothing: its process has nothing open, invoke it first");
+      throw malformed(
+          op, "this completion has no invocation: its process has no pending operation");
     }
     String begun = arena.string(fs[invocation]);
     if (!begun.equals(op.f())) {
       throw malformed(
-          op, "it completes another function than was begun: op " + invocation + " began " + begun);
+          op,
+          "a completion must have the function of its invocation, but op "
+              + invocation
+              + " invoked "
+              + begun);
     }
     if (op.isNemesis() && op.type() != Type.INFO) {
-      throw malformed(op, "the nemesis completes with info only: record what it did as info");
+      throw malformed(op, "a completion of the nemesis must have the type info");
     }
     return invocation;
   }
@@ -158,7 +167,7 @@ public final class HistoryBuilder {
     return new MalformedHistoryException("op " + size + " (" + Notation.print(op) + "): " + rule);
   }
 
-  /** The history of what was added so far; more may be added afterwards. */
+  /** Returns the history of the ops added so far. More ops may be added afterwards. */
   public History build() {
     return new History(
         Arrays.copyOf(times, size),

@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes lines as {@link JsonLineEncoder} writes them, as nearly all are: many times faster than a
- * reader of JSON. It refuses nothing: what is written in any other way, has characters beyond ASCII
- * or numbers with a fraction, is left to {@link StrictJson}. For one thread.
+ * A fast path for lines in exactly the form that {@link JsonLineEncoder} writes, which nearly all
+ * lines have. It is many times faster than a general JSON parser. It never rejects a line: any
+ * other form, non-ASCII characters and fractions are left to {@link StrictJson}. Not thread-safe.
  */
 final class JsonLineDecoder {
   /** Longer numbers may not fit into 64 bits. */
@@ -32,14 +32,14 @@ final class JsonLineDecoder {
   private static final byte[] TRUE = ascii("true");
   private static final byte[] FALSE = ascii("false");
 
-  /** The same few names and keys come again and again. */
+  /** A cache of strings, because the same few names and keys recur. */
   private final String[] seen = new String[1024];
 
   private byte[] line = {};
   private int end;
   private int at;
 
-  /** That this is a line for somebody else; it has no use for a stack trace. */
+  /** Signals that a line needs the general parser. It has no stack trace. */
   private static final class OtherwiseException extends Exception {
     private static final long serialVersionUID = 1L;
     private static final OtherwiseException INSTANCE = new OtherwiseException();
@@ -53,7 +53,7 @@ final class JsonLineDecoder {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The op of so many bytes; empty if they are written in another way. */
+  /** Decodes the op in the first {@code length} bytes; empty if they need the general parser. */
   Optional<Op> op(byte[] bytes, int length) {
     line = bytes;
     end = length;
@@ -175,7 +175,7 @@ final class JsonLineDecoder {
     }
   }
 
-  /** Behind its first quote. */
+  /** Reads a string after its opening quote. */
   private String restOfString() throws OtherwiseException {
     int begin = at;
     int hash = 0;
@@ -207,7 +207,7 @@ final class JsonLineDecoder {
     return true;
   }
 
-  /** Behind its bracket. */
+  /** Reads a list after its opening bracket. */
   private Object restOfList(int depth) throws OtherwiseException {
     var items = new ArrayList<@Nullable Object>();
     if (at < end && line[at] == ']') {
@@ -225,7 +225,7 @@ final class JsonLineDecoder {
     return PlainData.list(items.toArray());
   }
 
-  /** Behind its brace. */
+  /** Reads a map after its opening brace. */
   private Object restOfMap(int depth) throws OtherwiseException {
     var fields = new LinkedHashMap<String, @Nullable Object>();
     byte behind = ',';

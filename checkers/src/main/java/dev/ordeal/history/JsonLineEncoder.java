@@ -7,10 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes ops as lines of JSON into a buffer of its own that every op uses again; for one thread.
+ * Encodes ops as lines of JSON into a reusable buffer. This class is not thread-safe.
  *
- * <p>This is written by hand, not with Gson's writer, because a journal calls it for every op of a
- * trial while the trial runs.
+ * <p>It does not use Gson's writer, because the journal calls it for every op while a trial runs.
  */
 public final class JsonLineEncoder {
   private static final byte[] HEX =
@@ -19,11 +18,12 @@ public final class JsonLineEncoder {
   private byte[] buffer = new byte[512];
   private int size;
 
-  /** An encoder with a small buffer, which grows with the longest op. */
+  /** Creates an encoder with a small buffer, which grows as needed. */
   public JsonLineEncoder() {}
 
   /**
-   * One op as one line, its line feed included; what is returned is overwritten by the next call.
+   * Encodes one op as a line, including its line feed. The next call overwrites the returned
+   * buffer.
    */
   public ByteBuffer encode(Op op) {
     size = 0;
@@ -31,14 +31,14 @@ public final class JsonLineEncoder {
     return take();
   }
 
-  /** The lines that were appended since the last take; they are overwritten by the next call. */
+  /** Returns the lines appended since the last call. Encoding another op overwrites the buffer. */
   public ByteBuffer take() {
     var lines = ByteBuffer.wrap(buffer, 0, size);
     size = 0;
     return lines;
   }
 
-  /** Adds one op, as one line, to what {@link #take} returns. */
+  /** Appends one op as a line to the bytes that {@link #take} returns. */
   public void append(Op op) {
     ascii("{\"index\":");
     number(op.index());
@@ -134,7 +134,9 @@ public final class JsonLineEncoder {
     put((byte) '"');
   }
 
-  /** Writes what is no plain ASCII; returns how many chars it took beyond the first. */
+  /**
+   * Writes a character that is not printable ASCII, and returns how many extra chars it consumed.
+   */
   private int beyondAscii(String string, int at) {
     int point = string.codePointAt(at);
     if (point >= 0xa0 && !isSurrogate(point) && point != 0x2028 && point != 0x2029) {

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads lines of JSON into a history, strictly, within limits. */
+/** Parses a history in JSON Lines strictly, and enforces the size limits. */
 final class JsonLineReader {
   private static final int LINE_FEED = '\n';
 
-  /** No op is as short as that. */
+  /** A line that is shorter than this cannot be an op. */
   private static final int SHORT = 20;
 
   private final InputStream in;
@@ -36,7 +36,10 @@ final class JsonLineReader {
     this.torn = torn;
   }
 
-  /** Thrown for a line that is not JSON, or not whole: the only kind that a torn line can be. */
+  /**
+   * Thrown for a line that is not complete JSON, which is the only error that a torn write can
+   * cause.
+   */
   private static final class NoJsonException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -63,15 +66,19 @@ final class JsonLineReader {
         boolean last = !whole || !hasMore();
         if (!last || torn == TornLine.REFUSE) {
           throw new MalformedHistoryException(
-              "line " + number + ": " + e.getMessage() + (last ? " (is the last line cut?)" : ""),
+              "line "
+                  + number
+                  + ": "
+                  + e.getMessage()
+                  + (last ? " (is the last line truncated?)" : ""),
               e);
         }
         String report =
             "line "
                 + number
-                + ", the last, was cut after "
+                + ", the last, is truncated after "
                 + line.size()
-                + " bytes; it is left out";
+                + " bytes and was skipped";
         return new Reading(builder.build(), Optional.of(report));
       } catch (IllegalArgumentException e) {
         throw new MalformedHistoryException("line " + number + ": " + e.getMessage(), e);
@@ -79,7 +86,7 @@ final class JsonLineReader {
     }
   }
 
-  /** Editors leave such lines behind; where an op is missing, the next index tells. */
+  /** Blank lines, which editors leave, are skipped. A missing op is detected by the next index. */
   private static boolean isBlank(ByteArrayOutputStream line) {
     return line.size() < SHORT && line.toString(StandardCharsets.UTF_8).isBlank();
   }
@@ -93,7 +100,7 @@ final class JsonLineReader {
     return blockEnd > 0;
   }
 
-  /** Reads up to a line feed; whether there was one. */
+  /** Reads up to the next line feed, and returns whether there was one. */
   private boolean nextLine(ByteArrayOutputStream line, int number) throws IOException {
     while (hasMore()) {
       int start = blockAt;
@@ -103,7 +110,7 @@ final class JsonLineReader {
       line.write(block, start, blockAt - start);
       if (line.size() > limits.lineBytes()) {
         throw new MalformedHistoryException(
-            "line " + number + ": longer than " + limits.lineBytes() + " bytes");
+            "line " + number + ": the line exceeds the limit of " + limits.lineBytes() + " bytes");
       }
       if (blockAt < blockEnd) {
         blockAt++;
@@ -115,7 +122,8 @@ final class JsonLineReader {
 
   private void add(HistoryBuilder builder, byte[] line) throws NoJsonException {
     if (builder.size() >= limits.ops()) {
-      throw new MalformedHistoryException("there are more than " + limits.ops() + " ops");
+      throw new MalformedHistoryException(
+          "the history exceeds the limit of " + limits.ops() + " ops");
     }
     Op op = decoder.op(line, line.length).orElse(null);
     if (op == null) {
@@ -123,13 +131,14 @@ final class JsonLineReader {
     }
     if (op.index() != Op.UNPLACED && op.index() != builder.size()) {
       throw new MalformedHistoryException(
-          "its index is "
+          "the index is "
               + op.index()
-              + ", but it is op "
+              + ", but should be "
               + builder.size()
               + (op.index() == 0
-                  ? ": several histories are in one file; order all by time, without an index"
-                  : ": a line is missing, or out of order"));
+                  ? ": the file contains several histories; sort all ops by time and remove their"
+                      + " indexes"
+                  : ": a line is missing or out of order"));
     }
     builder.add(op);
   }
@@ -160,13 +169,14 @@ final class JsonLineReader {
       throw new MalformedHistoryException(
           "unknown field "
               + fields.keySet().iterator().next()
-              + ": an op has index, time, process, type, f, value, error and cause");
+              + ": the fields of an op are index, time, process, type, f, value, error and cause");
     }
     if (!(time instanceof Long nanoseconds)) {
-      throw new MalformedHistoryException("time is not a whole number of nanoseconds: " + time);
+      throw new MalformedHistoryException(
+          "time must be a whole number of nanoseconds, but was " + time);
     }
     if (!(f instanceof String function)) {
-      throw new MalformedHistoryException("f is not a string: " + f);
+      throw new MalformedHistoryException("f must be a string, but was " + f);
     }
     return new Op(
         number(index, "index"),
@@ -200,7 +210,7 @@ final class JsonLineReader {
         && number <= Integer.MAX_VALUE) {
       return number.intValue();
     }
-    throw new MalformedHistoryException(name + " is not a number of 32 bits: " + value);
+    throw new MalformedHistoryException(name + " must be a 32-bit integer, but was " + value);
   }
 
   private static Op.Type type(@Nullable Object value) {
@@ -209,6 +219,6 @@ final class JsonLineReader {
         return type;
       }
     }
-    throw new MalformedHistoryException("type is not invoke, ok, fail or info: " + value);
+    throw new MalformedHistoryException("type must be invoke, ok, fail or info, but was " + value);
   }
 }

@@ -8,56 +8,59 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Histories as lines of JSON, an object per op: what journals hold and other tools read.
+ * Reads and writes histories as JSON Lines, with one object per op. Stored runs use this format.
  *
  * <pre>
  * {"index":7,"time":4012000000,"process":3,"type":"ok","f":"acquire","value":{"token":17}}
  * </pre>
  *
- * Times are nanoseconds; process -1 is the nemesis; a null value or error is left out. A history
- * that is read may come from strangers, so reading is strict and bounded by {@link Limits}.
+ * Times are in nanoseconds, process -1 is the nemesis, and a null value or error is omitted. The
+ * input may be untrusted, so parsing is strict and bounded by {@link Limits}.
  */
 public final class JsonLines {
 
   private JsonLines() {}
 
   /**
-   * What a reader accepts before it refuses.
+   * The size limits beyond which a reader rejects its input.
    *
-   * @param lineBytes how long a line may be, in bytes
-   * @param ops how many ops there may be
+   * @param lineBytes the maximum length of a line, in bytes
+   * @param ops the maximum number of ops
    */
   public record Limits(int lineBytes, int ops) {
 
-    /** Lines of 16 MiB and 50 million ops; nesting is bounded by {@link PlainData#MAX_DEPTH}. */
+    /**
+     * Returns the default limits: 16 MiB per line and 50 million ops. Nesting is always limited to
+     * {@link PlainData#MAX_DEPTH}.
+     */
     public static Limits standard() {
       return new Limits(16 << 20, 50_000_000);
     }
   }
 
-  /** What to do with a last line that was cut while it was written. */
+  /** How to handle a last line that was truncated while it was being written. */
   public enum TornLine {
-    /** It is an error, as any other broken line. */
+    /** Reject the input, as for any other malformed line. */
     REFUSE,
-    /** It is left out and reported: a journal whose writer was killed ends so. */
+    /** Skip the line and report it. The journal of a killed run may end with such a line. */
     LEAVE_OUT
   }
 
   /**
-   * What was read.
+   * The result of reading a history.
    *
-   * @param history the ops of all whole lines; what they leave open stays open
-   * @param torn what was left out at the end, in a sentence, if something was
+   * @param history the ops of all complete lines; operations without a completion stay pending
+   * @param torn a sentence about the truncated last line, if one was skipped
    */
   public record Reading(History history, Optional<String> torn) {}
 
-  /** One op as one line, with its line feed. */
+  /** Returns one op as a line of JSON, including its line feed. */
   public static String encode(Op op) {
     ByteBuffer line = new JsonLineEncoder().encode(op);
     return StandardCharsets.UTF_8.decode(line).toString();
   }
 
-  /** Writes a history, a line per op; the stream stays open. */
+  /** Writes a history with one op per line. Does not close the stream. */
   public static void write(History history, OutputStream out) throws IOException {
     var encoder = new JsonLineEncoder();
     for (Op op : history) {
@@ -67,19 +70,21 @@ public final class JsonLines {
   }
 
   /**
-   * Reads a history to the end of a stream, which stays open; a torn last line is refused.
+   * Reads a history with the default limits, and rejects a truncated last line. Reads to the end of
+   * the stream, but does not close it.
    *
-   * @throws MalformedHistoryException if a line is no op or breaks a rule; it names the line
+   * @throws MalformedHistoryException if a line is not an op or the history is not well-formed; the
+   *     message names the line
    */
   public static History read(InputStream in) throws IOException {
     return read(in, Limits.standard(), TornLine.REFUSE).history();
   }
 
   /**
-   * Reads a history to the end of a stream, which stays open.
+   * Reads a history to the end of a stream. Does not close the stream.
    *
-   * @throws MalformedHistoryException if a line is no op, breaks a rule, or goes beyond the limits;
-   *     it names the line
+   * @throws MalformedHistoryException if a line is not an op, the history is not well-formed, or a
+   *     limit is exceeded; the message names the line
    */
   public static Reading read(InputStream in, Limits limits, TornLine torn) throws IOException {
     return new JsonLineReader(in, limits, torn).read();

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a reader of JSON says, as plain data: whole numbers are longs, others are doubles. */
+/** Converts JSON to plain data. Whole numbers become longs, and other numbers become doubles. */
 final class JsonTree {
   private static final int SHOWN_DIGITS = 40;
 
   private JsonTree() {}
 
   /**
-   * The object that comes next.
+   * Reads the next object.
    *
-   * @throws IllegalArgumentException if a field comes twice, or a number does not fit into 64 bits
+   * @throws IllegalArgumentException if a field occurs twice, or a number does not fit into 64 bits
    */
   static Map<String, @Nullable Object> object(JsonReader reader) throws IOException {
     var fields = new LinkedHashMap<String, @Nullable Object>();
@@ -25,7 +25,7 @@ final class JsonTree {
     while (reader.hasNext()) {
       String name = reader.nextName();
       if (fields.containsKey(name)) {
-        throw new IllegalArgumentException("field " + name + " comes twice in an object");
+        throw new IllegalArgumentException("field " + name + " occurs twice in an object");
       }
       fields.put(name, any(reader));
     }
@@ -74,10 +74,10 @@ final class JsonTree {
         return number;
       }
     } catch (NumberFormatException tooLong) {
-      // Said below, for both kinds of number.
+      // Reported below, for both kinds of number.
     }
     String shown =
         digits.length() <= SHOWN_DIGITS ? digits : digits.substring(0, SHOWN_DIGITS) + "...";
-    throw new IllegalArgumentException(shown + " does not fit into 64 bits: write a text");
+    throw new IllegalArgumentException(shown + " does not fit into 64 bits: write it as a string");
   }
 }

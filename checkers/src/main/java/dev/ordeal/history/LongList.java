@@ -4,9 +4,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list of longs as it stands in an {@link Arena}. It is read when somebody asks for an item; who
- * asks only whether it begins with another one compares bytes, for equal numbers have equal ones.
- * Lists that only grow are read again and again, and need no more than that.
+ * A lazy view of a list of longs in an {@link Arena}. It is decoded when an item is first accessed.
+ * A prefix test compares bytes without decoding, because equal numbers have equal bytes. That is
+ * all that checkers need for append-only lists, which clients read again and again.
  */
 final class LongList extends PlainData.View {
   private final Arena arena;
@@ -15,7 +15,7 @@ final class LongList extends PlainData.View {
   private final int size;
   private long @Nullable [] items;
 
-  /** So many numbers, which take the bytes from one position to another. */
+  /** Creates a view of {@code size} numbers in the given byte range. */
   LongList(Arena arena, int from, int to, int size) {
     this.arena = arena;
     this.from = from;
@@ -23,7 +23,7 @@ final class LongList extends PlainData.View {
     this.size = size;
   }
 
-  /** What follows here on a beginning; empty if this does not begin so. */
+  /** Returns the rest of this list after a prefix; empty if this list does not have that prefix. */
   Optional<LongList> behind(LongList beginning) {
     int end = from + beginning.to - beginning.from;
     boolean isSame =
@@ -36,7 +36,7 @@ final class LongList extends PlainData.View {
   }
 
   private long[] read() {
-    // Two threads may both read it, and find the same.
+    // Two threads may both decode the list, with the same result.
     long[] read = items;
     if (read == null) {
       read = new long[size];

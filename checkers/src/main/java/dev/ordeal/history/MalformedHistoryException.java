@@ -1,15 +1,20 @@
 package dev.ordeal.history;
 
-/** A history that breaks a rule of histories; the message names the op and the rule. */
+/**
+ * Thrown if a history cannot be parsed or is not well-formed. The message names the op or the line,
+ * and the violated rule.
+ */
 public final class MalformedHistoryException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
-  /** Names what is malformed: the op (or the line), the rule it breaks, and the cure. */
+  /**
+   * Creates an exception. The message should name the op or line, the violated rule and the fix.
+   */
   public MalformedHistoryException(String message) {
     super(message);
   }
 
-  /** Names what is malformed, and what brought it to light. */
+  /** Creates an exception with a message and the exception that revealed the problem. */
   public MalformedHistoryException(String message, Throwable cause) {
     super(message, cause);
   }

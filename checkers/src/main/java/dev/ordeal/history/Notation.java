@@ -12,25 +12,25 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tiny text notation of histories: a line per op, printed and parsed.
+ * Prints and parses Ordeal's compact text notation for histories, which has one op per line.
  *
  * <pre>
- *   # time  who     type   f       value           error
+ *   # time  process type   f       value           error
  *   4.012s  p3      ok     acquire token 17
  *   4.020s  nemesis invoke pause   n3
  *   5.100s  p4      info   write   token 17 value 3 ! timeout
  * </pre>
  *
- * A value is {@code nil}, {@code true}, a number, a bare word or a {@code "quoted string"}, a
- * {@code [list of values]} or a <code>{key value ...}</code> map; at the top of a line a map needs
- * no braces where its keys are bare words, and nil is left out. What follows {@code !} is the
- * error, what follows {@code #} a comment. Times are exact to the nanosecond; an op without a time
- * comes a millisecond after the one before it, the first at 0.
+ * A value is {@code nil}, a boolean, a number, a bare word, a {@code "quoted string"}, a {@code
+ * [list of values]} or a <code>{key value ...}</code> map. A top-level map needs no braces if its
+ * keys are bare words, and a top-level nil is omitted. The error follows {@code !}, and a comment
+ * follows {@code #}. Times have nanosecond precision. An op without a time is placed one
+ * millisecond after the previous op, or at 0 if it is the first.
  */
 public final class Notation {
   private static final long SECOND = 1_000_000_000L;
 
-  /** Decimals of a second. */
+  /** The numbers of decimal places of a time in seconds. */
   private static final int MILLIS = 3;
 
   private static final int MICROS = 6;
@@ -38,12 +38,12 @@ public final class Notation {
 
   private Notation() {}
 
-  /** One op on one line, without its index: {@code 4.012s p3 ok acquire token 17}. */
+  /** Returns one op as a line without its index, such as {@code 4.012s p3 ok acquire token 17}. */
   public static String print(Op op) {
     return seconds(op.time()) + " " + withoutTime(op);
   }
 
-  /** One op on one line, without index and time: {@code p3 ok acquire token 17}. */
+  /** Returns one op as a line without index and time, such as {@code p3 ok acquire token 17}. */
   public static String withoutTime(Op op) {
     var out = new StringBuilder();
     out.append(who(op)).append(' ').append(word(op.type())).append(' ');
@@ -52,7 +52,11 @@ public final class Notation {
     return out.toString();
   }
 
-  /** A plain value as it stands at the end of a line: {@code token 17}; nothing for null. */
+  /**
+   * Returns a value as it appears in a line, such as {@code token 17}, or an empty string for null.
+   *
+   * @throws IllegalArgumentException if the value is not {@linkplain PlainData plain data}
+   */
   public static String value(@Nullable Object value) {
     var out = new StringBuilder();
     if (value != null) {
@@ -61,7 +65,7 @@ public final class Notation {
     return out.toString();
   }
 
-  /** A history, a line per op, in columns. */
+  /** Returns a history with one op per line, in aligned columns. */
   public static String print(History history) {
     var out = new StringBuilder();
     try {
@@ -72,12 +76,12 @@ public final class Notation {
     return out.toString();
   }
 
-  /** Writes a history, a line per op, in columns. */
+  /** Writes a history with one op per line, in aligned columns. */
   public static void print(History history, Appendable out) throws IOException {
     printAligned(history, out);
   }
 
-  /** Ops, a line each, in columns. */
+  /** Returns the given ops with one per line, in aligned columns. */
   public static String printAligned(List<Op> ops) {
     var out = new StringBuilder();
     try {
@@ -116,37 +120,38 @@ public final class Notation {
   }
 
   /**
-   * The history that a text says.
+   * Parses a history in this notation.
    *
-   * @throws MalformedHistoryException if a line says no op or breaks a rule; it names the line
+   * @throws MalformedHistoryException if a line cannot be parsed or the history is not well-formed;
+   *     the message names the line
    */
   public static History parse(String text) {
     return NotationParser.parse(text);
   }
 
   /**
-   * The op that one line of the notation says, if it says one.
+   * Parses one line. Returns empty for a blank line or a comment.
    *
-   * @param timeIfNone the time of an op that says none
-   * @throws MalformedHistoryException if it says something else
+   * @param timeIfNone the time to use if the line has none, in nanoseconds
+   * @throws MalformedHistoryException if the line cannot be parsed
    */
   public static Optional<Op> parseLine(String line, long timeIfNone) {
     return NotationParser.parseLine(line, timeIfNone);
   }
 
-  /** A time of a history in seconds, exact, with at least three decimals: {@code 4.012s}. */
+  /** Formats a time exactly, in seconds with at least three decimals, such as {@code 4.012s}. */
   public static String seconds(long nanoseconds) {
     return seconds(nanoseconds, fractionDigits(nanoseconds));
   }
 
-  /** A moment of a history as a sentence names it, cut off at the millisecond: {@code 4.012s}. */
+  /** Formats a time for a message, in seconds truncated to milliseconds, such as {@code 4.012s}. */
   public static String moment(long nanoseconds) {
     return seconds(nanoseconds, MILLIS);
   }
 
   /**
-   * Prints moments as sentences name them, with as few decimals, three at least, as tell these
-   * apart.
+   * Returns a formatter for times in messages. It uses 3, 6 or 9 decimals: the fewest that
+   * distinguish the given times, which are in nanoseconds.
    */
   public static LongFunction<String> apart(LongStream times) {
     long[] all = times.sorted().distinct().toArray();
@@ -257,7 +262,7 @@ public final class Notation {
     }
   }
 
-  /** A string between quotes, as EDN has it too. */
+  /** Appends a string in double quotes and with escapes. The result is also valid EDN. */
   public static void quote(StringBuilder out, String string) {
     out.append('"');
     for (int i = 0; i < string.length(); i++) {
@@ -286,7 +291,10 @@ public final class Notation {
     return Character.isISOControl(c) || c == '\u2028' || c == '\u2029' || c == '\ufeff';
   }
 
-  /** Whether a string stands for itself: a letter first, then letters, digits and a few signs. */
+  /**
+   * Returns whether a string needs no quotes: a letter followed by letters, digits and some
+   * symbols.
+   */
   static boolean isBareWord(String string) {
     if (string.isEmpty() || !isLetter(string.charAt(0))) {
       return false;

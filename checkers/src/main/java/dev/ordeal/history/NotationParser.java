@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses one line of the notation of histories. */
+/** Parses the lines of the history {@link Notation}. */
 final class NotationParser {
   private static final Pattern TIME = Pattern.compile("[0-9]{1,10}(\\.[0-9]{1,9})?s");
   private static final Pattern PROCESS = Pattern.compile("[pP][0-9]{1,10}");
@@ -19,7 +19,7 @@ final class NotationParser {
   private static final long MILLISECOND = 1_000_000L;
   private static final int SHOWN_CHARS = 120;
 
-  /** What editors make of quotes. */
+  /** Typographic quotes, which editors substitute for plain ones. */
   private static final String TYPOGRAPHIC = "“”„«»‘’";
 
   private final String line;
@@ -52,7 +52,7 @@ final class NotationParser {
         : Optional.of(parser.op(timeIfNone));
   }
 
-  /** Whether the whole line is a comment in the way of another notation. */
+  /** Returns whether the whole line is a comment in the syntax of EDN, Java or Markdown. */
   private boolean isComment() {
     return line.charAt(at) == ';' || line.startsWith("//", at) || line.startsWith("```", at);
   }
@@ -70,7 +70,7 @@ final class NotationParser {
       throw wrong("the function is missing");
     }
     if (!(any() instanceof String f)) {
-      throw wrong("the function is not a word or a quoted string");
+      throw wrong("the function must be a word or a quoted string");
     }
     Object value = top();
     Object error = null;
@@ -92,7 +92,7 @@ final class NotationParser {
           .longValueExact();
     } catch (ArithmeticException e) {
       throw new MalformedHistoryException(
-          "time " + abbreviated(token) + " is later than 64 bits of nanoseconds can say", e);
+          "time " + abbreviated(token) + " does not fit into 64 bits of nanoseconds", e);
     }
   }
 
@@ -103,7 +103,7 @@ final class NotationParser {
     if (!PROCESS.matcher(token).matches()
         || Long.parseLong(token.substring(1)) > Integer.MAX_VALUE) {
       throw new MalformedHistoryException(
-          "\"" + abbreviated(token) + "\" is no process: write p0, p1, ... or nemesis");
+          "\"" + abbreviated(token) + "\" is not a process: write p0, p1, ... or nemesis");
     }
     return Integer.parseInt(token.substring(1));
   }
@@ -115,10 +115,10 @@ final class NotationParser {
       }
     }
     throw new MalformedHistoryException(
-        "\"" + abbreviated(token) + "\" is no type of op: write invoke, ok, fail or info");
+        "\"" + abbreviated(token) + "\" is not an op type: write invoke, ok, fail or info");
   }
 
-  /** The value here, where a map may stand without braces; null if there is none. */
+  /** Parses a top-level value, where a map needs no braces; returns null if there is none. */
   private @Nullable Object top() {
     if (atTopEnd()) {
       return null;
@@ -151,7 +151,7 @@ final class NotationParser {
       throw wrong("key " + key + " has no value");
     }
     if (entries.containsKey(key)) {
-      throw wrong("key " + key + " comes twice in a map");
+      throw wrong("key " + key + " occurs twice in a map");
     }
     entries.put(key, any());
   }
@@ -162,7 +162,7 @@ final class NotationParser {
 
   private @Nullable Object any(int depth) {
     if (depth > PlainData.MAX_DEPTH) {
-      throw wrong("a value nests deeper than " + PlainData.MAX_DEPTH + " lists and maps");
+      throw wrong("a value is nested deeper than " + PlainData.MAX_DEPTH + " lists and maps");
     }
     Object value =
         switch (line.charAt(at)) {
@@ -189,10 +189,10 @@ final class NotationParser {
     var entries = new LinkedHashMap<String, @Nullable Object>();
     while (!closed('}')) {
       if (!(any(depth + 1) instanceof String key)) {
-        throw wrong("a map's key is not a word or a quoted string");
+        throw wrong("a map key must be a word or a quoted string");
       }
       if (entries.containsKey(key)) {
-        throw wrong("key " + key + " comes twice in a map");
+        throw wrong("key " + key + " occurs twice in a map");
       }
       if (atEnd() || line.charAt(at) == '}') {
         throw wrong("key " + key + " has no value");
@@ -281,13 +281,13 @@ final class NotationParser {
         }
         throw wrong("\\u needs four hexadecimal digits");
       default:
-        throw wrong("\\" + c + " is no escape: there are \\\" \\\\ \\n \\r \\t and \\uXXXX");
+        throw wrong("\\" + c + " is not an escape sequence: use \\\" \\\\ \\n \\r \\t or \\uXXXX");
     }
   }
 
   private String bareToken(String wanted) {
     if (atEnd()) {
-      throw wrong("the line ends where there should be " + wanted);
+      throw wrong("the line ends too early; expected " + wanted);
     }
     String token = token();
     skipBlanks();
@@ -300,13 +300,13 @@ final class NotationParser {
       at++;
     }
     if (at == start) {
-      String cure = TYPOGRAPHIC.indexOf(line.charAt(at)) < 0 ? "" : ": write \" for quotes";
-      throw wrong("\"" + line.charAt(at) + "\" does not belong here" + cure);
+      String cure = TYPOGRAPHIC.indexOf(line.charAt(at)) < 0 ? "" : ": use plain quotes (\")";
+      throw wrong("\"" + line.charAt(at) + "\" is not allowed here" + cure);
     }
     return line.substring(start, at);
   }
 
-  /** Also what other alphabets have, but for blanks and what editors make of quotes. */
+  /** Also accepts non-ASCII characters, except for spaces and typographic quotes. */
   private static boolean isWordCharacter(char c) {
     return Notation.isWordCharacter(c)
         || c > '\u00a0' && !isBlank(c) && !Character.isISOControl(c) && TYPOGRAPHIC.indexOf(c) < 0;
@@ -316,7 +316,7 @@ final class NotationParser {
     return at >= line.length();
   }
 
-  /** Also comments, and the arrow by which a witness points at an op. */
+  /** Also skips comments, and the arrow with which a printed witness marks an op. */
   private void skipBlanks() {
     while (!atEnd() && isBlank(line.charAt(at))) {
       at++;

@@ -4,21 +4,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event of a history: a process began something, or learned how it ended.
+ * One event of a history: the invocation or the completion of an operation.
  *
- * <p>An {@link Type#INVOKE} says that it began; {@link Type#OK} that it happened; {@link Type#FAIL}
- * that it certainly did not happen; {@link Type#INFO} that nobody knows. An info retires its client
- * process: whatever it began may take effect at any later time, or never.
+ * <p>An {@link Type#INVOKE} begins an operation. Its completion is {@link Type#OK} if it took
+ * effect, {@link Type#FAIL} if it certainly did not, and {@link Type#INFO} if it is indeterminate.
+ * An indeterminate operation may take effect at any later time or never, so it retires its client
+ * process.
  *
- * @param index position in the history, from 0; {@link #UNPLACED} outside a history
- * @param time nanoseconds since the trial began
+ * @param index the position in the history, from 0; {@link #UNPLACED} outside a history
+ * @param time the nanoseconds since the run began
  * @param process the logical client, from 0, or {@link #NEMESIS}
- * @param type what kind of event this is
- * @param f the name of the function that is invoked, such as {@code read} or {@code acquire}
- * @param value plain data (see {@link PlainData}): the input of an invoke, the output of an ok
- * @param error plain data: why it failed or why nobody knows
- * @param cause why a client's operation failed or is indeterminate, as a type; null for all other
- *     ops. It classifies the error, so {@link #equals} and the notation ignore it.
+ * @param type the kind of event
+ * @param f the name of the invoked function, such as {@code read} or {@code acquire}
+ * @param value the input of an invocation or the result of an {@code ok}, as {@link PlainData}
+ * @param error why the operation failed or is indeterminate, as plain data
+ * @param cause the typed cause of a client's failed or indeterminate operation; null for all other
+ *     ops. It only classifies the error, so {@link #equals} and the notation ignore it.
  */
 public record Op(
     int index,
@@ -30,18 +31,21 @@ public record Op(
     @Nullable Object error,
     @Nullable FailureCause cause) {
 
-  /** The kinds of event. */
+  /** The kinds of event: an invocation, or one of three completions. */
   public enum Type {
-    /** It began. */
+    /** The operation began. */
     INVOKE,
-    /** It happened. */
+    /** The operation took effect. */
     OK,
-    /** It certainly did not happen. */
+    /** The operation certainly did not take effect. */
     FAIL,
-    /** Nobody knows; for the nemesis: a fault was injected or healed. */
+    /**
+     * The operation is indeterminate: it may or may not take effect. For the nemesis, this is the
+     * normal completion of an injection or a heal.
+     */
     INFO;
 
-    /** Whether this type ends an operation. */
+    /** Returns whether this type is a completion, which every type except {@link #INVOKE} is. */
     public boolean completes() {
       return this != INVOKE;
     }
@@ -50,10 +54,14 @@ public record Op(
   /** The process number of the nemesis. */
   public static final int NEMESIS = -1;
 
-  /** The index and the process of an op that no history holds yet. */
+  /** The index and the process of an op that is not yet part of a history. */
   public static final int UNPLACED = -2;
 
-  /** Refuses values that are not plain data, and folds the small number types into long. */
+  /**
+   * Creates an op, and converts its value and error with {@link PlainData#of}.
+   *
+   * @throws IllegalArgumentException if the value or the error is not plain data
+   */
   public Op {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(f, "f");
@@ -79,22 +87,34 @@ public record Op(
     this(index, time, process, type, f, value, error, null);
   }
 
-  /** Begins {@code f} without input; process, index and time are given by who runs it. */
+  /**
+   * Returns an invocation of {@code f} without input. Its process, index and time are set when it
+   * runs.
+   */
   public static Op invoke(String f) {
     return invoke(f, null);
   }
 
-  /** Begins {@code f} with an input; process, index and time are given by who runs it. */
+  /**
+   * Returns an invocation of {@code f} with an input. Its process, index and time are set when it
+   * runs.
+   *
+   * @throws IllegalArgumentException if the input is not {@linkplain PlainData plain data}
+   */
   public static Op invoke(String f, @Nullable Object value) {
     return new Op(UNPLACED, 0, UNPLACED, Type.INVOKE, f, value, null);
   }
 
-  /** This op's completion: it happened, and its value stands. */
+  /** Returns a successful completion of this op that repeats its value. */
   public Op ok() {
     return complete(Type.OK, value, null, null);
   }
 
-  /** This op's completion: it happened and answered {@code output}. */
+  /**
+   * Returns a successful completion of this op with the given result.
+   *
+   * @throws IllegalArgumentException if the result is not {@linkplain PlainData plain data}
+   */
   public Op ok(@Nullable Object output) {
     return complete(Type.OK, output, null, null);
   }
@@ -122,32 +142,34 @@ public record Op(
     return complete(Type.INFO, value, why, newCause);
   }
 
-  /** Whether the nemesis, not a client, did this. */
+  /** Returns whether this op belongs to the nemesis rather than a client. */
   public boolean isNemesis() {
     return process == NEMESIS;
   }
 
-  /** The same op by another process. */
+  /** Returns a copy of this op with the given process. */
   public Op withProcess(int newProcess) {
     return new Op(index, time, newProcess, type, f, value, error, cause);
   }
 
-  /** The same op at another time, in nanoseconds since the trial began. */
+  /** Returns a copy of this op with the given time, in nanoseconds since the run began. */
   public Op withTime(long newTime) {
     return new Op(index, newTime, process, type, f, value, error, cause);
   }
 
-  /** The same op at another position. */
+  /** Returns a copy of this op with the given position in a history. */
   public Op withIndex(int newIndex) {
     return new Op(newIndex, time, process, type, f, value, error, cause);
   }
 
-  /** The same op with another value. */
+  /** Returns a copy of this op with the given value, which must be plain data. */
   public Op withValue(@Nullable Object newValue) {
     return new Op(index, time, process, type, f, newValue, error, cause);
   }
 
-  /** This op in the notation of histories: {@code 4.012s p3 ok acquire token 17}. */
+  /**
+   * Returns this op in the history {@link Notation}, such as {@code 4.012s p3 ok acquire token 17}.
+   */
   @Override
   public String toString() {
     return Notation.print(this);

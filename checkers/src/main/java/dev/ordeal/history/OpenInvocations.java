@@ -5,14 +5,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What each process has open. Processes count from 0 as a rule, so they index an array; a stranger
- * may call them what he likes.
+ * The pending invocation of each client process. Process numbers are usually small and index an
+ * array. The large numbers that an imported file may have are kept in a map.
  */
 final class OpenInvocations {
-  /** A process may begin something. */
+  /** The state of a process that has no pending operation. */
   static final int FREE = -1;
 
-  /** A process will never do anything again. */
+  /** The state of a process that must not invoke any more operations. */
   static final int RETIRED = -2;
 
   private static final int INDEXED = 1 << 16;
@@ -20,7 +20,7 @@ final class OpenInvocations {
   private final Map<Integer, Integer> others = new HashMap<>();
   private int[] indexed = new int[0];
 
-  /** The position of its invocation, {@link #FREE} or {@link #RETIRED}. */
+  /** Returns the position of a process's pending invocation, {@link #FREE} or {@link #RETIRED}. */
   int get(int process) {
     if (process >= INDEXED) {
       return others.getOrDefault(process, FREE);

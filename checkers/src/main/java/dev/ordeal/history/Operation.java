@@ -3,24 +3,27 @@ package dev.ordeal.history;
 import java.util.Optional;
 
 /**
- * An invocation and how it ended: a closed interval of time that an effect may fall into.
+ * An invocation together with its completion. The operation may take effect at any time in the
+ * closed interval between them.
  *
- * @param invoke the op that began it
- * @param completion the op that ended it, or nothing while it is open
+ * @param invoke the op that began the operation
+ * @param completion the op that ended it; empty if it is still pending
  */
 public record Operation(Op invoke, Optional<Op> completion) {
 
-  /** How it ended; an open operation counts as info: nobody knows. */
+  /**
+   * Returns the type of the completion, or {@code INFO} (indeterminate) for a pending operation.
+   */
   public Op.Type outcome() {
     return completion.map(Op::type).orElse(Op.Type.INFO);
   }
 
-  /** The process that ran it. */
+  /** Returns the process that ran this operation. */
   public int process() {
     return invoke.process();
   }
 
-  /** The function it invoked. */
+  /** Returns the name of the invoked function. */
   public String f() {
     return invoke.f();
   }

@@ -1,26 +1,26 @@
 package dev.ordeal.history;
 
 /**
- * Packs into one long how a value of an {@link Arena} is built; see {@link History#outline}.
+ * Encodes the structure of a value in an {@link Arena} as one long; see {@link History#outline}.
  *
- * <p>Three kinds of values have outlines, and no outline of one kind is one of another: lists
- * within lists, all short, four bits for each value; small maps of scalars, a key and a tag for
- * each entry; long lists of scalars, a bit for each tag that occurs. The steps {@code [f key
- * value]} of a transaction are too much for 64 bits: these are a hash of them, which no other
- * outline will ever meet by chance.
+ * <p>Three kinds of value have an exact outline, and outlines of different kinds never collide:
+ * nested short lists (four bits per value), small maps of scalars (a key and a tag per entry), and
+ * long lists of scalars (one bit per tag that occurs). The steps {@code [f key value]} of a
+ * transaction do not fit into 64 bits, so their outline is a hash, whose risk of collision is
+ * negligible.
  */
 final class Outline {
-  /** For a value that is too intricate. */
+  /** The outline of a value that is too complex. */
   private static final long NONE = 0;
 
   private static final int BITS_OF_VALUE = 4;
 
-  /** What stands for an empty list; for one of so many items, as many more. Tags are smaller. */
+  /** The code of an empty list. A list of n items has this code plus n. All tags are smaller. */
   private static final int EMPTY_LIST = 8;
 
   private static final int BITS_OF_KEY = 7;
 
-  /** What the outline of a map begins with, and no other does. */
+  /** The prefix that only the outlines of maps have. */
   private static final long OF_MAP = 1L << 20;
 
   private static final long OF_LONG_LIST = -1L << 16;
@@ -43,7 +43,7 @@ final class Outline {
     return arena.isShortList(at) ? ofLists(arena, at) : ofLongList(arena, at + 1);
   }
 
-  /** What a step does counts, and of which types its key and its value are. */
+  /** Hashes the function of each step, and the types of its key and value. */
   private static long ofSteps(Arena arena, int first) {
     long outline = arena.at(first);
     int at = first + 1;
@@ -62,7 +62,7 @@ final class Outline {
     return outline;
   }
 
-  /** Never 0, so that it counts where it comes first. */
+  /** Returns a code that is never 0, so that it is significant in the leading position. */
   private static int ofScalar(byte tag) {
     return 1 + tag;
   }

@@ -11,21 +11,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the values of a history may be: null, booleans, longs, doubles, strings, and lists and
- * string-keyed maps of these, all immutable; whatever JSON can say.
+ * Defines the values that a history may contain: null, booleans, longs, doubles, strings, and
+ * immutable lists and string-keyed maps of these. They are the values that JSON can represent.
  */
 public final class PlainData {
 
-  /** How deep lists and maps may nest: every format that is read here can say that much. */
+  /**
+   * The maximum nesting depth of lists and maps. Every supported format can represent this depth.
+   */
   public static final int MAX_DEPTH = 64;
 
   private PlainData() {}
 
   /**
-   * The plain form of a value: small integers become long, floats double, other collections lists.
-   * An integer that does not fit into a long becomes its decimal text, which is exact.
+   * Converts a value to plain data. Smaller integer types become longs, floats become doubles, enum
+   * constants become their names, and collections become lists. An integer that does not fit into a
+   * long becomes its exact decimal string.
    *
-   * @throws IllegalArgumentException if it, or something in it, is not plain data
+   * @throws IllegalArgumentException if the value, or any part of it, cannot be converted
    */
   public static @Nullable Object of(@Nullable Object value) {
     if (value == null
@@ -64,7 +67,7 @@ public final class PlainData {
             + " is not plain data: use null, booleans, numbers, strings, lists and maps of these");
   }
 
-  /** The string, with U+FFFD for halves of surrogate pairs: no UTF-8, so no file, can say them. */
+  /** Replaces unpaired surrogates with U+FFFD, because UTF-8 cannot encode them. */
   static String text(String string) {
     for (int i = 0; i < string.length(); i++) {
       if (Character.isSurrogate(string.charAt(i))) {
@@ -82,7 +85,7 @@ public final class PlainData {
     if (Double.isFinite(number)) {
       return number;
     }
-    throw new IllegalArgumentException(number + " is not plain data: JSON has no such number");
+    throw new IllegalArgumentException(number + " is not plain data: a number must be finite");
   }
 
   private static List<@Nullable Object> ofItems(Collection<?> items) {
@@ -93,7 +96,7 @@ public final class PlainData {
     return list(plain);
   }
 
-  /** A plain list of items that are plain already, and that nobody else will change. */
+  /** Wraps an array of plain items without copying it. The caller must not change it afterwards. */
   static List<@Nullable Object> list(@Nullable Object[] plainItems) {
     int deepest = 0;
     for (Object item : plainItems) {
@@ -103,8 +106,9 @@ public final class PlainData {
   }
 
   /**
-   * What follows in a list on another one, with which it begins; empty if it does not begin so.
-   * With two long lists of numbers from one history, only what follows is read.
+   * Returns the rest of {@code list} after the prefix {@code beginning}, or empty if the list does
+   * not have that prefix. For two long lists of numbers from one history, the prefix is not
+   * decoded.
    */
   public static Optional<List<?>> behind(List<?> list, List<?> beginning) {
     if (list instanceof LongList longs && beginning instanceof LongList first) {
@@ -115,7 +119,7 @@ public final class PlainData {
     return isSo ? Optional.of(list.subList(beginning.size(), list.size())) : Optional.empty();
   }
 
-  /** A plain map of values that are plain already, and that nobody else will change. */
+  /** Wraps a map of plain values without copying it. The caller must not change it afterwards. */
   static Map<String, @Nullable Object> map(Map<String, @Nullable Object> plainEntries) {
     return new PlainMap(plainEntries, depthAbove(plainEntries.values()));
   }
@@ -135,7 +139,7 @@ public final class PlainData {
   private static int checked(int depth) {
     if (depth >= MAX_DEPTH) {
       throw new IllegalArgumentException(
-          "a value nests deeper than " + MAX_DEPTH + " lists and maps: flatten it");
+          "a value is nested deeper than " + MAX_DEPTH + " lists and maps: flatten it");
     }
     return depth;
   }
@@ -145,20 +149,20 @@ public final class PlainData {
     map.forEach(
         (key, item) -> {
           if (!(key instanceof String name)) {
-            throw new IllegalArgumentException("a map key is not a string: " + key);
+            throw new IllegalArgumentException("a map key must be a string, but was " + key);
           }
           plain.put(text(name), of(item));
         });
     return map(plain);
   }
 
-  /** Marks what was checked once, so that it is not walked again. */
+  /** Marks a collection that is already validated, so that it is not traversed again. */
   private interface Plain {
-    /** How many lists and maps lie within each other here, from 1. */
+    /** Returns the nesting depth of lists and maps, from 1. */
     int depth();
   }
 
-  /** A plain list that reads its items when it is asked. */
+  /** A plain list that decodes its items on access. */
   abstract static class View extends java.util.AbstractList<@Nullable Object>
       implements Plain, java.util.RandomAccess {
     @Override

@@ -9,11 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON to the letter (RFC 8259), whichever Gson is at hand.
+ * Parses JSON strictly according to RFC 8259, with any version of Gson.
  *
- * <p>A project may pin an older Gson than ours. Its reader's strictness came with 2.11 and its
- * limit of nesting with 2.12: before, it takes {@code TRUE}, {@code \'} and line feeds in a string,
- * and reads on until the stack is full. So the text is looked over first.
+ * <p>A project may pin an older Gson than Ordeal uses. Gson has had a strict mode since 2.11 and a
+ * nesting limit since 2.12. Older versions accept {@code TRUE}, {@code \'} and line feeds in
+ * strings, and recurse until the stack overflows. This class therefore validates the text first.
  */
 public final class StrictJson {
   private static final String ESCAPED = "\"\\/bfnrtu";
@@ -28,9 +28,11 @@ public final class StrictJson {
   }
 
   /**
-   * A reader of the text that takes only JSON.
+   * Validates a text, and returns a reader for it.
    *
-   * @param nesting how many objects and arrays may lie within each other
+   * @param nesting the maximum nesting depth of objects and arrays
+   * @throws MalformedJsonException if the text is nested too deeply, or uses syntax that only a
+   *     lenient parser accepts
    */
   public static JsonReader reader(String text, int nesting) throws MalformedJsonException {
     new StrictJson(text, nesting).check();
@@ -38,12 +40,12 @@ public final class StrictJson {
   }
 
   /**
-   * The one object that a text holds, as plain data.
+   * Parses a text that holds exactly one JSON object, and returns it as plain data.
    *
-   * @param nesting how many objects and arrays may lie within each other
+   * @param nesting the maximum nesting depth of objects and arrays
    * @throws java.io.EOFException if the text ends too early
-   * @throws MalformedJsonException if it is anything else than one JSON object; it says what
-   * @throws IllegalArgumentException if a field comes twice, or a number does not fit into 64 bits
+   * @throws MalformedJsonException if the text is not exactly one JSON object
+   * @throws IllegalArgumentException if a field occurs twice, or a number does not fit into 64 bits
    */
   public static Map<String, @Nullable Object> object(String text, int nesting) throws IOException {
     Map<String, @Nullable Object> object = null;
@@ -76,22 +78,25 @@ public final class StrictJson {
         i = endOfString(i + 1);
       } else if (c == '{' || c == '[') {
         if (++depth > nesting) {
-          throw malformed("it nests deeper than " + nesting + " objects and arrays", i);
+          throw malformed("nested deeper than " + nesting + " objects and arrays", i);
         }
       } else if (c == '}' || c == ']') {
         depth--;
       } else if (c >= 'A' && c <= 'Z' && !isExponent(i)) {
-        throw malformed("a capital letter outside of a string", i);
+        throw malformed("a capital letter outside a string", i);
       }
     }
   }
 
-  /** True, false and null are written small; only a number may have an E. */
+  /** The literals true, false and null are lower case, so only a number may contain a capital E. */
   private boolean isExponent(int at) {
     return text.charAt(at) == 'E' && at > 0 && Character.isDigit(text.charAt(at - 1));
   }
 
-  /** Where its closing quote is, or the end of the text: that it is missing, the reader tells. */
+  /**
+   * Returns the position of the closing quote, or the end of the text. Gson reports a missing
+   * quote.
+   */
   private int endOfString(int begin) throws MalformedJsonException {
     for (int i = begin; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -102,7 +107,7 @@ public final class StrictJson {
         throw malformed("a control character in a string", i);
       }
       if (c == '\\' && ++i < text.length() && ESCAPED.indexOf(text.charAt(i)) < 0) {
-        throw malformed("a string with the escape \\" + text.charAt(i), i);
+        throw malformed("a string with the invalid escape \\" + text.charAt(i), i);
       }
     }
     return text.length();

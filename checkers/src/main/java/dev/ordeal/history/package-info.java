@@ -1,4 +1,7 @@
-/** Histories: what every client and the nemesis began and saw, as plain immutable data. */
+/**
+ * Histories: the invocations and completions of all clients and of the nemesis, as immutable plain
+ * data.
+ */
 @NullMarked
 package dev.ordeal.history;
 

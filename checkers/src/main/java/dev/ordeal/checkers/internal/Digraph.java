@@ -2,7 +2,7 @@ package dev.ordeal.checkers.internal;
 
 import java.util.Arrays;
 
-/** A directed graph in arrays, for millions of vertices; each edge is of a kind below 32. */
+/** An array-based directed graph for millions of vertices. Each edge has a kind from 0 to 31. */
 public final class Digraph {
   /** No edge. */
   public static final int NONE = -1;
@@ -13,7 +13,7 @@ public final class Digraph {
   private byte[] kind;
   private int edges;
 
-  /** A graph with so many vertices, and no edges yet. */
+  /** Creates a graph with the given number of vertices and no edges. */
   public Digraph(int vertices, int expectedEdges) {
     head = new int[vertices];
     Arrays.fill(head, NONE);
@@ -23,12 +23,12 @@ public final class Digraph {
     kind = new byte[capacity];
   }
 
-  /** How many vertices there are; they count from 0. */
+  /** Returns the number of vertices, which are numbered from 0. */
   public int vertices() {
     return head.length;
   }
 
-  /** How many edges there are. */
+  /** Returns the number of edges. */
   public int edges() {
     return edges;
   }
@@ -48,22 +48,22 @@ public final class Digraph {
     return edges++;
   }
 
-  /** The first edge out of a vertex, or {@link #NONE}. */
+  /** Returns the first outgoing edge of a vertex, or {@link #NONE}. */
   public int first(int from) {
     return head[from];
   }
 
-  /** The edge after this one out of the same vertex, or {@link #NONE}. */
+  /** Returns the next outgoing edge of the same vertex, or {@link #NONE}. */
   public int next(int edge) {
     return next[edge];
   }
 
-  /** The vertex that an edge leads to. */
+  /** Returns the target vertex of an edge. */
   public int to(int edge) {
     return to[edge];
   }
 
-  /** The kind of an edge. */
+  /** Returns the kind of an edge. */
   public int kind(int edge) {
     return kind[edge];
   }

@@ -17,17 +17,23 @@ public final class Frequencies {
 
   private Frequencies() {}
 
-  /** Returns a phrase such as {@code 3 times: refused}; empty if there are no items. */
+  /**
+   * Returns a phrase such as {@code most frequent error (3 times): refused}; empty if there are no
+   * errors.
+   */
   public static String mostOften(List<?> items) {
-    return mostOften(items, text -> text);
+    return mostOften(items, "error", text -> text);
   }
 
-  /** Like {@link #mostOften}, but counts texts that differ only in their numbers as equal. */
+  /**
+   * Returns a phrase such as {@code most frequent reason (3 times): n1 is down}. Reasons that
+   * differ only in their numbers count as equal.
+   */
   public static String mostOftenAlike(List<?> items) {
-    return mostOften(items, text -> NUMBER.matcher(text).replaceAll("0"));
+    return mostOften(items, "reason", text -> NUMBER.matcher(text).replaceAll("0"));
   }
 
-  private static String mostOften(List<?> items, UnaryOperator<String> key) {
+  private static String mostOften(List<?> items, String noun, UnaryOperator<String> key) {
     Map<String, Group> groups = new LinkedHashMap<>();
     for (Object item : items.subList(0, Math.min(SAMPLE, items.size()))) {
       String text = String.valueOf(item);
@@ -36,7 +42,14 @@ public final class Frequencies {
     }
     return groups.values().stream()
         .reduce((most, next) -> next.size > most.size ? next : most)
-        .map(most -> (most.size == 1 ? "once" : most.size + " times") + ": " + most.example)
+        .map(most -> label(noun, most.size, groups.size()) + ": " + most.example)
         .orElse("");
+  }
+
+  private static String label(String noun, int times, int groups) {
+    if (times > 1) {
+      return "most frequent " + noun + " (" + times + " times)";
+    }
+    return groups == 1 ? noun : "first " + noun;
   }
 }

@@ -3,11 +3,12 @@ package dev.ordeal.checkers.internal;
 import java.util.Arrays;
 
 /**
- * The strongly connected components of a graph, or of its edges of some kinds, in linear time.
+ * Finds the strongly connected components of a graph in linear time, optionally following only
+ * edges of some kinds.
  *
- * <p>Tarjan's algorithm with a stack of its own. Components are numbered in the order in which they
- * are complete, so an edge between two of them goes from the higher number to the lower: read from
- * the highest number down, they are in topological order.
+ * <p>This is Tarjan's algorithm with an explicit stack. Components are numbered in the order in
+ * which they are completed, so an edge between two components leads from the higher number to the
+ * lower. In descending order they are therefore sorted topologically.
  *
  * @see <a href="https://doi.org/10.1137/0201010">Tarjan, Depth-first search and linear graph
  *     algorithms, 1972</a>
@@ -43,9 +44,9 @@ public final class StrongComponents {
   }
 
   /**
-   * The components by the edges whose kind is in a set, given as bits.
+   * Returns the component number of each vertex.
    *
-   * @return per vertex the number of its component
+   * @param kinds a bit set of the kinds of edges to follow
    */
   public static int[] of(Digraph graph, int kinds) {
     var components = new StrongComponents(graph, kinds);

@@ -5,25 +5,26 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds few of many numbers that add up to a sum.
+ * Solves the subset-sum problem for small subsets.
  *
- * <p>Meet in the middle (Horowitz and Sahni, 1974), by size: the sums of all sets of one size are
- * kept, and what sets of the same size or one less leave of the sum is looked up among them. So of
- * 64 numbers all sets of up to six cost no more than the 41,664 sets of three.
+ * <p>The algorithm is meet-in-the-middle (Horowitz and Sahni, 1974), by increasing size. It stores
+ * the sums of all subsets of one size, and looks up the remainder that each subset of that size, or
+ * of one element less, leaves. With 64 numbers, searching all subsets of up to six elements thus
+ * costs no more than enumerating the 41,664 subsets of three.
  */
 public final class Subsets {
-  /** Of more numbers only the first are looked at. */
+  /** The maximum number of inputs; further ones are ignored. */
   public static final int MOST = Long.SIZE;
 
-  /** The largest sets that are made of two. */
+  /** The maximum size of each of the two halves of a subset. */
   private static final int MOST_OF_EACH = 3;
 
-  /** No set. */
+  /** The result if no subset was found. */
   public static final long NONE = -1;
 
-  /** All sets of one size, and which numbers are in each. */
+  /** The sums and the members, as bit sets, of all subsets of one size. */
   private record Level(long[] sums, long[] sets) {
-    /** The sets that have one number more, which comes after all others. */
+    /** Returns the subsets that extend these by one number at a later index. */
     Level next(long[] numbers) {
       int size = 0;
       for (long set : sets) {
@@ -47,7 +48,9 @@ public final class Subsets {
 
   private Subsets() {}
 
-  /** A smallest set of the numbers that has this sum, as bits; or {@link #NONE} was found. */
+  /**
+   * Returns a smallest subset with the given sum as a bit set, or {@link #NONE} if none was found.
+   */
   public static long reaching(long sum, long... numbers) {
     long[] few = numbers.length > MOST ? Arrays.copyOf(numbers, MOST) : numbers;
     var smaller = new Level(new long[1], new long[1]);

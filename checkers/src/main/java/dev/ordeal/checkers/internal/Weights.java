@@ -1,15 +1,16 @@
 package dev.ordeal.checkers.internal;
 
 /**
- * A pseudo-random number for each name. A vector of named amounts is told as its product with
- * these: sums of vectors are sums of numbers then. Two that differ are the same number with a
- * chance of one in 2^64, so what fits by number may be wrong, and what does not fit is certain.
+ * Assigns a pseudo-random weight to each name. A vector of named amounts is hashed as its dot
+ * product with the weights, so that the hash of a sum of vectors is the sum of their hashes. Two
+ * different vectors collide with a probability of 1 in 2^64, so a match may be false, but a
+ * mismatch is certain.
  */
 public final class Weights {
 
   private Weights() {}
 
-  /** The weight of a name, by the finalizer of SplitMix64 (Steele, Lea, Flood, 2014). */
+  /** Returns the weight of a name, using the finalizer of SplitMix64 (Steele, Lea, Flood, 2014). */
   public static long of(String name) {
     long z = name.hashCode() * 0x9e3779b97f4a7c15L;
     z = (z ^ z >>> 30) * 0xbf58476d1ce4e5b9L;

@@ -1,4 +1,7 @@
-/** Graphs in arrays and the collector of anomalies, for every checker; not API. */
+/**
+ * Graph algorithms and other utilities that all checkers share. They are not part of the public
+ * API.
+ */
 @NullMarked
 package dev.ordeal.checkers.internal;
 

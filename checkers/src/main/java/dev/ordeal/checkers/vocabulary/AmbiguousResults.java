@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds results that checkers ignore, but that may change what an operation meant. A violation that
- * rests on such an operation may be the client's mistake. One result alone proves nothing: 0 may be
- * an offset or an exit status, so the other results of the function decide.
+ * Finds results that checkers ignore, but that may change the meaning of an operation. A violation
+ * that rests on such an operation may be the client's mistake. One result alone proves nothing,
+ * because 0 may be an offset or an exit status, so the other results of the function decide.
  */
 record AmbiguousResults(Vocabulary vocabulary, History history) {
   private static final Set<String> LOCKING = Set.of("acquire", "release");
   private static final Set<String> YES = Set.of("1", "true", "ok", "yes");
   private static final Set<String> NO = Set.of("0", "-1", "no");
 
-  /** Returns why a witness may be a misunderstanding. */
+  /** Returns why a witness may rest on a misinterpreted result. */
   Optional<Misunderstanding> in(List<Op> witness) {
     List<Op> oks =
         witness.stream()
@@ -39,9 +39,7 @@ record AmbiguousResults(Vocabulary vocabulary, History history) {
         .findFirst();
   }
 
-  /**
-   * An operation that has only two results, such as 1 and 0, says by one of them that it failed.
-   */
+  /** If an operation has only two results, such as 1 and 0, one of them probably means failure. */
   private Optional<Misunderstanding> rejection(Word word, List<Op> witness) {
     boolean isLocking = LOCKING.contains(word.f());
     var shown =
@@ -65,21 +63,27 @@ record AmbiguousResults(Vocabulary vocabulary, History history) {
       return Optional.empty();
     }
     String because =
-        "some %s operations are ok with the answer %s, which looks like a rejection"
+        ("some %s operations are recorded as ok although the system answered %s, which looks like a"
+                + " rejection")
             .formatted(word.f(), no);
     int times = (int) results.stream().filter(no::equals).count();
     return Optional.of(
         new Misunderstanding(
-            word.f(), times, because, "an ok says that it happened: if it did not, record a fail"));
+            word.f(),
+            times,
+            because,
+            "ok means that the operation took effect; if it did not, record it as fail"));
   }
 
-  /** A result for which {@code true} may stand carries no data, unlike a fencing token. */
+  /** A result that could be replaced by {@code true} carries no data, unlike a fencing token. */
   private static boolean isAcknowledgement(Word word, Utterance said) {
     return !(word.hear(new Utterance(said.process(), said.f(), said.input(), true, true))
         instanceof Word.Unclear);
   }
 
-  /** Returns a result in lower case, out of a map of one entry; empty if it repeats the input. */
+  /**
+   * Returns a result in lower case, unwrapping a map with one entry; empty if it repeats the input.
+   */
   private static String result(Word word, Utterance said) {
     Object result = inner(word, said.output());
     if (result != null && result.equals(inner(word, said.input()))) {
@@ -92,7 +96,8 @@ record AmbiguousResults(Vocabulary vocabulary, History history) {
   }
 
   /**
-   * A write without input whose result the witness then reads has let the server pick the value.
+   * Finds a write without input whose result is read later, which means that the server chose the
+   * value.
    */
   private Optional<Misunderstanding> chosenByServer(Word word, List<Op> witness) {
     if (word.input().holds() != Holds.VALUE) {
@@ -115,7 +120,7 @@ record AmbiguousResults(Vocabulary vocabulary, History history) {
                 new Misunderstanding(
                     word.f(),
                     1,
-                    "an operation %s has no input, and its answer %s is read later as its value"
+                    ("a %s operation has no input, and its result %s is later read as the value")
                         .formatted(word.f(), Notation.value(value)),
                     "put the value that the server chose into the invocation, or let the client"
                         + " choose it"));

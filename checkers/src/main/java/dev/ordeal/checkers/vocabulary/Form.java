@@ -2,33 +2,35 @@ package dev.ordeal.checkers.vocabulary;
 
 import org.jspecify.annotations.Nullable;
 
-/** What became of a value that a {@link Shape} was asked to read. */
+/** The result of interpreting a value with a {@link Shape}. */
 public sealed interface Form {
-  /** It is as it should be, and so is whatever is built like it. */
+  /** The value is in canonical form, and so is every value with the same structure. */
   Form PLAIN = new Plain(true);
 
-  /** It is as it should be; another one that is built like it may not be. */
+  /** The value is in canonical form, but another one with the same structure may not be. */
   Form THIS = new Plain(false);
 
-  /** It cannot be read. */
+  /** The value cannot be interpreted. */
   Form UNREADABLE = new Unreadable("");
 
-  /** Its meaning is beyond doubt, and this is how it should have been said. */
+  /**
+   * Returns the result for a value that is unambiguous, and whose canonical form is {@code plain}.
+   */
   static Form meaning(@Nullable Object plain) {
     return new Meaning(plain);
   }
 
-  /** It cannot be read, and this sentence says what to do about it. */
+  /** Returns the result for a value that cannot be interpreted, with a hint on how to fix it. */
   static Form unreadable(String cure) {
     return new Unreadable(cure);
   }
 
-  /** See {@link #PLAIN} and {@link #THIS}. */
+  /** The type of {@link #PLAIN} and {@link #THIS}. */
   record Plain(boolean isAnySuch) implements Form {}
 
-  /** See {@link #meaning}. */
+  /** The result of {@link #meaning}: the canonical form of a value. */
   record Meaning(@Nullable Object plain) implements Form {}
 
-  /** See {@link #unreadable}; the cure may be empty. */
+  /** The result of {@link #unreadable}. The hint {@code cure} may be empty. */
   record Unreadable(String cure) implements Form {}
 }

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What is said to one of many objects: {@code [key input]}, answered by {@code [key answer]}. */
+/**
+ * The shapes of operations on one of many objects: {@code [key input]} and {@code [key result]}.
+ */
 final class KeyedShapes {
 
   private KeyedShapes() {}
@@ -28,7 +30,7 @@ final class KeyedShapes {
     return new Shape(looks, inner.holds(), rule);
   }
 
-  /** A read may leave its key to the answer; one that nobody answered is of no key. */
+  /** A read may have its key only in the result. An indeterminate one then has no key. */
   private static Form input(Shape inner, @Nullable Object value, Utterance said) {
     if (value == null && inner == Shapes.NAME) {
       List<?> answered = pair(said.output());
@@ -37,18 +39,18 @@ final class KeyedShapes {
       }
     }
     if (inner == Shapes.NAME && (value instanceof String || value instanceof Long)) {
-      // Who asks for nothing but a name means the key.
+      // A bare name as the input of a read is its key.
       return Form.meaning(Arrays.asList(value, null));
     }
     List<?> pair = pair(value);
     if (pair == null || pair.get(0) == null) {
-      return Form.unreadable("name a key in each operation, or judge by a model without keys");
+      return Form.unreadable("give each operation a key, or use a model without keys");
     }
     Form form = inner.rule().read(pair.get(1), inner(said, pair.get(1), null));
     return pair == value ? under(pair.get(0), form) : meant(pair.get(0), form, pair.get(1));
   }
 
-  /** Who is asked about one key may leave it out of the answer. */
+  /** The result of an operation on one key may omit that key. */
   private static Form answer(Shape inner, @Nullable Object value, Utterance said) {
     var asked = (List<?>) Objects.requireNonNull(said.input());
     List<?> pair = pair(value);
@@ -57,7 +59,7 @@ final class KeyedShapes {
       Form form = inner.rule().read(value, inner(said, asked.get(1), value));
       return meant(asked.get(0), form, value);
     }
-    // An answer about another key is wrong, and the model's to judge.
+    // A result for another key is a violation, which the model reports.
     Form form = inner.rule().read(pair.get(1), inner(said, asked.get(1), pair.get(1)));
     if (pair != value) {
       return meant(pair.get(0), form, pair.get(1));
@@ -82,7 +84,7 @@ final class KeyedShapes {
             Arrays.asList(key, form instanceof Meaning meaning ? meaning.plain() : value));
   }
 
-  /** What is or says {@code [key value]}. */
+  /** Returns a pair or a map with {@code key} as {@code [key value]}; null for any other value. */
   private static @Nullable List<?> pair(@Nullable Object value) {
     if (value instanceof List<?> list) {
       return list.size() == 2 ? list : null;

@@ -9,19 +9,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Follows the ops of a trial as they happen, so that the first that cannot be read need not wait
- * for the end; mutable, for one thread.
+ * Interprets the ops of a trial as they happen, so that an op that cannot be interpreted is
+ * reported before the trial ends. This class is mutable and not thread-safe.
  */
 public final class LiveReader {
   private final List<OperationReader> readers;
   private final Map<Integer, Op> open = new HashMap<>();
 
-  /** One that is content if any of these vocabularies can read all. */
+  /**
+   * Creates a reader that accepts a history if any one of the vocabularies can interpret all of it.
+   */
   LiveReader(List<Vocabulary> vocabularies) {
     readers = vocabularies.stream().map(OperationReader::new).toList();
   }
 
-  /** Hears the next op; answers what was not understood so far, if that is so in every way. */
+  /**
+   * Interprets the next op. Returns the first problem once none of the alternative vocabularies can
+   * interpret all ops so far, and empty until then.
+   */
   public Optional<Misunderstanding> hear(Op op) {
     if (op.isNemesis()) {
       return Optional.empty();

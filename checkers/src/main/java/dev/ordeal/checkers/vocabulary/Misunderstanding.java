@@ -3,26 +3,26 @@ package dev.ordeal.checkers.vocabulary;
 import java.util.List;
 
 /**
- * Something in a history that a model or checker cannot read, so that it cannot judge.
+ * Operations that a model or checker cannot interpret, and that prevent it from checking a history.
  *
- * @param f the function that it is about
- * @param operations how many operations are concerned
- * @param because what is not understood, with an example and what would be
- * @param cure what to do about it; may be empty
+ * @param f the function of the operations
+ * @param operations the number of affected operations
+ * @param because the problem, with an example and the expected form
+ * @param cure a hint on how to fix the problem; may be empty
  */
 public record Misunderstanding(String f, int operations, String because, String cure) {
 
-  /** All of it, without a full stop. */
+  /** Returns the problem and the hint as one message, without a final full stop. */
   public String text() {
-    return cure.isEmpty() ? because : because + ". Cure: " + cure;
+    return cure.isEmpty() ? because : because + ". Hint: " + cure;
   }
 
-  /** Of several the first in full, and of which functions the others are. */
+  /** Returns the first problem in full, followed by the functions of the others. */
   static String text(List<Misunderstanding> all) {
     var others = all.stream().skip(1).map(Misunderstanding::f).distinct().toList();
     String first = all.get(0).text();
     return others.isEmpty()
         ? first
-        : first + ". Nor can it read " + Misunderstandings.listed(others, "and");
+        : first + ". There are also problems with " + Misunderstandings.listed(others, "and");
   }
 }

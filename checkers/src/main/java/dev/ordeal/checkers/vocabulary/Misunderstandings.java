@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** Says what was not understood, with an example, what would be, and what to do. */
+/**
+ * Builds the messages about operations that cannot be interpreted, each with an example and a hint.
+ */
 final class Misunderstandings {
   private static final int EXAMPLE_WIDTH = 70;
 
@@ -19,10 +21,10 @@ final class Misunderstandings {
   }
 
   /**
-   * Operations of functions that the vocabulary lacks.
+   * Describes the operations of functions that are not in the vocabulary.
    *
-   * @param first the first of them
-   * @param counts how many there are of each function
+   * @param first the first such operation
+   * @param counts the number of operations of each function
    */
   Misunderstanding unknown(Op first, Map<String, Integer> counts) {
     var known = vocabulary.functions();
@@ -35,13 +37,16 @@ final class Misunderstandings {
         "%s %s %s; %s"
             .formatted(
                 vocabulary.speaker(),
-                known.isEmpty() ? "does not know" : "knows " + listed(known, "and") + ", not",
+                known.isEmpty() ? "does not know" : "knows " + listed(known, "and") + ", but not",
                 listed(fs, "or"),
                 example(first, operations));
     return new Misunderstanding(first.f(), operations, because, cure(counts.keySet(), known));
   }
 
-  /** On the command line and on a workload: for those that may mean a word, and for the others. */
+  /**
+   * Suggests renaming the functions that have a known synonym and ignoring the others, both as
+   * command-line options and as calls on a workload.
+   */
   private static String cure(Collection<String> fs, List<String> known) {
     var options = new StringJoiner(" ");
     var calls = new StringJoiner("");
@@ -58,18 +63,21 @@ final class Misunderstandings {
     String ignored = other == null ? fs.iterator().next() : other;
     String ignore = "--ignore " + ignored + ", or .ignoring(\"" + ignored + "\")";
     return options.length() == 0
-        ? "judge by what knows it; or, if it does not matter, " + ignore + " on the workload"
-        : "%s, or %s on the workload; what does not matter: %s".formatted(options, calls, ignore);
+        ? "use a checker that knows the function; or, to skip it, use "
+            + ignore
+            + " on the workload"
+        : "use %s, or %s on the workload; to skip a function, use %s"
+            .formatted(options, calls, ignore);
   }
 
-  /** Operations whose input or answer has another shape. */
+  /** Describes operations whose input or result has an unexpected shape. */
   Misunderstanding unclear(Unclear unclear, Op first, int operations) {
     Word word = unclear.word();
     String because =
-        "%s cannot read the %s of %s: it should be %s; %s"
+        "%s cannot interpret the %s of %s: expected %s; %s"
             .formatted(
                 vocabulary.speaker(),
-                unclear.isAnswer() ? "answer" : "input",
+                unclear.isAnswer() ? "result" : "input",
                 first.f(),
                 (unclear.isAnswer() ? word.answer() : word.input()).looks(),
                 example(first, operations));
@@ -79,29 +87,29 @@ final class Misunderstandings {
 
   private static String usualCure(Unclear unclear) {
     return unclear.isAnswer()
-        ? "let the client make that of what the system answers, or judge by another model"
-        : "let the operation say that, or judge by another model";
+        ? "convert the system's response to that form in the client, or use another model"
+        : "give the operation such an input, or use another model";
   }
 
-  /** Operations that name different objects, where there is but one. */
+  /** Describes operations that name different objects, although the model has only one. */
   Misunderstanding severalNames(String f, Collection<Object> names) {
     var two = names.stream().limit(2).map(Notation::value).toList();
     String because =
-        "operations such as %s name several objects, %s and %s, but %s is one"
+        ("operations such as %s name several objects, %s and %s, but %s is a single object")
             .formatted(f, two.get(0), two.get(1), vocabulary.speaker());
     String cure =
-        "write [name value] for each, and they are judged apart; if they say who asks, leave them"
-            + " out";
+        "write [name value] in each operation to check the objects separately; if the names"
+            + " identify clients, leave them out";
     return new Misunderstanding(f, names.size(), because, cure);
   }
 
   private static String example(Op op, int operations) {
     String shown = Notation.withoutTime(op).strip();
     String cut = shown.length() > EXAMPLE_WIDTH ? shown.substring(0, EXAMPLE_WIDTH) + "..." : shown;
-    return operations == 1 ? "here: " + cut : operations + " operations, such as: " + cut;
+    return operations == 1 ? "found in: " + cut : operations + " operations, such as: " + cut;
   }
 
-  /** {@code read, write and cas}. */
+  /** Joins words as in {@code read, write and cas}. */
   static String listed(List<String> words, String last) {
     int size = words.size();
     return size < 2

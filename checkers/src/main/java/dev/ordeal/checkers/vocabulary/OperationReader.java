@@ -13,17 +13,19 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
-/** Hears operations in the words of a vocabulary, and keeps what it did not understand; mutable. */
+/**
+ * Interprets operations with a vocabulary, and collects those that it cannot interpret. Mutable.
+ */
 final class OperationReader {
   private final Vocabulary vocabulary;
   private final Misunderstandings doubts;
   private final Map<String, Sense> senses = new LinkedHashMap<>();
   private final Map<String, Doubt> open = new LinkedHashMap<>();
 
-  /** How often functions were called that have no word. */
+  /** The number of operations of each unknown function. */
   private final Map<String, Integer> unknown = new LinkedHashMap<>();
 
-  /** What operations named that go to the one object there is. */
+  /** The object names that operations gave, although the model has only one object. */
   private final Set<Object> names = new LinkedHashSet<>();
 
   private boolean isTranslated;
@@ -33,7 +35,7 @@ final class OperationReader {
     this.doubts = new Misunderstandings(vocabulary);
   }
 
-  /** What of one kind was not understood, and how often. */
+  /** One kind of problem, and the number of operations that have it. */
   private static final class Doubt {
     final IntFunction<Misunderstanding> told;
     int operations;
@@ -43,7 +45,9 @@ final class OperationReader {
     }
   }
 
-  /** How the function of an operation is understood, told by the first of its kind. */
+  /**
+   * Returns the interpretation of an operation's function, which its first operation determines.
+   */
   Sense sense(Op invocation) {
     String f = invocation.f();
     Sense known = senses.get(f);
@@ -57,8 +61,9 @@ final class OperationReader {
   }
 
   /**
-   * Some take any function as it comes. One that looks like a word which was never said is not
-   * theirs: {@code get}, where nobody reads.
+   * Reports a function that a checker accepts without a schema as unknown if it is a synonym of a
+   * declared function that never occurs: {@code get} in a history without {@code read}, for
+   * example.
    */
   void endWith(Map<String, Op> taken) {
     var said = senses.values().stream().map(Sense::f).toList();
@@ -71,7 +76,7 @@ final class OperationReader {
         });
   }
 
-  /** An operation of a function that nobody here knows; all such are one doubt. */
+  /** Records an operation of an unknown function. All of them are reported as one problem. */
   void unknown(Op invocation) {
     unknown.merge(invocation.f(), 1, Integer::sum);
     doubt("functions", operations -> doubts.unknown(invocation, unknown));
@@ -82,11 +87,11 @@ final class OperationReader {
   }
 
   /**
-   * Hears an operation of a function that is known.
+   * Interprets an operation of a known function.
    *
-   * @param asked makes the op that asked, for a message
-   * @param answer makes the op that answered
-   * @return whether any other operation is plain whose values are built like those of this
+   * @param asked supplies the invocation, for a message
+   * @param answer supplies the completion, for a message
+   * @return whether every operation whose values have the same structure is in canonical form
    */
   boolean hear(Sense sense, Utterance said, Supplier<Op> asked, Supplier<Op> answer) {
     Heard heard = sense.hear(said);
@@ -107,7 +112,7 @@ final class OperationReader {
     return heard instanceof Plain plain && plain.isAnySuch();
   }
 
-  /** Whether something was said in other words than those of the vocabulary. */
+  /** Returns whether any operation has to be converted to its canonical form. */
   boolean isTranslated() {
     return isTranslated;
   }
@@ -116,7 +121,7 @@ final class OperationReader {
     return open.isEmpty();
   }
 
-  /** What was not understood so far, in the order in which it came. */
+  /** Returns the problems so far, in the order of their first occurrence. */
   List<Misunderstanding> misunderstandings() {
     return open.values().stream().map(doubt -> doubt.told.apply(doubt.operations)).toList();
   }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads a whole history in the words of a vocabulary. Most operations are built like others before
- * them, and are told by their {@link History#outline} alone, without an object for any of them.
+ * Interprets a whole history with a vocabulary. Most operations have the same structure as an
+ * earlier one, and are accepted by their {@link History#outline} alone, without any allocation.
  */
 final class Reader {
   private final History history;
@@ -20,7 +20,7 @@ final class Reader {
   private final OperationReader reader;
   private final List<Function> functions = new ArrayList<>();
 
-  /** Functions that somebody takes as they come, with the first operation of each. */
+  /** The functions that are accepted without a schema, each with its first operation. */
   private final Map<String, Op> taken = new LinkedHashMap<>();
 
   Reader(History history, Vocabulary vocabulary) {
@@ -30,8 +30,8 @@ final class Reader {
   }
 
   /**
-   * A function as the history names it, and the outlines of values that are known to be plain; one
-   * takes the place of another that happens to share it.
+   * A function of the history, with a cache of the outlines that are known to be canonical. An
+   * outline evicts another one that hashes to the same slot.
    */
   private static final class Function {
     private static final int PLACES = 1 << 10;
@@ -71,7 +71,7 @@ final class Reader {
     for (int at = 0; at < history.size(); at++) {
       if (history.type(at) == Type.INVOKE && history.process(at) != Op.NEMESIS) {
         String f = history.f(at);
-        // The names of one history are the same objects wherever they stand.
+        // A history interns its function names, so they can be compared by identity.
         last = last != null && last.f == f ? last : function(f, at);
         read(last, at);
       }
@@ -120,7 +120,10 @@ final class Reader {
     }
   }
 
-  /** The same events in the words of the vocabulary; what does not matter did not happen. */
+  /**
+   * Returns the history in canonical form. Successful operations of ignored functions become failed
+   * ones.
+   */
   private History translated() {
     var builder = History.builder();
     for (int at = 0; at < history.size(); at++) {

@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A history as it was understood.
+ * A history, together with its interpretation by a {@link Vocabulary}.
  *
- * @param vocabulary the words in which it was read
- * @param recorded as it was recorded
- * @param plain the same events at the same positions, in the words of the vocabulary
- * @param misunderstandings what could not be read; then nobody may judge
+ * @param vocabulary the vocabulary that interpreted it
+ * @param recorded the history as it was recorded
+ * @param plain the same events at the same positions, in the canonical form of the vocabulary
+ * @param misunderstandings the operations that could not be interpreted. If there are any, the
+ *     history must not be checked
  */
 public record Reading(
     Vocabulary vocabulary,
@@ -22,17 +23,17 @@ public record Reading(
     History plain,
     List<Misunderstanding> misunderstandings) {
 
-  /** Copies its parts. */
+  /** Creates a reading with a copy of the list. */
   public Reading {
     misunderstandings = List.copyOf(misunderstandings);
   }
 
-  /** A history that is in plain words already. */
+  /** Returns the reading of a history that is already in canonical form. */
   public static Reading ofPlain(History history) {
     return new Reading(Vocabulary.ofEverything(), history, history, List.of());
   }
 
-  /** The operations that succeeded, in the order in which they were answered. */
+  /** Returns the successful operations in the order of their completions. */
   public Stream<Operation> answered() {
     return plain
         .operations()
@@ -40,12 +41,15 @@ public record Reading(
         .sorted(Comparator.comparing(operation -> operation.completion().orElseThrow().index()));
   }
 
-  /** Whether all of it was understood. */
+  /** Returns whether every operation could be interpreted. */
   public boolean isUnderstood() {
     return misunderstandings.isEmpty();
   }
 
-  /** What was not understood, as one text; empty if all was. */
+  /**
+   * Returns one message about the operations that could not be interpreted; empty if there are
+   * none.
+   */
   public Optional<String> objection() {
     return isUnderstood()
         ? Optional.empty()
@@ -53,8 +57,9 @@ public record Reading(
   }
 
   /**
-   * What of these ops, which are to prove something, is no fault of the system: a client did not
-   * parse what it found, or recorded a rejection as a success.
+   * Returns why a witness may show a mistake of the client rather than of the system: the client
+   * did not parse a response, or recorded a rejection as a success. Empty if there is no sign of
+   * that.
    */
   public Optional<Misunderstanding> unparsed(List<Op> witness) {
     return new UnparsedAnswers(vocabulary, plain)
@@ -63,8 +68,8 @@ public record Reading(
   }
 
   /**
-   * An op in the words of the record. A checker may have shortened what a witness shows; that stays
-   * as it is.
+   * Returns an op of the canonical history as it was recorded. An op that a checker has changed,
+   * for example to shorten a witness, is returned as it is.
    */
   public Op recorded(Op op) {
     return op.index() >= 0 && plain.get(op.index()).equals(op) ? recorded.get(op.index()) : op;

@@ -7,25 +7,25 @@ import dev.ordeal.checkers.vocabulary.Word.Unclear;
 import java.util.List;
 
 /**
- * How a function of a history is understood.
+ * The interpretation of one function of a history.
  *
- * @param f what it means
- * @param words what its operations look like; each must fit
- * @param kind whether it is understood at all
+ * @param f the canonical name of the function
+ * @param words the schemas of its operations, all of which must match
+ * @param kind whether the function is known
  */
 record Sense(String f, List<Word> words, Kind kind) {
-  /** Begins the name of what does not matter, and of no function that anybody knows. */
+  /** The prefix that gives an ignored function a name that no checker knows. */
   static final String IGNORED = "ignored ";
 
   enum Kind {
     KNOWN,
-    /** Somebody may know it who does not say what he can read. */
+    /** The function is accepted by a checker that declares no schema for it. */
     TAKEN_AS_IT_COMES,
     IGNORED,
     UNKNOWN
   }
 
-  /** How all words together hear an operation. */
+  /** Interprets an operation with each schema in turn. */
   Heard hear(Utterance said) {
     Utterance plain = said;
     boolean isAnySuch = true;

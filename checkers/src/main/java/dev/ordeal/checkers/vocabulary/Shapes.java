@@ -7,34 +7,34 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The usual shapes of inputs and answers. */
+/** The usual shapes of the inputs and results of operations. */
 public final class Shapes {
 
-  /** Whatever it is, it does not matter. */
+  /** Accepts any value, and ignores it. */
   public static final Shape ANYTHING = new Shape("anything", (value, said) -> Form.PLAIN);
 
-  /** Any value that a client writes or reads. */
+  /** Accepts any value as data that a client writes or reads. */
   public static final Shape VALUE = new Shape("a value", Holds.VALUE, (value, said) -> Form.PLAIN);
 
-  /** Any value but nil, which stands for nothing to take. */
+  /** Accepts any value except nil, which is reserved for an empty collection. */
   public static final Shape ELEMENT =
       new Shape(
           "a value other than nil",
           Holds.VALUE,
           (value, said) -> value == null ? Form.UNREADABLE : Form.PLAIN);
 
-  /** Nothing; or the name of the one object that all operations go to. */
+  /** Accepts nil, or the name of the single object that all operations access. */
   public static final Shape NAME =
       new Shape(
           "nothing",
           (value, said) ->
               value == null ? Form.PLAIN : value instanceof List ? Form.unreadable("") : Form.THIS);
 
-  /** That it was done, in whatever words: anything but a no. */
+  /** Accepts any acknowledgement of success: every result except a negative one, such as false. */
   public static final Shape DONE =
-      new Shape("that it was done, or nothing", (value, said) -> done(value, said));
+      new Shape("an acknowledgement of success, or nothing", (value, said) -> done(value, said));
 
-  /** All entries of a collection; nil if there are none. */
+  /** Accepts a list of all entries of a collection, or nil for an empty one. */
   public static final Shape ENTRIES =
       new Shape(
           "a list of all entries",
@@ -44,11 +44,11 @@ public final class Shapes {
                   ? Form.meaning(List.of())
                   : value instanceof List ? Form.PLAIN : Form.UNREADABLE);
 
-  /** A whole number. */
+  /** Accepts a whole number. */
   public static final Shape NUMBER =
       new Shape("a whole number", (value, said) -> wholeNumber(value));
 
-  /** A whole number, or nothing, which is read as this one. */
+  /** Returns a shape that accepts a whole number, or nil, which is read as {@code otherwise}. */
   public static Shape numberOr(@Nullable Object otherwise) {
     return new Shape(
         "a whole number",
@@ -58,13 +58,16 @@ public final class Shapes {
                 : otherwise == null ? Form.PLAIN : Form.meaning(otherwise));
   }
 
-  /** Whether it is so. */
+  /** Accepts true or false. */
   public static final Shape YES_OR_NO =
       new Shape(
           "true or false",
           (value, said) -> value instanceof Boolean ? Form.PLAIN : Form.UNREADABLE);
 
-  /** Whether it changed anything; nothing, or what was asked for, if the system does not tell. */
+  /**
+   * Accepts true or false for whether an operation changed anything. Nil or a copy of the input
+   * means that the system did not report it.
+   */
   public static final Shape CHANGED =
       new Shape("true, false or nothing", (value, said) -> changed(value, said));
 
@@ -79,7 +82,8 @@ public final class Shapes {
             || "false".equals(value)
             || value instanceof Map<?, ?> map && map.containsValue(false);
     return isNo && !value.equals(said.input())
-        ? Form.unreadable("an ok says that it happened: if it did not, record a fail")
+        ? Form.unreadable(
+            "ok means that the operation took effect; if it did not, record it as fail")
         : Form.THIS;
   }
 
@@ -90,7 +94,9 @@ public final class Shapes {
     return Objects.equals(value, said.input()) ? Form.meaning(null) : Form.UNREADABLE;
   }
 
-  /** How a whole number is read: text is none. */
+  /**
+   * Interprets a value as a whole number. A double without a fraction is accepted; a string is not.
+   */
   public static Form wholeNumber(@Nullable Object value) {
     if (value instanceof Long) {
       return Form.PLAIN;
@@ -101,11 +107,14 @@ public final class Shapes {
       return Form.meaning(number.longValue());
     }
     return value instanceof String text && text.strip().matches("-?[0-9]{1,18}")
-        ? Form.unreadable("it is text: let the client parse it as a number")
+        ? Form.unreadable("the value is a string; parse it as a number in the client")
         : Form.UNREADABLE;
   }
 
-  /** What passes a test, whatever its scalars are. */
+  /**
+   * Returns a shape that accepts the values that match a predicate. The result is cached by the
+   * structure of a value, so the predicate must not depend on the contents of its scalars.
+   */
   public static Shape of(String looks, Holds holds, Predicate<@Nullable Object> isSo) {
     return new Shape(
         looks, holds, (value, said) -> isSo.test(value) ? Form.PLAIN : Form.UNREADABLE);

@@ -6,7 +6,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What people call the functions of the usual models; good for a hint, never for a verdict. */
+/**
+ * Common synonyms for the functions of the built-in models. They are used for hints, never for
+ * verdicts.
+ */
 final class Synonyms {
   private static final List<Set<String>> SAME =
       List.of(
@@ -32,7 +35,7 @@ final class Synonyms {
 
   private Synonyms() {}
 
-  /** Which of these functions another one may mean. */
+  /** Returns the known function that {@code f} probably means. */
   static Optional<String> of(String f, Collection<String> known) {
     String plain = plain(f);
     return known.stream()
@@ -42,12 +45,14 @@ final class Synonyms {
         .or(() -> known.stream().filter(word -> isWithin(plain, plain(word))).findFirst());
   }
 
-  /** Without what differs from language to language: {@code compare-and-set!}. */
+  /**
+   * Removes case and punctuation, which differ between languages, as in {@code compare-and-set!}.
+   */
   private static String plain(String f) {
     return f.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
   }
 
-  /** The first of each set is the word of a model. */
+  /** The first name in each set is the one that a model uses. */
   private static boolean isSynonym(String f, String word) {
     return SAME.stream().anyMatch(all -> all.contains(f) && all.contains(word));
   }

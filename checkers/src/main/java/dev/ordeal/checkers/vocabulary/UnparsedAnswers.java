@@ -16,9 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what a client found from what it made of it. Who answers {@code "5"} where 5 was written
- * has not read what nobody wrote: the client did not parse its answer, and its system is not to
- * blame.
+ * Detects results that a client did not parse. A client that returns {@code "5"} where 5 was
+ * written has not read an unwritten value: the mistake is in the client, not in the system.
  */
 final class UnparsedAnswers {
   private static final Set<String> WORDS_FOR_NOTHING =
@@ -27,16 +26,16 @@ final class UnparsedAnswers {
   private final Vocabulary vocabulary;
   private final History history;
 
-  /** In a history in the words of this vocabulary. */
+  /** Creates a detector for a history in the canonical form of the vocabulary. */
   UnparsedAnswers(Vocabulary vocabulary, History history) {
     this.vocabulary = vocabulary;
     this.history = history;
   }
 
-  /** Something that a witness found, and what it may have been. */
+  /** A value that an op of the witness read, and the written values that it may stand for. */
   private record Suspect(Op op, Object found, List<Object> meant) {}
 
-  /** What in a witness is what was written, in other clothes. */
+  /** Returns a problem if a witness read a written value in another type or inside a wrapper. */
   Optional<Misunderstanding> in(List<Op> witness) {
     Map<Object, Suspect> suspects = new LinkedHashMap<>();
     int last = 0;
@@ -59,7 +58,7 @@ final class UnparsedAnswers {
     }
   }
 
-  /** Values that are told apart from this one by their type alone, or that it wraps. */
+  /** Returns the values that differ from this one only in their type, or that it wraps. */
   private static List<Object> meant(Object found) {
     var meant = new ArrayList<Object>();
     if (found instanceof String text) {
@@ -83,7 +82,9 @@ final class UnparsedAnswers {
     return meant;
   }
 
-  /** Looks at what was written, from the witness back to the beginning, and then at the rest. */
+  /**
+   * Searches the written values, first from the witness back to the beginning and then the rest.
+   */
   private Optional<Misunderstanding> unmasked(Map<Object, Suspect> suspects, int last) {
     var wanted = new HashSet<>(suspects.keySet());
     suspects.values().forEach(suspect -> wanted.addAll(suspect.meant()));
@@ -114,7 +115,11 @@ final class UnparsedAnswers {
         suspect.found() instanceof String text
             && WORDS_FOR_NOTHING.contains(text.strip().toLowerCase(Locale.ROOT));
     if (isNothing) {
-      return Optional.of(told(suspect, null, "if it means that nothing is there, answer nil"));
+      return Optional.of(
+          told(
+              suspect,
+              null,
+              "if this means that there is no value, return null (nil) from the client"));
     }
     return suspect.meant().stream()
         .filter(written::contains)
@@ -124,21 +129,21 @@ final class UnparsedAnswers {
 
   private static String cure(Object found) {
     if (found instanceof Map || found instanceof List) {
-      return "let the client take the value out of what the system answers";
+      return "extract the value from the system's response in the client";
     }
     return found instanceof String
-        ? "let the client parse what the system answers as text"
-        : "let the client answer values of the type that it writes";
+        ? "parse the system's text response in the client"
+        : "make the client return values of the type that it writes";
   }
 
   private static Misunderstanding told(Suspect suspect, @Nullable Object meant, String cure) {
     Object found = suspect.found();
     String instead =
         meant == null
-            ? "which nobody wrote"
-            : "where %s %s was written".formatted(kind(meant), shown(meant));
+            ? "which no client wrote"
+            : "but %s %s was written".formatted(kind(meant), shown(meant));
     String because =
-        "p%d's %s answers %s %s, %s"
+        "p%d's %s returned %s %s, %s"
             .formatted(
                 suspect.op().process(), suspect.op().f(), kind(found), shown(found), instead);
     return new Misunderstanding(suspect.op().f(), 1, because, cure);
@@ -150,7 +155,7 @@ final class UnparsedAnswers {
 
   private static String kind(Object value) {
     if (value instanceof String) {
-      return "the text";
+      return "the string";
     }
     if (value instanceof Map) {
       return "the map";

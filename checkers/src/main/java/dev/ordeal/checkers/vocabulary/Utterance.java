@@ -5,19 +5,19 @@ import dev.ordeal.history.Op.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation in somebody's words: what was asked, and what was answered. Models get it as a call,
- * once it is in theirs.
+ * An operation as it is passed to a vocabulary: its input and its result. Once it is in canonical
+ * form, a model receives it as a call.
  *
- * @param process the process that asked
+ * @param process the calling process
  * @param f the function
  * @param input the value of the invocation
- * @param seen whether somebody saw the answer
- * @param output the answer, if it was seen
+ * @param seen whether the result is known
+ * @param output the result, if it is known
  */
 public record Utterance(
     int process, String f, @Nullable Object input, boolean seen, @Nullable Object output) {
 
-  /** The operation whose invocation stands at a position of a history. */
+  /** Returns the operation that is invoked at a position of a history. */
   static Utterance at(History history, int invocation) {
     int end = history.partner(invocation);
     boolean seen = end >= 0 && history.type(end) == Type.OK;

@@ -13,10 +13,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The functions that a model or checker knows, and the shapes of their inputs and answers. What it
- * cannot read, nobody may judge by it. Immutable.
+ * The functions that a model or checker knows, and the shapes of their inputs and results. A
+ * history with an operation that does not match is not checked. This class is immutable.
  *
- * <p>A function that is known without a {@link Word} is taken as it comes.
+ * <p>A {@link Word} is the schema of one function. A function that is known without one may have
+ * any input and result.
  */
 public final class Vocabulary {
   private static final Vocabulary EVERYTHING = of("a checker", any -> true);
@@ -26,12 +27,12 @@ public final class Vocabulary {
   private final Predicate<Utterance> isOpenTo;
   private final boolean isKeyed;
 
-  /** What histories say for what is meant. */
+  /** Maps function names of the history to those of the vocabulary. */
   private final Map<String, String> renamed;
 
   private final Set<String> ignored;
 
-  /** In which words a history may be that cannot be read in these. */
+  /** The fallback for a history that this vocabulary cannot interpret. */
   private final @Nullable Vocabulary otherwise;
 
   private Vocabulary(
@@ -51,12 +52,16 @@ public final class Vocabulary {
     this.otherwise = otherwise;
   }
 
-  /** That of whoever does not say what he can read: all. */
+  /** Returns the vocabulary that accepts every operation, which is the default of a checker. */
   public static Vocabulary ofEverything() {
     return EVERYTHING;
   }
 
-  /** These words; whose they are is told in messages. */
+  /**
+   * Returns a vocabulary of the given function schemas.
+   *
+   * @param speaker the name of the model or checker, for messages
+   */
   public static Vocabulary of(String speaker, Word... words) {
     var byF = new LinkedHashMap<String, List<Word>>();
     for (Word word : words) {
@@ -65,12 +70,17 @@ public final class Vocabulary {
     return new Vocabulary(speaker, byF, any -> false, false, Map.of(), Set.of(), null);
   }
 
-  /** Functions of which nobody says what their values look like. */
+  /**
+   * Returns a vocabulary of the functions whose names match a predicate, with any input and result.
+   */
   public static Vocabulary of(String speaker, Predicate<String> knows) {
     return ofCalls(speaker, said -> knows.test(said.f()));
   }
 
-  /** The same, told by the first operation of a function, which nobody has seen end. */
+  /**
+   * Returns a vocabulary of the functions whose first operation matches a predicate, with any input
+   * and result. The predicate gets that operation without its result.
+   */
   public static Vocabulary ofCalls(String speaker, Predicate<Utterance> knows) {
     return new Vocabulary(speaker, Map.of(), knows, false, Map.of(), Set.of(), null);
   }
@@ -79,7 +89,7 @@ public final class Vocabulary {
     return new Vocabulary(speaker, others, isOpenTo, areKeyed, renamed, ignored, otherwise);
   }
 
-  /** These words, and functions that may be there and are not looked at. */
+  /** Returns a copy that also accepts the given functions, with any input and result. */
   public Vocabulary besides(String... fs) {
     var all = new LinkedHashMap<>(words);
     for (String f : fs) {
@@ -88,7 +98,7 @@ public final class Vocabulary {
     return withWords(all, isKeyed);
   }
 
-  /** What is known to one of two; an operation that both know must be readable to both. */
+  /** Returns the union of two vocabularies. An operation of a shared function must match both. */
   public Vocabulary and(Vocabulary other) {
     var all = new LinkedHashMap<>(words);
     other.words.forEach((f, more) -> all.merge(f, more, Vocabulary::joined));
@@ -104,13 +114,15 @@ public final class Vocabulary {
     return Stream.concat(some.stream(), more.stream()).distinct().toList();
   }
 
-  /** The same words under the name of another speaker. */
+  /** Returns a copy that uses the given name of a model or checker in messages. */
   public Vocabulary spokenBy(String name) {
     var other = otherwise == null ? null : otherwise.spokenBy(name);
     return new Vocabulary(name, words, isOpenTo, isKeyed, renamed, ignored, other);
   }
 
-  /** The same words, where histories say {@code from} for {@code to}. */
+  /**
+   * Returns a copy that reads the function {@code from} of a history as the function {@code to}.
+   */
   public Vocabulary renaming(String from, String to) {
     var names = new LinkedHashMap<>(renamed);
     names.put(from, to);
@@ -118,7 +130,7 @@ public final class Vocabulary {
     return new Vocabulary(speaker, words, isOpenTo, isKeyed, names, ignored, other);
   }
 
-  /** The same words, to which operations of these functions do not matter. */
+  /** Returns a copy that ignores the operations of the given functions. */
   public Vocabulary ignoring(String... fs) {
     var without = new LinkedHashSet<>(ignored);
     Collections.addAll(without, fs);
@@ -127,7 +139,8 @@ public final class Vocabulary {
   }
 
   /**
-   * The same words said to one of many objects: {@code [key input]}, as jepsen.independent does.
+   * Returns a copy for operations on many independent objects, whose inputs have the form {@code
+   * [key input]}, as with {@code jepsen.independent}.
    */
   public Vocabulary keyed() {
     var all = new LinkedHashMap<String, List<Word>>();
@@ -135,42 +148,45 @@ public final class Vocabulary {
     return new Vocabulary(speaker, all, isOpenTo, true, renamed, ignored, null);
   }
 
-  /** These words; a history that cannot be read in them may be in those. */
+  /** Returns a copy that falls back to {@code other} for a history that it cannot interpret. */
   public Vocabulary or(Vocabulary other) {
     return new Vocabulary(speaker, words, isOpenTo, isKeyed, renamed, ignored, other);
   }
 
-  /** These words; a history that cannot be read so may say all of them {@link #keyed}. */
+  /**
+   * Returns a copy that falls back to its {@link #keyed} form for a history that it cannot
+   * interpret.
+   */
   public Vocabulary orKeyed() {
     return or(keyed());
   }
 
-  /** Whose words these are. */
+  /** Returns the name of the model or checker that this vocabulary belongs to. */
   public String speaker() {
     return speaker;
   }
 
-  /** The functions that have a word here, in order. */
+  /** Returns the functions that this vocabulary declares by name, in order. */
   public List<String> functions() {
     return List.copyOf(words.keySet());
   }
 
-  /** Whether all is said to one of many objects. */
+  /** Returns whether every operation has a key that selects one of many objects. */
   public boolean isKeyed() {
     return isKeyed;
   }
 
-  /** What histories say for what is meant. */
+  /** Returns the renamings, from function names of the history to those of this vocabulary. */
   public Map<String, String> renamed() {
     return renamed;
   }
 
-  /** The functions that do not matter. */
+  /** Returns the functions whose operations are ignored. */
   public Set<String> ignored() {
     return ignored;
   }
 
-  /** Reads a history in these words, or in those that it may be in otherwise. */
+  /** Interprets a history with this vocabulary or, if that fails, with its fallback. */
   public Reading read(History history) {
     Reading reading = new Reader(history, this).read();
     if (reading.isUnderstood() || otherwise == null) {
@@ -180,18 +196,18 @@ public final class Vocabulary {
     return other.isUnderstood() ? other : reading;
   }
 
-  /** Somebody who reads the ops of a trial one by one. */
+  /** Returns a reader that interprets the ops of a running trial one by one. */
   public LiveReader listen() {
     var all = Stream.iterate(this, one -> one != null, one -> one.otherwise);
     return new LiveReader(all.toList());
   }
 
-  /** The words for a function of a history; none if its values may be anything. */
+  /** Returns the schemas of a function of a history; empty if it may have any values. */
   List<Word> words(String f) {
     return words.getOrDefault(renamed.getOrDefault(f, f), List.of());
   }
 
-  /** How the function of an operation is understood. */
+  /** Returns the interpretation of an operation's function. */
   Sense sense(Utterance said) {
     String f = said.f();
     if (ignored.contains(f)) {

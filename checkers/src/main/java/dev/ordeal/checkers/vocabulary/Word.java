@@ -9,39 +9,40 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function that a model or checker knows, and what its operations look like.
+ * The schema of a function that a model or checker knows.
  *
- * @param f the function
- * @param input what it is asked for
- * @param answer what it answers
- * @param isKeyed whether each value is a pair, and the shapes are those of what a key holds
+ * @param f the name of the function
+ * @param input the shape of its input
+ * @param answer the shape of its result
+ * @param isKeyed whether inputs and results are pairs {@code [key value]}, whose second item holds
+ *     the data
  */
 public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
 
-  /** A function of the one object that there is. */
+  /** Creates the schema of a function without keys, for a model of a single object. */
   public Word(String f, Shape input, Shape answer) {
     this(f, input, answer, false);
   }
 
-  /** How an operation was read. */
+  /** The result of interpreting an operation. */
   sealed interface Heard {}
 
   /**
-   * It stands as it should.
+   * The operation is in canonical form.
    *
-   * @param isAnySuch whether so does any other whose values are built alike
+   * @param isAnySuch whether that holds for every operation whose values have the same structure
    */
   record Plain(boolean isAnySuch) implements Heard {}
 
-  /** Its meaning is beyond doubt: this. */
+  /** The operation is unambiguous, and {@code said} is its canonical form. */
   record Meant(Utterance said) implements Heard {}
 
   /**
-   * It cannot be read.
+   * The operation cannot be interpreted.
    *
-   * @param word who could not
-   * @param isAnswer whether it is what was answered, not what was asked
-   * @param cure what to do about it; may be empty
+   * @param word the schema that it does not match
+   * @param isAnswer whether the problem is in the result rather than the input
+   * @param cure a hint on how to fix it; may be empty
    */
   record Unclear(Word word, boolean isAnswer, String cure) implements Heard {}
 
@@ -64,7 +65,7 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
     return new Plain(asked == Form.PLAIN && answered == Form.PLAIN);
   }
 
-  /** Many histories repeat in the answer what was asked for; then it means the same there. */
+  /** Many histories repeat the input as the result. Such a result is converted like the input. */
   private static Utterance meaning(Utterance said, @Nullable Object input) {
     boolean isEcho = said.input() != null && said.input().equals(said.output());
     return with(said, input, isEcho ? input : said.output());
@@ -74,14 +75,14 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
     return new Utterance(said.process(), said.f(), input, said.seen(), output);
   }
 
-  /** The same word of a model that is there once for each key: {@code [key input]}. */
+  /** Returns this schema for a model with one object per key, with inputs {@code [key input]}. */
   Word keyed() {
     return new Word(f, KeyedShapes.input(input), KeyedShapes.answer(answer), true);
   }
 
   /**
-   * Whether an operation is asked for the name of the one object. Some histories repeat in the
-   * invocation of a read what it then answers, or would have.
+   * Returns whether the input of an operation is the name of the single object. It is not if the
+   * history repeats the result of a read in its invocation, as some do.
    */
   boolean isNamed(Utterance said) {
     boolean isRead = answer.holds() != Holds.NOTHING;
@@ -89,12 +90,12 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
         && (!isRead || said.seen() && !Objects.equals(said.input(), said.output()));
   }
 
-  /** What an operation leaves for others to find. */
+  /** Returns the values that an operation writes. */
   List<?> written(Utterance said) {
     return held(input, said.input());
   }
 
-  /** What an operation found that others had left. */
+  /** Returns the values that an operation read. */
   List<?> found(Utterance said) {
     return said.seen() ? held(answer, said.output()) : List.of();
   }

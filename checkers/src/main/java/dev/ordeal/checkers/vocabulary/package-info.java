@@ -1,4 +1,7 @@
-/** Which functions and values a model or checker can read, and how those of a history are read. */
+/**
+ * Declares which functions, inputs and results a model or checker accepts, and converts the
+ * operations of a history to that canonical form.
+ */
 @NullMarked
 package dev.ordeal.checkers.vocabulary;
 

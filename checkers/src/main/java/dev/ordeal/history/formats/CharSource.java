@@ -8,19 +8,19 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The characters of a text, with two characters of foresight, the line, and limits.
+ * Reads the characters of a text with a lookahead of two, counts lines, and enforces size limits.
  *
- * <p>A form is as long as the limit, and a line, in which many may stand, four times as long.
+ * <p>The limit applies to one form (a top-level value). A line may hold many forms, and may be four
+ * times as long.
  *
- * <p>Every line ends in a line feed here, whether the text has line feeds, carriage returns or
- * both. The colours of a terminal are left out.
+ * <p>Line endings (LF, CR and CRLF) are normalised to LF, and ANSI colour sequences are removed.
  */
 final class CharSource {
   static final int END = -1;
   private static final int FORMS_A_LINE = 4;
   private static final char ESCAPE = '\u001b';
 
-  /** Where in a sequence of characters that colours what follows: ESC, [, numbers, a letter. */
+  /** The state within an ANSI colour sequence, which consists of ESC, [, numbers and a letter. */
   private enum Colour {
     NONE,
     BEGUN,
@@ -40,8 +40,8 @@ final class CharSource {
   private long sinceLine;
 
   /**
-   * Reads from {@code in}, which begins with this line of a file, and refuses what is longer than
-   * {@code formChars} between two marks.
+   * Creates a source whose first character is in the given line of a file. It rejects more than
+   * {@code formChars} characters between two {@linkplain #mark marks}.
    */
   CharSource(Reader in, int formChars, int line) {
     this.in = in;
@@ -49,7 +49,7 @@ final class CharSource {
     this.formChars = formChars;
   }
 
-  /** A whole text as it is read here. */
+  /** Returns a text with normalised line endings and without colour sequences. */
   static String clean(String text) {
     var source = new CharSource(new StringReader(text), text.length(), 1);
     try {
@@ -59,27 +59,27 @@ final class CharSource {
     }
   }
 
-  /** The line of the next character, from 1. */
+  /** Returns the line number of the next character, from 1. */
   int line() {
     return line;
   }
 
-  /** Begins a new form, for which the limit counts anew. */
+  /** Begins a new form, and resets the count towards the limit. */
   void mark() {
     sinceMark = 0;
   }
 
-  /** The next character, which stays, or {@link #END}. */
+  /** Returns the next character without consuming it, or {@link #END}. */
   int peek() throws IOException {
     return hasRoom(1) ? block[at] : END;
   }
 
-  /** The character after the next, which stays, or {@link #END}. */
+  /** Returns the character after the next without consuming it, or {@link #END}. */
   int peekSecond() throws IOException {
     return hasRoom(2) ? block[at + 1] : END;
   }
 
-  /** The next character, or {@link #END}. */
+  /** Consumes and returns the next character, or {@link #END}. */
   int next() throws IOException {
     int c = peek();
     if (c == END) {
@@ -88,15 +88,15 @@ final class CharSource {
     at++;
     if (++sinceMark > formChars) {
       throw new MalformedHistoryException(
-          "line " + line + ": one form is longer than " + formChars + " characters");
+          "line " + line + ": a value exceeds the limit of " + formChars + " characters");
     }
     if (++sinceLine > (long) FORMS_A_LINE * formChars) {
       throw new MalformedHistoryException(
           "line "
               + line
-              + " is longer than "
+              + " exceeds the limit of "
               + (sinceLine - 1)
-              + " characters: write an op a line");
+              + " characters: write one op per line");
     }
     if (c == '\n') {
       line++;
@@ -105,7 +105,7 @@ final class CharSource {
     return c;
   }
 
-  /** The rest of the line, without its end; null at the end of the text. */
+  /** Returns the rest of the line without its terminator, or null at the end of the text. */
   @Nullable String nextLine() throws IOException {
     mark();
     if (peek() == END) {
@@ -118,7 +118,7 @@ final class CharSource {
     return text.toString();
   }
 
-  /** The rest of the text. */
+  /** Returns the rest of the text. */
   String rest() throws IOException {
     var text = new StringBuilder();
     for (int c = next(); c != END; c = next()) {
@@ -139,7 +139,7 @@ final class CharSource {
     return end - at >= wanted;
   }
 
-  /** Unifies the ends of lines in a part of the block, and drops colours; where it ends now. */
+  /** Normalises line endings and removes colours in a part of the block; returns the new end. */
   private int clean(int from, int to) {
     int kept = from;
     for (int i = from; i < to; i++) {

@@ -13,20 +13,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who did something, in a file of another tool: clients by number or by name, the nemesis, or
- * nobody; mutable.
+ * Assigns process numbers to the actors of an imported file: numbered or named clients, and the
+ * nemesis. Mutable.
  *
- * <p>Names are numbered in the order in which they first come, above all numbers of the file. A
- * number may stand as a text, or as {@code p3}.
+ * <p>Named clients are numbered in the order of their first occurrence, above all numbers in the
+ * file. A number may also be written as a string, or as in {@code p3}.
  */
 final class Clients {
-  /** Who did what belongs to no client, such as a mark in a log. */
+  /** The process of an op that belongs to no client, such as a marker in a log. */
   static final int NOBODY = Op.UNPLACED;
 
-  /** The first name has this number for now, the next ones those below it. */
+  /** The provisional number of the first named client. Later ones count downwards. */
   private static final int FIRST_NAME = NOBODY - 1;
 
-  /** What others call the nemesis, in small letters alone. */
+  /** The names that other tools give to the nemesis, reduced to lower-case letters. */
   private static final Set<String> NEMESES =
       Set.of(
           "chaos",
@@ -50,7 +50,7 @@ final class Clients {
   private final Map<String, Integer> names = new LinkedHashMap<>();
   private int highest = -1;
 
-  /** The number for now of whom a form names. */
+  /** Returns the provisional process number for the value of a process field. */
   int of(@Nullable Object form) {
     if (form == null) {
       return NOBODY;
@@ -64,7 +64,7 @@ final class Clients {
       throw new MalformedHistoryException(
           "process "
               + RecordedOp.shown(form)
-              + " is neither a number from 0 on, nor a name, nor nemesis");
+              + " must be a non-negative number, a name or nemesis");
     }
     if (isNemesis(name)) {
       return Op.NEMESIS;
@@ -86,18 +86,18 @@ final class Clients {
     }
     if (number < 0 || number > Integer.MAX_VALUE) {
       throw new MalformedHistoryException(
-          "process " + number + " is no number of 31 bits: count processes from 0");
+          "process " + number + " is out of range: a process number must be from 0 to 2147483647");
     }
     highest = Math.max(highest, (int) number);
     return (int) number;
   }
 
-  /** Whether this is the number, for now or for good, of a client. */
+  /** Returns whether a provisional or final process number belongs to a client. */
   static boolean isClient(int process) {
     return process != Op.NEMESIS && process != NOBODY;
   }
 
-  /** The number for good of whoever has this one for now. */
+  /** Returns the final process number for a provisional one. */
   int number(int process) {
     return process > FIRST_NAME ? process : first() + FIRST_NAME - process;
   }
@@ -106,12 +106,12 @@ final class Clients {
     return highest + 1;
   }
 
-  /** The first number that nobody of the file has. */
+  /** Returns a process number above all that the file uses. */
   int fresh() {
     return first() + names.size();
   }
 
-  /** Which number each name has got, if there are names. */
+  /** Returns a note with the process number of each named client, if there are any. */
   Optional<String> note() {
     List<String> said = new ArrayList<>();
     for (String name : names.keySet()) {

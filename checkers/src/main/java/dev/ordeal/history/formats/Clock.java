@@ -11,22 +11,24 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clock of a file: whole numbers are nanoseconds, as Jepsen has them; if there are fractions,
- * all are seconds. Dates, and what counts from 1970 in whatever unit, are counted from the earliest
- * of the file.
+ * Converts the timestamps of a file to nanoseconds. Whole numbers are nanoseconds, as in Jepsen. If
+ * any time has a fraction, all are seconds. Dates, and times since 1970 in any unit, are measured
+ * from the earliest one in the file.
  */
 final class Clock {
-  /** No time. */
+  /** The time of an op that has none. */
   static final long NONE = -1;
 
   private static final double SECOND = 1e9;
 
-  /** Fractions beyond the year 2200 are of milliseconds. */
+  /**
+   * Larger fractional times would be after the year 2200 as seconds, and are read as milliseconds.
+   */
   private static final double MOST_SECONDS = 7.3e9;
 
   private static final Pattern FRACTION = Pattern.compile("[0-9]{1,18}\\.[0-9]{1,18}");
 
-  /** More than three years: no trial is as long, so it is a date. */
+  /** More than three years in nanoseconds. No run is that long, so such a time is a date. */
   private static final long LONGEST = 100_000_000_000_000_000L;
 
   /** The years 2008 to 2049, in nanoseconds. */
@@ -34,10 +36,10 @@ final class Clock {
 
   private static final long DATES_TO = 2_500_000_000_000_000_000L;
 
-  /** Milliseconds and microseconds. */
+  /** A millisecond and a microsecond, in nanoseconds. */
   private static final long[] UNITS = {1_000_000, 1_000};
 
-  /** Ops lie less than a second apart, on average: else a number of nanoseconds may be meant. */
+  /** A coarser unit is assumed only if it puts the ops less than a second apart on average. */
   private static final long APART = 1_000_000_000;
 
   private final boolean inSeconds;
@@ -50,7 +52,7 @@ final class Clock {
     this.start = start;
   }
 
-  /** The clock that these ops were timed by. */
+  /** Infers the unit and the origin of the timestamps of these ops. */
   static Clock of(List<RecordedOp> ops) {
     boolean inSeconds =
         ops.stream().anyMatch(op -> op.time() instanceof Double time && time != Math.rint(time));
@@ -70,7 +72,9 @@ final class Clock {
     return new Clock(inSeconds, unit, areDates ? earliest * unit : 0);
   }
 
-  /** The nanoseconds of a unit, where times that begin so are dates in one. */
+  /**
+   * Returns the unit, in nanoseconds, in which the earliest time is a plausible date; otherwise 1.
+   */
   private static long unit(long earliest, long apart) {
     for (long unit : UNITS) {
       boolean isDate = earliest >= DATES_FROM / unit && earliest < DATES_TO / unit;
@@ -81,12 +85,12 @@ final class Clock {
     return 1;
   }
 
-  /** Whether this counts from the earliest op, as dates tell no beginning. */
+  /** Returns whether the times are dates, which are measured from the earliest op. */
   boolean isDate() {
     return start > 0;
   }
 
-  /** When an op happened, in nanoseconds, or {@link #NONE}. */
+  /** Returns the time of an op in nanoseconds, or {@link #NONE}. */
   long at(RecordedOp op) {
     Number time = op.time();
     if (time == null || time.doubleValue() < 0) {
@@ -100,19 +104,20 @@ final class Clock {
     return nanoseconds - start;
   }
 
-  /** The time that a form says, if it says any. */
+  /** Parses the value of a time field; returns null for nil, and rejects any other non-time. */
   static @Nullable Number parse(@Nullable Object form) {
     Number time = read(form);
     if (form != null && time == null) {
       throw new MalformedHistoryException(
           ":time "
               + RecordedOp.shown(form)
-              + " is no number of nanoseconds, no fraction of seconds and no date of ISO 8601");
+              + " must be a whole number of nanoseconds, a decimal number of seconds or an ISO 8601"
+              + " date");
     }
     return time;
   }
 
-  /** The time that a form says, or null. */
+  /** Returns a value as a time, or null if it is not one. */
   static @Nullable Number read(@Nullable Object form) {
     if (form instanceof Double time) {
       return Math.abs(time) < 1L << 62 ? time : null;

@@ -13,17 +13,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * The characters of a file: UTF-8, or what a byte order mark says, or UTF-16 that has no mark but
- * zeros in every second byte. The mark itself is left out.
+ * Decodes the bytes of a file. The encoding is UTF-8, unless a byte order mark specifies another or
+ * every second byte is zero, which indicates UTF-16. The mark is removed.
  *
- * <p>Other encodings cannot be told from each other, so what is in none of these is refused, with
- * its line and the first byte that does not fit.
+ * <p>Other encodings cannot be detected reliably. They are rejected with a message that names the
+ * line and the first invalid byte.
  */
 final class DecodedText extends Reader {
-  /** So many bytes are read at once, and at first. */
+  /** The number of bytes that are read at a time. */
   static final int BLOCK = 1 << 16;
 
-  /** As many bytes tell a file by its first ones; a mark has at most four of them. */
+  /** The number of leading bytes from which the encoding is detected. */
   private static final int HEAD = 64;
 
   private final InputStream in;
@@ -34,7 +34,7 @@ final class DecodedText extends Reader {
   private boolean flushed;
   private int line = 1;
 
-  /** Reads the head of a stream, which stays open when this is closed. */
+  /** Reads the first block of a stream. Closing this reader does not close the stream. */
   DecodedText(InputStream in) throws IOException {
     this.in = in;
     bytes.limit(in.readNBytes(bytes.array(), 0, BLOCK));
@@ -44,12 +44,12 @@ final class DecodedText extends Reader {
     decoder = charset.newDecoder();
   }
 
-  /** How the text begins, as far as one block goes; it is still to be read. */
+  /** Returns the text of the first block without consuming it. */
   String head() {
     return charset.decode(bytes.duplicate()).toString();
   }
 
-  /** Whether the bytes are plain UTF-8 from the first on, without a mark. */
+  /** Returns whether the bytes are UTF-8 without a byte order mark. */
   boolean isPlain() {
     return charset.equals(StandardCharsets.UTF_8) && bytes.position() == 0;
   }
@@ -70,10 +70,10 @@ final class DecodedText extends Reader {
   private void refusePacked() {
     if (begins('J', 'E', 'P', 'S', 'E', 'N')) {
       throw new MalformedHistoryException(
-          "this is Jepsen's binary test file: name the history.edn or history.txt beside it");
+          "this is Jepsen's binary test file: use the history.edn or history.txt next to it");
     }
     if (begins(0x1f, 0x8b) || begins('P', 'K', 3, 4)) {
-      throw new MalformedHistoryException("this is a packed archive: unpack it first");
+      throw new MalformedHistoryException("this is a compressed archive: extract it first");
     }
   }
 
@@ -96,7 +96,7 @@ final class DecodedText extends Reader {
     return hasZeros(0) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
   }
 
-  /** Whether the head is ASCII with a zero at every second byte from here, as UTF-16 has it. */
+  /** Returns whether every second leading byte is zero, as for ASCII text in UTF-16. */
   private boolean hasZeros(int from) {
     int end = Math.min(bytes.limit(), HEAD) & ~1;
     for (int at = 0; at < end; at++) {
@@ -150,7 +150,7 @@ final class DecodedText extends Reader {
     return new MalformedHistoryException(
         String.format(
             Locale.ROOT,
-            "line %d: the text is not %s: byte 0x%02x does not fit. Save the file as UTF-8",
+            "line %d: the text is not %s: byte 0x%02x is invalid. Save the file as UTF-8",
             line,
             name,
             bytes.get(bytes.position()) & 0xff));
@@ -158,6 +158,6 @@ final class DecodedText extends Reader {
 
   @Override
   public void close() {
-    // The stream is closed by whoever opened it.
+    // The caller closes the stream.
   }
 }

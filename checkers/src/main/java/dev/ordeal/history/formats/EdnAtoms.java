@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The atoms of EDN: what a token means as plain data, and which characters make one. */
+/** Converts the scalar tokens of EDN to plain data, and classifies their characters. */
 final class EdnAtoms {
   private static final int NUMBER_CHARS_MAX = 400;
   private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]+N?");
@@ -34,12 +34,15 @@ final class EdnAtoms {
     return isBlank(c) || "\"[](){};".indexOf(c) >= 0;
   }
 
-  /** Whether what follows a {@code #} makes it a tag; a colon begins that of a namespaced map. */
+  /**
+   * Returns whether this character after a {@code #} begins a tag, or with a colon a namespaced
+   * map.
+   */
   static boolean beginsTag(int c) {
     return c == ':' || Character.isLetter(c);
   }
 
-  /** What a token means. */
+  /** Returns the value of a token. */
   static @Nullable Object atom(String token, int line) {
     switch (token) {
       case "nil", "NIL":
@@ -85,7 +88,7 @@ final class EdnAtoms {
       double number = Double.parseDouble(digits);
       return Double.isFinite(number) ? (Object) number : digits;
     }
-    throw wrong(line, "\"" + token + "\" is no number: quote it if it is a string");
+    throw wrong(line, "\"" + token + "\" is not a number: quote it if it is a string");
   }
 
   private static Object whole(String token, int radix) {
@@ -97,7 +100,7 @@ final class EdnAtoms {
     }
   }
 
-  /** What a token that begins with a backslash means. */
+  /** Returns the value of a character literal, which begins with a backslash. */
   static String character(String token, int line) {
     String name = token.substring(1);
     if (name.length() == 1 || name.length() == 2 && Character.isSurrogate(name.charAt(0))) {
@@ -108,12 +111,12 @@ final class EdnAtoms {
     }
     String known = CHARACTERS.get(name);
     if (known == null) {
-      throw wrong(line, token + " is no character");
+      throw wrong(line, token + " is not a character literal");
     }
     return known;
   }
 
-  /** The character that four hexadecimal digits name. */
+  /** Returns the character whose code is given by four hexadecimal digits. */
   static char unicode(String hex, int line) {
     if (!HEX_DIGITS.matcher(hex).matches()) {
       throw wrong(line, "\\u needs four hexadecimal digits");
@@ -121,7 +124,7 @@ final class EdnAtoms {
     return (char) Integer.parseInt(hex, 16);
   }
 
-  /** A key as a string: what is none becomes its text. */
+  /** Returns a map key as a string, printing it if it has another type. */
   static String key(@Nullable Object key) {
     if (key instanceof List || key instanceof Map) {
       return EdnPrinter.text(key);

@@ -14,16 +14,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes histories as Jepsen, Knossos and Elle read them: to these, they say what they say to
- * Ordeal.
+ * Writes histories as EDN, such that Jepsen, Knossos and Elle interpret them as Ordeal does.
  *
- * <p>Knossos judges a write by the value of its completion, wants a failed op to repeat what was
- * asked, and knows a compare-and-set that did not find its value only as a fail. Elle takes what
- * may have been written from the info. {@link Ties} gives the order of the lines. What Ordeal said
- * itself, where it is something else, stands in a field {@code :ordeal}, which only Ordeal reads.
+ * <p>Knossos takes the value of a write from its completion, expects a failed op to repeat its
+ * input, and represents a compare-and-set whose comparison failed only as a {@code fail}. Elle
+ * takes the possible writes of an indeterminate transaction from its {@code info}. {@link Ties}
+ * determines the order of the lines. If an op has to be changed for these tools, the original is
+ * kept in the field {@code :ordeal}, which only Ordeal reads.
  */
 final class EdnExport {
-  /** What Knossos' models take from the completion, though it is an input. */
+  /** The functions whose input Knossos's models take from the completion. */
   private static final Set<String> ECHOED = Set.of("write", "cas", "add", "enqueue");
 
   private final History history;
@@ -36,7 +36,7 @@ final class EdnExport {
     this.out = out;
   }
 
-  /** Writes an op a line. */
+  /** Writes one op per line. */
   static void write(History history, Appendable out) throws IOException {
     var export = new EdnExport(history, out);
     try {
@@ -87,7 +87,7 @@ final class EdnExport {
             || op.type() == Type.OK && ECHOED.contains(op.f()));
   }
 
-  /** Whether a compare-and-set answers that it did not find its value, perhaps of a key. */
+  /** Returns whether the result of a compare-and-set, with or without a key, is false. */
   private static boolean isNo(@Nullable Object answer) {
     return Boolean.FALSE.equals(answer)
         || answer instanceof List<?> pair && pair.size() == 2 && Boolean.FALSE.equals(pair.get(1));

@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Prints plain data as EDN that {@link EdnReader} reads as the same. */
+/** Prints plain data as EDN that {@link EdnReader} parses to an equal value. */
 final class EdnPrinter {
   private static final Pattern KEYWORD = Pattern.compile("[A-Za-z][A-Za-z0-9_.?!*+-]*");
 
   private EdnPrinter() {}
 
-  /** The text of a plain value. */
+  /** Returns a plain value as EDN. */
   static String text(@Nullable Object value) {
     var out = new StringBuilder();
     value(out, value);
     return out.toString();
   }
 
-  /** A name as a keyword where it can be one, else as a string: both are read as the name. */
+  /** Prints a name as a keyword if possible, and otherwise as a string. Both parse to the name. */
   static void name(StringBuilder out, String name) {
     if (KEYWORD.matcher(name).matches()) {
       out.append(':').append(name);
@@ -59,7 +59,9 @@ final class EdnPrinter {
     }
   }
 
-  /** Whether this is a transaction as Elle reads it: triples of function, key and value. */
+  /**
+   * Returns whether a list is a transaction in Elle's format: triples of function, key and value.
+   */
   private static boolean isTransaction(List<?> items) {
     return items.stream()
         .allMatch(

@@ -12,24 +12,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads forms of EDN (github.com/edn-format/edn) or JSON as plain data, one by one, so that a long
- * history is never in memory as a tree.
+ * Parses EDN (github.com/edn-format/edn) or JSON to plain data, one form (top-level value) at a
+ * time, so that a long history is never in memory as a tree.
  *
- * <p>What plain data lacks is read as the nearest that it has: keywords and symbols as strings
- * (without the colon), characters as strings of one, sets as lists, a tagged value as the value, a
- * number that 64 bits do not hold, a ratio and {@code ##NaN} as their text. A key of a map that is
- * no string becomes its text. Discards and comments are skipped.
+ * <p>Types that plain data lacks are converted to the nearest one. Keywords (without the colon),
+ * symbols and characters become strings, sets become lists, and tags are dropped. Numbers that do
+ * not fit into 64 bits, ratios, {@code ##NaN} and map keys of other types become their text.
+ * Discarded forms and comments are skipped.
  *
- * <p>It reads what people's programs print, too: {@code null}, {@code None} and {@code True}, and
- * of JSON single quotes, names without quotes, commas at the end, comments.
+ * <p>The parser is lenient towards common program output. It accepts {@code null}, {@code None} and
+ * {@code True}, and in JSON also single quotes, unquoted names, trailing commas and comments.
  *
- * <p>The text may come from strangers: a form may be so long and nest so deep, and no longer.
+ * <p>The input may be untrusted, so the length and the nesting depth of a form are limited.
  */
 final class EdnReader {
   private static final int SHARED_STRINGS_MAX = 1 << 12;
   private static final int SHARED_CHARS_MAX = 64;
 
-  /** How the forms are written. */
+  /** The syntax of the input. */
   enum Dialect {
     EDN,
     JSON
@@ -38,7 +38,7 @@ final class EdnReader {
   private final CharSource source;
   private final Dialect dialect;
 
-  /** Names come again and again; each is kept once. */
+  /** Interns strings, because the same names recur. */
   private final Map<String, String> shared = new HashMap<>();
 
   EdnReader(Reader in, int formChars) {
@@ -49,25 +49,25 @@ final class EdnReader {
     this(in, formChars, 1, dialect);
   }
 
-  /** Reads what begins with this line of a file. */
+  /** Creates a reader whose input begins in the given line of a file. */
   EdnReader(Reader in, int formChars, int line, Dialect dialect) {
     source = new CharSource(in, formChars, line);
     this.dialect = dialect;
   }
 
-  /** The line at which reading goes on, from 1. */
+  /** Returns the current line number, from 1. */
   int line() {
     return source.line();
   }
 
-  /** Whether another form follows; what lies between is skipped, the line is then the form's. */
+  /** Skips to the next form, and returns whether there is one. */
   boolean hasNext() throws IOException {
     source.mark();
     skip(0);
     return source.peek() != CharSource.END;
   }
 
-  /** Steps into the next form if it is a vector or a list: its items are then the next forms. */
+  /** Enters the next form if it is a vector or a list, so that its items are the next forms. */
   boolean enter() throws IOException {
     source.mark();
     skip(0);
@@ -79,10 +79,10 @@ final class EdnReader {
     return enters;
   }
 
-  /** Steps out of what was entered if it ends here. */
+  /** Leaves the entered collection if it ends here, and returns whether it did. */
   boolean leave() throws IOException {
     if (!hasNext()) {
-      throw wrong("the text ends within a collection: is the file cut?");
+      throw wrong("the text ends inside a collection: is the file truncated?");
     }
     boolean leaves = source.peek() == ']' || source.peek() == ')';
     if (leaves) {
@@ -91,39 +91,40 @@ final class EdnReader {
     return leaves;
   }
 
-  /** Whether the next form is no collection, nor tagged; what lies before it is skipped. */
+  /** Skips to the next form, and returns whether it is an untagged scalar. */
   boolean isAtom() throws IOException {
     skip(0);
     return "[({#".indexOf(source.peek()) < 0;
   }
 
-  /** Whether the next form begins with this character; what lies before it is skipped. */
+  /** Skips to the next form, and returns whether it begins with this character. */
   boolean nextIs(char first) throws IOException {
     skip(0);
     return source.peek() == first;
   }
 
-  /** The next form. */
+  /** Parses and returns the next form. */
   @Nullable Object next() throws IOException {
     source.mark();
     return form(0);
   }
 
-  /** The rest of the text as it stands. */
+  /** Returns the rest of the text unparsed. */
   String rest() throws IOException {
     return source.rest();
   }
 
   private @Nullable Object form(int depth) throws IOException {
     if (depth > PlainData.MAX_DEPTH) {
-      throw wrong("a value nests deeper than " + PlainData.MAX_DEPTH + " collections: flatten it");
+      throw wrong(
+          "a value is nested deeper than " + PlainData.MAX_DEPTH + " collections: flatten it");
     }
     skip(depth);
     skipTags(depth);
     int c = source.peek();
     switch (c) {
       case CharSource.END:
-        throw wrong("the text ends where a value should be: is the file cut?");
+        throw wrong("the text ends where a value is expected: is the file truncated?");
       case '"':
         return string();
       case '\\':
@@ -133,7 +134,7 @@ final class EdnReader {
       case '{':
         return entries(depth);
       case ']', ')', '}':
-        throw wrong("\"" + (char) c + "\" closes nothing");
+        throw wrong("\"" + (char) c + "\" has no matching opening bracket");
       case '\'':
         if (dialect == Dialect.JSON) {
           return string();
@@ -150,20 +151,20 @@ final class EdnReader {
   }
 
   private MalformedHistoryException code(int c) {
-    return wrong("\"" + (char) c + "\" begins no value of EDN: this is Clojure code, no data");
+    return wrong("\"" + (char) c + "\" cannot begin an EDN value: this is Clojure code, not data");
   }
 
   private @Nullable Object atom() throws IOException {
     String token = token();
     if (token.isEmpty()) {
-      throw wrong("\"" + (char) source.peek() + "\" stands where a value should be");
+      throw wrong("\"" + (char) source.peek() + "\" was found where a value is expected");
     }
     if (token.equalsIgnoreCase("null") || token.equals("None")) {
       return null;
     }
     Object atom = EdnAtoms.atom(token, source.line());
     if (atom instanceof Double && dialect == Dialect.JSON) {
-      // JSON has one kind of numbers: programs that have fractions alone write 3 as 3.0.
+      // JSON has only one number type, so programs that have only doubles write 3 as 3.0.
       Long whole = WholeNumbers.whole(atom);
       return whole == null ? atom : whole;
     }
@@ -177,7 +178,7 @@ final class EdnReader {
     return shared.computeIfAbsent(text, same -> same);
   }
 
-  /** What follows a {@code #} that begins no tag and no discard: a set or a symbolic number. */
+  /** Parses a form after a {@code #} that is neither a tag nor a discard, such as a set. */
   private @Nullable Object dispatched(int depth) throws IOException {
     int c = source.peek();
     if (c == '{') {
@@ -190,7 +191,7 @@ final class EdnReader {
     if (c == '"') {
       return string();
     }
-    throw wrong("\"#\" is followed by nothing that EDN knows: a tag, a set, ## or #_");
+    throw wrong("\"#\" must be followed by a tag, a set, # or _");
   }
 
   /** Skips blanks, commas, comments and discarded forms. */
@@ -213,7 +214,9 @@ final class EdnReader {
     }
   }
 
-  /** Also a number sign before a blank, two slashes, and the fence around code in Markdown. */
+  /**
+   * Besides {@code ;}, accepts {@code #} before a blank, two slashes, and a Markdown code fence.
+   */
   private boolean beginsComment(int c) throws IOException {
     return switch (c) {
       case ';' -> true;
@@ -223,7 +226,7 @@ final class EdnReader {
     };
   }
 
-  /** Skips tags: what a tag says of a value is not kept, the value is. */
+  /** Skips tags. Only the tagged value is kept. */
   private void skipTags(int depth) throws IOException {
     while (source.peek() == '#' && EdnAtoms.beginsTag(source.peekSecond())) {
       source.next();
@@ -256,7 +259,7 @@ final class EdnReader {
         throw wrong("key " + key + " of a map has no value");
       }
       if (entries.containsKey(key)) {
-        throw wrong("key " + key + " comes twice in a map");
+        throw wrong("key " + key + " occurs twice in a map");
       }
       entries.put(key, form(depth + 1));
     }
@@ -268,18 +271,18 @@ final class EdnReader {
     int c = source.peek();
     if (c == CharSource.END) {
       throw wrong(
-          "the text ends where a \""
+          "the text ends before the \""
               + bracket
-              + "\" should be, for what began in line "
+              + "\" of the collection that begins in line "
               + opened
-              + ": is the file cut?");
+              + ": is the file truncated?");
     }
     if (c == bracket) {
       source.next();
       return true;
     }
     if (c == ']' || c == ')' || c == '}') {
-      throw wrong("\"" + (char) c + "\" stands where a \"" + bracket + "\" should be");
+      throw wrong("\"" + (char) c + "\" was found where \"" + bracket + "\" is expected");
     }
     return false;
   }
@@ -291,7 +294,9 @@ final class EdnReader {
     for (int c = source.next(); c != quote; c = source.next()) {
       if (c == CharSource.END) {
         throw wrong(
-            "a string that began in line " + opened + " has no closing quote: is the file cut?");
+            "the string that begins in line "
+                + opened
+                + " has no closing quote: is the file truncated?");
       }
       out.append(c == '\\' ? escaped() : (char) c);
     }
@@ -314,11 +319,11 @@ final class EdnReader {
         }
         yield EdnAtoms.unicode(hex.toString(), source.line());
       }
-      default -> throw wrong("\\" + (char) c + " is no escape of a string");
+      default -> throw wrong("\\" + (char) c + " is not a valid escape sequence");
     };
   }
 
-  /** A run of characters up to a blank, a bracket, a quote or a comment. */
+  /** Reads characters up to the next blank, bracket, quote or comment. */
   private String token() throws IOException {
     var out = new StringBuilder();
     if (source.peek() == '\\') {

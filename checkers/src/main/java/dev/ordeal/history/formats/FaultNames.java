@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
 
-/** Tells what a nemesis does from the marks that others leave in a history, by the name. */
+/** Distinguishes nemesis ops from other markers in an imported history, by the function's name. */
 final class FaultNames {
-  /** A word of the name, of those that nemeses of Jepsen's tests and of other tools use. */
+  /** The words that occur in the names of nemesis functions in Jepsen and other tools. */
   private static final Set<String> WORDS =
       Set.of(
           "start",

@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Tells the format of a history by its first line that says something. */
+/** Detects the format of a history from its first significant line. */
 final class FormatGuess {
-  /** A brace or a bracket, or a tag before one. */
+  /** Matches a brace or a bracket, optionally after a tag. */
   private static final Pattern DATA =
       Pattern.compile("(#[A-Za-z][^\\s\\[({]*\\s*)?([\\[({]|#_).*", Pattern.DOTALL);
 
-  /** The name of a field and a colon behind it: only JSON has that. */
+  /** Matches a field name followed by a colon, which only JSON has. */
   private static final Pattern JSON =
       Pattern.compile("[\\[\\s]*\\{\\s*(\"[^\"]*\"\\s*:|'[^']*'\\s*:|\\w+:\\s).*", Pattern.DOTALL);
 
-  /** A tuple whose words are texts: EDN has keywords there. */
+  /** Matches a tuple whose type is a string, where EDN would have a keyword. */
   private static final Pattern JSON_TUPLE =
       Pattern.compile("[\\[\\s]*(-?\\d+|\"[^\"]*\")\\s*,\\s*\"[a-zA-Z]+\".*", Pattern.DOTALL);
 
@@ -29,12 +29,12 @@ final class FormatGuess {
               + "|[^\\s\":]+\\s+invoke\\s+\\S.*)",
           Pattern.CASE_INSENSITIVE);
 
-  /** What a logger writes at the start of its lines: a level, or a date. */
+  /** Matches the beginning of a log line: a level or a date. */
   private static final Pattern LOG =
       Pattern.compile(
           ".{0,60}?\\b(TRACE|DEBUG|INFO|WARN|ERROR)\\b.*|[0-9]{4}-[0-9]{2}-[0-9]{2}[ T].*");
 
-  /** What stands in brackets before the level, or before the name of a logger of Jepsen. */
+  /** Matches a log line with bracketed fields before the level or the name of a Jepsen logger. */
   private static final Pattern BRACKETED_LOG =
       Pattern.compile(
           "(\\[[^\\]\"{:]*\\]\\s*)+(TRACE|DEBUG|INFO|WARN|ERROR)\\b.*"
@@ -53,7 +53,9 @@ final class FormatGuess {
 
   private FormatGuess() {}
 
-  /** The format of a text that begins so; comments and blank lines tell nothing. */
+  /**
+   * Returns the format of a text that begins with {@code head}, skipping comments and blank lines.
+   */
   static Optional<HistoryFormat> of(String head) {
     int at = head.startsWith("\ufeff") ? 1 : 0;
     while (at < head.length()) {
@@ -109,8 +111,8 @@ final class FormatGuess {
   }
 
   /**
-   * Whether these are lines of JSON that Ordeal wrote, which can be read as they come. What others
-   * wrote and looks so at first has further fields; several journals in one file need an order.
+   * Returns whether Ordeal wrote these JSON lines, so that they can be streamed. Similar files of
+   * other tools have additional fields, and several concatenated journals must be sorted first.
    */
   static boolean isJournal(String head) {
     return JOURNAL.matcher(head).lookingAt()

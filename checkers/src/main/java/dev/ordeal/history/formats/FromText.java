@@ -7,12 +7,12 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 
-/** Reads a history from a text in memory. */
+/** Reads a history from a string. */
 final class FromText {
 
   private FromText() {}
 
-  /** A format. */
+  /** A parser for one format. */
   interface Format {
     History read(Reader in, Limits limits) throws IOException;
   }

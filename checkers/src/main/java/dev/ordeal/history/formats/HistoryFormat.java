@@ -22,23 +22,24 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The formats of histories that Ordeal reads, each under a name; most it writes as well.
+ * The history formats that Ordeal can read. It can write all of them except {@link #JEPSEN_LOG}.
  *
- * <p>A file is read as people have it: in UTF-8 or UTF-16, with any ends of lines, with blank lines
- * and comments. Which format it has is told by its first line that says something.
+ * <p>A file may be in UTF-8 or UTF-16, with any line endings, blank lines and comments. Its format
+ * is detected from its first significant line.
  */
 public enum HistoryFormat {
-  /** {@link JsonLines}: what journals hold. */
+  /** JSON Lines, the format of stored runs; see {@link JsonLines}. */
   JSON_LINES(
-      "jsonl", "objects {\"process\":0, \"type\":\"invoke\", ...}, a line each or in an array"),
-  /** {@link dev.ordeal.history.Notation}: what people write. */
+      "jsonl", "objects {\"process\":0, \"type\":\"invoke\", ...}, one per line or in an array"),
+  /** Ordeal's compact text notation; see {@link dev.ordeal.history.Notation}. */
   NOTATION("notation", "lines such as 0.5s p3 invoke read"),
-  /** {@link JepsenEdn}. */
+  /** The EDN format of Jepsen, Knossos and Elle; see {@link JepsenEdn}. */
   EDN("edn", "maps {:process 0, :type :invoke, :f :read} or tuples [0 :invoke :read nil]"),
-  /** {@link JepsenLog}, which can only be read. */
+  /** Jepsen's log output, which can only be read; see {@link JepsenLog}. */
   JEPSEN_LOG("jepsen-log", "lines such as INFO jepsen.util - 0 :invoke :read nil"),
-  /** {@link PorcupineKv}. */
-  PORCUPINE_KV("porcupine-kv", "maps {:process 0, :type :invoke, :f :get, :key \"x\"} a line");
+  /** The key-value logs of Porcupine; see {@link PorcupineKv}. */
+  PORCUPINE_KV(
+      "porcupine-kv", "maps {:process 0, :type :invoke, :f :get, :key \"x\"}, one per line");
 
   private final String word;
   private final String looks;
@@ -48,17 +49,20 @@ public enum HistoryFormat {
     this.looks = looks;
   }
 
-  /** The name of the format, as the command line takes it. */
+  /** Returns the name of this format on the command line, such as {@code edn}. */
   public String word() {
     return word;
   }
 
-  /** Whether histories can be written in this format, too. */
+  /** Returns whether histories can also be written in this format. */
   public boolean isWritten() {
     return this != JEPSEN_LOG;
   }
 
-  /** The format of this name; {@code json} is another one of {@link #JSON_LINES}. */
+  /**
+   * Returns the format with the given name, if any. {@code json} is an alias of {@link
+   * #JSON_LINES}.
+   */
   public static Optional<HistoryFormat> named(String word) {
     return word.equals("json") ? Optional.of(JSON_LINES) : byWord(word);
   }
@@ -68,38 +72,39 @@ public enum HistoryFormat {
   }
 
   /**
-   * The history that a stream says, in whatever format; the stream stays open.
+   * Reads a history and detects its format. Does not close the stream.
    *
-   * @throws MalformedHistoryException if it looks like none of the formats, or is malformed, or
-   *     goes beyond the limits; it names the line
+   * @throws MalformedHistoryException if the format is not recognised, the history is malformed, or
+   *     a limit is exceeded; the message names the line
    */
   public static History readAny(InputStream in, Limits limits) throws IOException {
     return readAny(in, ImportOptions.of(limits)).history();
   }
 
   /**
-   * The history that a stream says, in whatever format, read with options; the stream stays open.
+   * Reads a history with the given options and detects its format. Does not close the stream.
    *
-   * @throws MalformedHistoryException as {@link #readAny(InputStream, Limits)}
+   * @throws MalformedHistoryException if the format is not recognised, the history is malformed, or
+   *     a limit is exceeded
    */
   public static Imported readAny(InputStream in, ImportOptions options) throws IOException {
     return read(in, options, FormatGuess::of);
   }
 
   /**
-   * The history that a stream says in this format; the stream stays open.
+   * Reads a history in this format. Does not close the stream.
    *
-   * @throws MalformedHistoryException if it is malformed or goes beyond the limits; it names the
-   *     line
+   * @throws MalformedHistoryException if the history is malformed or a limit is exceeded; the
+   *     message names the line
    */
   public History read(InputStream in, Limits limits) throws IOException {
     return read(in, ImportOptions.of(limits)).history();
   }
 
   /**
-   * The history that a stream says in this format, read with options; the stream stays open.
+   * Reads a history in this format with the given options. Does not close the stream.
    *
-   * @throws MalformedHistoryException as {@link #read(InputStream, Limits)}
+   * @throws MalformedHistoryException if the history is malformed or a limit is exceeded
    */
   public Imported read(InputStream in, ImportOptions options) throws IOException {
     return read(in, options, head -> Optional.of(this));
@@ -139,18 +144,17 @@ public enum HistoryFormat {
             Collectors.joining(
                 ", ",
                 first.isEmpty()
-                    ? "this is empty, and so no history; tried were "
-                    : "this looks like no history, it begins with \""
+                    ? "the input is empty; the supported formats are "
+                    : "unrecognised history format; the input begins with \""
                         + RecordedOp.shown(first.strip())
-                        + "\"; tried were ",
-                ": name the format if it is one"));
+                        + "\"; the supported formats are ",
+                ". If the input has one of them, specify the format"));
   }
 
   /**
-   * Writes a history in this format; the stream stays open.
+   * Writes a history in this format as UTF-8. Does not close the stream.
    *
-   * @throws IllegalArgumentException if the format is only read, or cannot say what is in the
-   *     history
+   * @throws IllegalArgumentException if this format is read-only, or cannot represent the history
    */
   public void write(History history, OutputStream out) throws IOException {
     if (this == JSON_LINES) {
@@ -163,8 +167,9 @@ public enum HistoryFormat {
   }
 
   /**
-   * Writes a history in this format, as {@link #write(History, OutputStream)} does; what is refused
-   * leaves nothing behind.
+   * Appends a history in this format as text. Nothing is appended if the history is rejected.
+   *
+   * @throws IllegalArgumentException if this format is read-only, or cannot represent the history
    */
   public void print(History history, Appendable out) throws IOException {
     switch (this) {
@@ -177,7 +182,8 @@ public enum HistoryFormat {
       case EDN -> EdnExport.write(history, out);
       case PORCUPINE_KV -> PorcupineKv.write(history, out);
       default ->
-          throw new IllegalArgumentException(word + " is only read: write edn, which Jepsen reads");
+          throw new IllegalArgumentException(
+              word + " is a read-only format: write edn, which Jepsen can read");
     }
   }
 }

@@ -3,41 +3,51 @@ package dev.ordeal.history.formats;
 import dev.ordeal.history.JsonLines.Limits;
 
 /**
- * What a file of another tool does not say of itself.
+ * Options for importing a history of another tool.
  *
- * @param limits how much is read before it is refused
- * @param order what tells the order of the ops
- * @param isFailedCasAnswer whether a failed compare-and-set without a reason answers that the
- *     register did not hold what was compared; else it did not happen, and claims nothing
+ * @param limits the size limits beyond which the input is rejected
+ * @param order what determines the order of the ops
+ * @param isFailedCasAnswer whether a failed compare-and-set without an error means that the
+ *     register did not hold the expected value. Otherwise it only means that the operation had no
+ *     effect
  */
 public record ImportOptions(Limits limits, Order order, boolean isFailedCasAnswer) {
 
-  /** What tells the order of the ops. */
+  /** The criterion that determines the order of the ops of a file. */
   public enum Order {
-    /** The lines, unless their indexes or their times say that the file was put together. */
+    /**
+     * The order of the lines, unless the indexes or times show that files were concatenated. This
+     * is the default.
+     */
     TOLD_BY_FILE,
-    /** The lines, whatever their times say. */
+    /** The order of the lines, regardless of their times. */
     LINES,
-    /** The times, whatever the order of the lines. */
+    /** The times of the ops, regardless of the order of the lines. */
     TIMES
   }
 
-  /** What fits most files, within {@link Limits#standard}. */
+  /** Returns the default options with the {@linkplain Limits#standard default limits}. */
   public static ImportOptions standard() {
     return of(Limits.standard());
   }
 
-  /** What fits most files. */
+  /**
+   * Returns the default options with the given limits: the order is {@link Order#TOLD_BY_FILE}, and
+   * a failed compare-and-set implies nothing about the register.
+   */
   public static ImportOptions of(Limits limits) {
     return new ImportOptions(limits, Order.TOLD_BY_FILE, false);
   }
 
-  /** The same, where this tells the order. */
+  /** Returns a copy of these options that orders the ops by the given criterion. */
   public ImportOptions orderedBy(Order newOrder) {
     return new ImportOptions(limits, newOrder, isFailedCasAnswer);
   }
 
-  /** The same, where a failed compare-and-set without a reason is an answer. */
+  /**
+   * Returns a copy of these options in which a failed compare-and-set without an error means that
+   * the register did not hold the expected value.
+   */
   public ImportOptions withFailedCasAsAnswer() {
     return new ImportOptions(limits, order, true);
   }

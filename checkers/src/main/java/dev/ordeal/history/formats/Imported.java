@@ -4,14 +4,14 @@ import dev.ordeal.history.History;
 import java.util.List;
 
 /**
- * A history that was read from a file.
+ * A history that was imported from a file.
  *
- * @param history its ops
- * @param notes what was understood otherwise than it stands there, a sentence each
+ * @param history the imported history
+ * @param notes the interpretations that the import made, such as reordering, one sentence each
  */
 public record Imported(History history, List<String> notes) {
 
-  /** Keeps the notes as they are now. */
+  /** Creates an instance with a copy of the notes. */
   public Imported {
     notes = List.copyOf(notes);
   }

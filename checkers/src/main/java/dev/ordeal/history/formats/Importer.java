@@ -15,18 +15,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a well-formed history of ops that another tool recorded; mutable.
+ * Builds a well-formed history from ops that another tool recorded. Mutable.
  *
- * <p>{@link LineOrder} says what came first. An op whose time is missing, below 0, or no later than
- * that of the op before it comes a step after that one: a nanosecond, or a millisecond in a file
- * that has no times at all. Only an op that is marked as tied keeps the time of the one before it,
- * and so does every op of a file that was ordered by its times: nothing else is known of those.
+ * <p>{@link LineOrder} determines their order. An op whose time is missing, negative or not later
+ * than that of the previous op is placed one step after it. A step is a nanosecond, or a
+ * millisecond in a file without any times. An op keeps the same time as the previous op only if it
+ * is marked as tied, or if the file was sorted by time, because their order is then unknown.
  *
- * <p>A process that goes on after an info gets a fresh number, above all numbers of the file.
- * {@link ImportedNemesis} pairs the ops of the nemesis.
+ * <p>A process that continues after an {@code info} gets a new number, above all numbers in the
+ * file. {@link ImportedNemesis} pairs the ops of the nemesis.
  *
- * <p>A file of completions alone, as Elle's own tests have them, gets invocations that claim no
- * order: each begins when the completion before it of the same process has come, or at the start.
+ * <p>A file with only completions, as in Elle's own tests, gets invocations that imply no order:
+ * each operation begins at the previous completion of its process, or at the start.
  */
 final class Importer {
   private static final long MILLISECOND = 1_000_000L;
@@ -48,17 +48,17 @@ final class Importer {
     this.options = options;
   }
 
-  /** Who did things in this file. */
+  /** Returns the process numbering of this file. */
   Clients clients() {
     return clients;
   }
 
-  /** Lets times go back as far as this, in nanoseconds, where the lines are in order. */
+  /** Lets times decrease by up to this many nanoseconds without reordering the lines. */
   void allowJitter(long nanoseconds) {
     jitter = nanoseconds;
   }
 
-  /** What happened at one time happened at once, as in what Ordeal wrote itself. */
+  /** Treats ops with equal times as simultaneous, as in histories that Ordeal wrote. */
   void keepTies() {
     areTiesKept = true;
   }
@@ -73,16 +73,17 @@ final class Importer {
       return;
     }
     if (ops.size() >= options.limits().ops()) {
-      throw new MalformedHistoryException("there are more than " + options.limits().ops() + " ops");
+      throw new MalformedHistoryException(
+          "the history exceeds the limit of " + options.limits().ops() + " ops");
     }
     ops.add(op);
   }
 
-  /** Marks in a log belong to no client; where one names a fault, the nemesis did it. */
+  /** Handles a marker without a process. If it names a fault, it is assigned to the nemesis. */
   private void addOfNobody(RecordedOp op) {
     if (op.type() != Type.INFO) {
       throw new MalformedHistoryException(
-          "process nil is nobody, so it can only say info: who did this?");
+          "an op with process nil must have the type info: give this op a process");
     }
     if (FaultNames.isFault(op.f())) {
       add(op.by(Op.NEMESIS));
@@ -91,7 +92,7 @@ final class Importer {
     }
   }
 
-  /** The history of all that was added. */
+  /** Returns the history of all added ops. */
   Imported imported() {
     nameNemesis();
     Clock clock = Clock.of(ops);
@@ -113,7 +114,7 @@ final class Importer {
     return new Imported(builder.build(), notes(order));
   }
 
-  /** Who begins nothing, and only tells of faults, is the nemesis under a name of its own. */
+  /** Treats a process as the nemesis if all its ops are infos that name a fault. */
   private void nameNemesis() {
     var silent = new HashSet<Integer>();
     ops.forEach(op -> silent.add(op.process()));
@@ -133,20 +134,20 @@ final class Importer {
     order.ifPresent(
         by ->
             notes.add(
-                "ordered by its "
+                "sorted by its "
                     + by.word()
-                    + ", not by its lines"
-                    + (by == LineOrder.By.TIME ? ", as of one clock" : "")));
+                    + " instead of its line order"
+                    + (by == LineOrder.By.TIME ? ", assuming a single clock" : "")));
     if (marks > 0) {
-      notes.add("without what no process said (" + marks + " x info)");
+      notes.add("skipped info ops without a process (" + marks + ")");
     }
     if (casAnswers > 0) {
       notes.add(
           casAnswers
               + (casAnswers == 1
-                  ? " failed compare-and-set is taken as an answer"
-                  : " failed compare-and-sets are taken as answers")
-              + ": the register did not hold what was compared");
+                  ? " failed compare-and-set is treated as a result"
+                  : " failed compare-and-sets are treated as results")
+              + ": the register did not hold the expected value");
     }
     return notes;
   }
@@ -160,7 +161,8 @@ final class Importer {
     int process = clients.number(op.process());
     if (op.type() == Type.INVOKE && retired.remove(process)) {
       if (fresh < 0) {
-        throw new MalformedHistoryException("no process number is left to go on after an info");
+        throw new MalformedHistoryException(
+            "no process number is left for a client that continues after an info");
       }
       aliases.put(process, fresh++);
     }
@@ -194,7 +196,9 @@ final class Importer {
     return new Op(Op.UNPLACED, time, process, Type.OK, op.f(), no(op.value()), null);
   }
 
-  /** The answer no to a compare-and-set; that of a register with a key names it, too. */
+  /**
+   * Returns the result of a failed comparison: false, or {@code [key false]} for a keyed register.
+   */
   private static Object no(@Nullable Object input) {
     if (input instanceof List<?> pair && pair.size() == 2 && pair.get(1) instanceof List) {
       Object key = pair.get(0);

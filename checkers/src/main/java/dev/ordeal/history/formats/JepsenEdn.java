@@ -12,56 +12,54 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Histories of Jepsen, Knossos and Elle in EDN: maps such as {@code {:process 3, :type :ok, :f
- * :read, :value 7, :time 4012000000, :index 7}}.
+ * Reads and writes the EDN histories of Jepsen, Knossos and Elle, which consist of maps such as
+ * {@code {:process 3, :type :ok, :f :read, :value 7, :time 4012000000, :index 7}}.
  *
- * <p>A file holds one op a line, or collections of ops; an op is a map, tagged or not, or a tuple
- * {@code [process type f value error]}. An op that says no {@code :f} is a {@code txn}, and one
- * that names no {@code :process} is of process 0, as in histories of Elle. Keywords and symbols
- * become strings without the colon, so {@code :append} and {@code "append"} are read as the same;
- * sets become lists; whatever else plain data lacks becomes its text. The values are as they were
- * recorded: the nil of a read's invocation stays nil. A {@code :key} beside the value becomes part
- * of it; fields that Ordeal has no place for ({@code :node}, ...) are left out.
+ * <p>A file holds one op per line, or collections of ops. An op is a map, with or without a tag, or
+ * a tuple {@code [process type f value error]}. As in Elle's histories, an op without {@code :f} is
+ * a {@code txn}, and one without {@code :process} belongs to process 0. Keywords and symbols become
+ * strings without the colon, so {@code :append} equals {@code "append"}. Sets become lists, and
+ * other types that plain data lacks become their text. Values are otherwise unchanged: the nil in
+ * the invocation of a read stays nil. A {@code :key} field becomes part of the value. Fields that
+ * Ordeal does not use, such as {@code :node}, are dropped.
  *
- * <p>The order of the file is the order of the events, as Knossos and Elle take it, unless its
- * indexes or times say otherwise: an op whose {@code :time} is missing, or no later than that of
- * the op before it, comes a nanosecond after it (a millisecond where no op has a time).
+ * <p>As in Knossos and Elle, the order of the file is the order of the events, unless its indexes
+ * or times contradict it. An op whose {@code :time} is missing, or not later than that of the
+ * previous op, is placed one nanosecond after it, or one millisecond if no op has a time.
  *
- * <p>A process that goes on after an {@code :info} under its old number, as in old files, gets a
- * fresh number: to Ordeal the old process is retired. What the nemesis announces becomes an
- * invocation, what it reports the completion, though both say {@code :info}. A file without a
- * single invocation gets one for each completion, as early as its process allows.
- *
- * <p>{@code OpForms} reads the ops, here and where a file is opened by its format.
+ * <p>A process that continues under its old number after an {@code :info}, as in old files, gets a
+ * new number, because Ordeal retires the old process. Of the two {@code :info} ops of a nemesis
+ * operation, the first becomes the invocation and the second the completion. In a file without any
+ * invocation, each completion gets one, as early as its process allows.
  */
 public final class JepsenEdn {
 
   private JepsenEdn() {}
 
   /**
-   * The history that a text says.
+   * Parses a history in EDN.
    *
-   * @throws MalformedHistoryException if it is no EDN, or something in it no op, or if the ops
-   *     break a rule of histories; it names the line
+   * @throws MalformedHistoryException if the text is not EDN, contains a value that is not an op,
+   *     or is not a well-formed history; the message names the line
    */
   public static History parse(String text) {
     return FromText.read(text, JepsenEdn::read);
   }
 
   /**
-   * Reads a history to the end of the characters, within limits: an op is not longer than a line
-   * may be. The reader stays open.
+   * Reads a history in EDN to the end of the input. The limit for a line applies to each op. Does
+   * not close the reader.
    *
-   * @throws MalformedHistoryException as {@link #parse}, or if it goes beyond the limits
+   * @throws MalformedHistoryException as for {@link #parse}, or if a limit is exceeded
    */
   public static History read(Reader in, Limits limits) throws IOException {
     return OpForms.read(in, Dialect.EDN, ImportOptions.of(limits)).history();
   }
 
   /**
-   * The plain value that a text in EDN says.
+   * Parses one EDN value to plain data.
    *
-   * @throws MalformedHistoryException if it says none, or more than one
+   * @throws MalformedHistoryException if the text does not hold exactly one value
    */
   public static @Nullable Object value(String text) {
     var edn = new EdnReader(new StringReader(text), Limits.standard().lineBytes());
@@ -77,9 +75,7 @@ public final class JepsenEdn {
   }
 
   /**
-   * A history as Jepsen writes it, an op a line; reading it gives an equal history.
-   *
-   * @see EdnExport
+   * Returns a history in Jepsen's format, with one op per line. Parsing it gives an equal history.
    */
   public static String print(History history) {
     var out = new StringBuilder();

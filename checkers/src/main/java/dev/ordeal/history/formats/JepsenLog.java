@@ -7,37 +7,40 @@ import java.io.IOException;
 import java.io.Reader;
 
 /**
- * What Jepsen prints while a test runs and when it ends, in {@code jepsen.log}, on the console and
- * in {@code history.txt}: lines such as {@code INFO jepsen.util - 3 :invoke :cas [0 4]}, of
- * process, type, function, value and perhaps an error, between tabs or blanks.
+ * Reads the ops that Jepsen prints during and after a test, in {@code jepsen.log}, on the console
+ * and in {@code history.txt}. A line such as {@code INFO jepsen.util - 3 :invoke :cas [0 4]} holds
+ * the process, the type, the function, the value and optionally an error, separated by tabs or
+ * spaces.
  *
- * <p>Lines that say no op are passed over: a log holds much else, and errors go over several lines.
- * The lines are taken as a millisecond apart, or at the times that the logger wrote before them.
+ * <p>Lines that are not ops are skipped, because a log also holds other messages and multi-line
+ * errors. An op gets the timestamp of its log line or, without one, is placed a millisecond after
+ * the previous op.
  *
- * <p>A keyword in the place of the value of a fail or an info is its reason; the value is then that
- * of the invocation. A {@code :fail} did not happen, that of a {@code cas} too, unless {@link
- * ImportOptions#isFailedCasAnswer} says otherwise.
+ * <p>A keyword in place of the value of a {@code :fail} or an {@code :info} is its error, and the
+ * value is then that of the invocation. A {@code :fail} only means that the operation had no
+ * effect. That also applies to a {@code cas}, unless {@link ImportOptions#isFailedCasAnswer} is
+ * set.
  */
 public final class JepsenLog {
-  /** Threads write their lines as much later than they took the time, in nanoseconds. */
+  /** The nanoseconds by which a thread may write its line later than it took the timestamp. */
   private static final long JITTER = 20_000_000L;
 
   private JepsenLog() {}
 
   /**
-   * The history that a log says.
+   * Parses the history in a Jepsen log.
    *
-   * @throws MalformedHistoryException if an op is broken, or if the ops break a rule of histories;
-   *     it names the line
+   * @throws MalformedHistoryException if an op is malformed or the history is not well-formed; the
+   *     message names the line
    */
   public static History parse(String text) {
     return FromText.read(text, JepsenLog::read);
   }
 
   /**
-   * Reads a history to the end of the characters, within limits; the reader stays open.
+   * Reads the history in a Jepsen log to the end of the input. Does not close the reader.
    *
-   * @throws MalformedHistoryException as {@link #parse}, or if it goes beyond the limits
+   * @throws MalformedHistoryException as for {@link #parse}, or if a limit is exceeded
    */
   public static History read(Reader in, Limits limits) throws IOException {
     return read(in, ImportOptions.of(limits)).history();
@@ -57,8 +60,8 @@ public final class JepsenLog {
     }
     if (importer.isEmpty() && !isBlank) {
       throw new MalformedHistoryException(
-          "no line says an op: they look like INFO jepsen.util - 0 :invoke :read nil, or like a"
-              + " history.txt, 0 :invoke :read nil");
+          "no line contains an op: expected lines such as INFO jepsen.util - 0 :invoke :read nil,"
+              + " or 0 :invoke :read nil as in history.txt");
     }
     return importer.imported();
   }

@@ -10,26 +10,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts the ops of a file into the order in which they happened.
+ * Sorts the ops of a file into the order in which they happened.
  *
- * <p>Mostly that is the order of the lines. It is not where the indexes are out of order, or where
- * times go back, as after {@code cat a.edn b.edn}: then these decide. If not even the times of one
- * client's own ops ascend, or if the clocks of the logs were not one, nothing tells the order, and
- * the file is refused.
+ * <p>Usually that is the order of the lines. If the indexes are out of order or the times decrease,
+ * as after {@code cat a.edn b.edn}, the ops are sorted by index or time. The file is rejected if
+ * the order cannot be determined: if the times of one client's own ops decrease, or if the logs
+ * used unrelated clocks.
  */
 final class LineOrder {
-  /** How the user says what is right. */
+  /** The hint on how to specify the order. */
   private static final String CURE =
-      ". Sort the lines as things happened and say --order lines, or, if all times are of one"
-          + " clock, --order times";
+      ". Sort the lines in the order of the events and use --order lines or, if all times come from"
+          + " one clock, use --order times";
 
-  /** Logs of one trial do not lie as far apart, in nanoseconds, as clocks that began anywhere. */
+  /** A longer gap between logs, in nanoseconds, suggests clocks with unrelated origins. */
   private static final long GAP = 3_600_000_000_000L;
 
-  /** The gap is as many times as long as all that was logged. */
+  /** The gap must also be this many times longer than the rest of the history. */
   private static final int GAP_TIMES = 100;
 
-  /** What told the order. */
+  /** The criterion by which the ops were sorted. */
   enum By {
     INDEX("indexes"),
     TIME("times");
@@ -50,9 +50,9 @@ final class LineOrder {
   private final long jitter;
 
   /**
-   * Orders a list in its place.
+   * Creates a sorter that changes the list in place.
    *
-   * @param jitter how far times may go back, in nanoseconds, without meaning anything
+   * @param jitter the nanoseconds by which times may decrease without causing a reordering
    */
   LineOrder(List<RecordedOp> ops, Clock clock, long jitter) {
     this.ops = ops;
@@ -60,7 +60,7 @@ final class LineOrder {
     this.jitter = jitter;
   }
 
-  /** Puts the ops in order; what told it, if it was not the order of the lines. */
+  /** Sorts the ops, and returns the criterion; empty if the order of the lines was kept. */
   Optional<By> settle(Order asked) {
     if (asked == Order.LINES) {
       return Optional.empty();
@@ -87,8 +87,8 @@ final class LineOrder {
     if (restart >= 0 && clock.at(ops.get(restart)) == Clock.NONE) {
       throw refused(
           ops.get(restart),
-          "the indexes begin again here, so these are several histories in one file, and they have"
-              + " no times that tell the order of their ops");
+          "the indexes restart here, so the file contains several histories, and they have no times"
+              + " by which to order their ops");
     }
     return Optional.empty();
   }
@@ -116,7 +116,9 @@ final class LineOrder {
     return true;
   }
 
-  /** The position of the first op that is earlier than one before it, or -1. */
+  /**
+   * Returns the position of the first op whose time is earlier than that of a previous op, or -1.
+   */
   private int firstBack() {
     long latest = Clock.NONE;
     for (int at = 0; at < ops.size(); at++) {
@@ -129,7 +131,10 @@ final class LineOrder {
     return -1;
   }
 
-  /** Whether others go on here than did something before: the logs were numbered once joined. */
+  /**
+   * Returns whether no client occurs both before and after a position, which suggests logs that
+   * were concatenated and then renumbered.
+   */
   private boolean isSeam(int at) {
     var before = new HashSet<Integer>();
     ops.subList(0, at).forEach(op -> before.add(op.process()));
@@ -155,17 +160,17 @@ final class LineOrder {
     }
   }
 
-  /** Logs that all begin at 0 count from their own beginnings. */
+  /** Rejects logs that each begin at 0, because each is measured from its own start. */
   private void refuseClocksThatBeginAnew(int back) {
     if (clock.at(ops.get(0)) == 0 && clock.at(ops.get(back)) == 0 && !clock.isDate()) {
       throw refused(
           ops.get(back),
-          "time begins at 0 again here: if each client counted from its own beginning, nothing"
-              + " tells the order of what they did");
+          "time restarts at 0 here: if each client measured time from its own start, the order of"
+              + " their ops is unknown");
     }
   }
 
-  /** Two clocks that count from anywhere, as those of machines do, tell no order. */
+  /** Rejects logs whose clocks have unrelated origins, as the monotonic clocks of machines do. */
   private void refuseClocksFarApart(RecordedOp first) {
     long gap = 0;
     for (int at = 1; at < ops.size(); at++) {
@@ -175,16 +180,16 @@ final class LineOrder {
     if (gap > GAP && gap / GAP_TIMES > all - gap) {
       throw refused(
           first,
-          "time goes back here, and the times before and after lie "
+          "time goes back here, and the times before and after are "
               + Notation.seconds(gap)
-              + " apart: the clocks of these clients have nothing to do with each other");
+              + " apart: the clocks of these clients are unrelated");
     }
   }
 
   private By byTime() {
     for (RecordedOp op : ops) {
       if (clock.at(op) == Clock.NONE) {
-        throw refused(op, "the times must tell the order, but this op has none");
+        throw refused(op, "the ops must be sorted by time, but this op has no time");
       }
     }
     ops.sort(Comparator.comparingLong(clock::at));

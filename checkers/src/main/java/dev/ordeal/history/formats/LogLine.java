@@ -13,26 +13,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the ops in the lines of a log, and knows what each process has begun; mutable. */
+/**
+ * Parses the ops in the lines of a log, and tracks the pending invocation of each process. Mutable.
+ */
 final class LogLine {
-  /** The name of a logger of Jepsen. */
+  /** Matches the name of a Jepsen logger. */
   private static final Pattern LOGGER =
       Pattern.compile("\\bjepsen\\.([a-z]+)[\\w.-]*\\s*[-:]?\\s+");
 
-  /** Those of its loggers that log ops; the others may speak of ops. */
+  /** The Jepsen loggers that log ops. The messages of others may only mention ops. */
   private static final Set<String> LOG_OPS = Set.of("util", "print");
 
-  /** An op that begins here, perhaps a broken one. */
+  /** Matches the beginning of an op, even a malformed one. */
   private static final Pattern OP =
       Pattern.compile("([0-9]+|:nemesis|nil)\\s+:[A-Za-z].*", Pattern.CASE_INSENSITIVE);
 
-  /** An op at the start of a line, where names may stand for numbers, as in a history.txt. */
+  /** Matches an op at the start of a line, as in history.txt. The process may be a name. */
   private static final Pattern PLAIN =
       Pattern.compile(
           "(\"[^\"]{1,99}\"|:?[\\w./-]{1,99})(\\s+:|\\t)(invoke|ok|fail|info)(\\s.*)?",
           Pattern.CASE_INSENSITIVE);
 
-  /** An op behind whatever another logger writes before it. */
+  /** Matches an op after the prefix of any other logger. */
   private static final Pattern LOGGED =
       Pattern.compile(
           "(?<=[-:\\]>|\\s])([0-9]+|:nemesis|nil)\\s+:(invoke|ok|fail|info)\\s+[:\\[\"].*",
@@ -49,7 +51,7 @@ final class LogLine {
     this.clients = clients;
   }
 
-  /** Whether a line says an op, perhaps a broken one. */
+  /** Returns whether a line contains an op, even a malformed one. */
   static boolean isOp(String line) {
     return !opOf(line).isEmpty();
   }
@@ -69,7 +71,7 @@ final class LogLine {
     return logged.find() ? logged.group() : "";
   }
 
-  /** The op that a line says; none if the line says something else. */
+  /** Returns the op in a line; empty if the line contains none. */
   Optional<RecordedOp> op(int number, String line) throws IOException {
     String text = opOf(line);
     if (text.isEmpty()) {
@@ -117,12 +119,14 @@ final class LogLine {
   private static @Nullable Object field(EdnReader edn, String name) throws IOException {
     if (!edn.hasNext()) {
       throw new MalformedHistoryException(
-          "the " + name + " is missing: a line says process, type, function and value");
+          "the "
+              + name
+              + " is missing: a line must have a process, a type, a function and a value");
     }
     return edn.next();
   }
 
-  /** What stands after the value: EDN, or the text of any exception. */
+  /** Parses the error after the value, which is EDN or the text of an exception. */
   private static @Nullable Object error(String rest) throws IOException {
     try {
       var edn = new EdnReader(new StringReader(rest), rest.length());

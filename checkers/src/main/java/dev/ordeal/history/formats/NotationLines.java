@@ -15,15 +15,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a history in {@link Notation} line by line, within limits.
+ * Reads a history in the {@link Notation} line by line, and enforces the size limits.
  *
- * <p>What Ordeal printed is well-formed and needs little memory. Where a line breaks a rule, as in
- * what people typed or put together of several files, all is read as the record of another tool.
+ * <p>A history that Ordeal printed is well-formed, and is streamed with little memory. If a line
+ * violates a rule, as in typed or concatenated files, the whole input goes through the {@link
+ * Importer} instead.
  */
 final class NotationLines {
   private static final long MILLISECOND = 1_000_000L;
 
-  /** An op of whoever is neither p3 nor the nemesis. */
+  /** Matches an op whose process is a name, rather than a number such as p3 or the nemesis. */
   private static final Pattern NAMED =
       Pattern.compile(
           "(\\s*(?:[0-9.]+s\\s+)?)(?!p[0-9]+\\s|nemesis\\s)([^\\s\"#;]+)"
@@ -80,7 +81,8 @@ final class NotationLines {
       return;
     }
     if (builder.size() >= options.limits().ops()) {
-      throw new MalformedHistoryException("there are more than " + options.limits().ops() + " ops");
+      throw new MalformedHistoryException(
+          "the history exceeds the limit of " + options.limits().ops() + " ops");
     }
     long next = builder.size() == 0 ? 0 : builder.lastTime() + MILLISECOND;
     try {
@@ -96,7 +98,7 @@ final class NotationLines {
     lines[builder.size() - 1] = number;
   }
 
-  /** Goes on with an importer, which has all that was read so far. */
+  /** Switches to an importer, and passes it all ops read so far. */
   private Importer importer() {
     var all = new Importer(options);
     all.keepTies();

@@ -11,21 +11,21 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What the fields of a map, or the places of a tuple, say of an op. */
+/** Converts a map or a tuple to an op. */
 final class OpFields {
-  /** What the field of the process is called, the usual name first. */
+  /** The accepted names of the process field, the usual one first. */
   private static final List<String> PROCESS = List.of("process", "client", "worker", "thread");
 
-  /** What the field of the function is called, the usual name first. */
+  /** The accepted names of the function field, the usual one first. */
   private static final List<String> FUNCTION = List.of("f", "function", "op");
 
-  /** What the time may be called where there is no {@code time}, if it is one. */
+  /** The fields that are used if there is no {@code time} field and their value is a time. */
   private static final List<String> TIME = List.of("timestamp", "ts", "at");
 
-  /** What the field of an input is called, the usual name first. */
+  /** The accepted names of the input field, the usual one first. */
   private static final List<String> INPUT = List.of("value", "input", "args", "arg");
 
-  /** What the field of an answer is called, the usual name first. */
+  /** The accepted names of the result field, the usual one first. */
   private static final List<String> OUTPUT = List.of("value", "output", "result");
 
   private final Clients clients;
@@ -34,7 +34,7 @@ final class OpFields {
     this.clients = clients;
   }
 
-  /** The op of a map; fields that Ordeal has no place for are left out. */
+  /** Converts a map to an op. Fields that Ordeal does not use are dropped. */
   RecordedOp ofMap(int line, Map<?, ?> map) {
     Map<?, ?> fields = map.containsKey("type") ? map : inLowerCase(map);
     if (!fields.containsKey("type")) {
@@ -98,7 +98,10 @@ final class OpFields {
     return "txn";
   }
 
-  /** A function by its name; of a nemesis made of several, {@code [:net :start]} is net-start. */
+  /**
+   * Returns a function's name. {@code [:net :start]} of a composed nemesis becomes {@code
+   * net-start}.
+   */
   static String function(@Nullable Object f) {
     if (f instanceof String name) {
       return name;
@@ -109,7 +112,7 @@ final class OpFields {
       return parts.stream().map(String::valueOf).collect(Collectors.joining("-"));
     }
     throw new MalformedHistoryException(
-        ":f " + RecordedOp.shown(f) + " is no name: write a keyword");
+        ":f " + RecordedOp.shown(f) + " is not a function name: write a keyword");
   }
 
   private static long index(@Nullable Object index) {
@@ -117,7 +120,7 @@ final class OpFields {
     return place != null && place >= 0 ? place : RecordedOp.NONE;
   }
 
-  /** A key that has a field of its own belongs to the value: without it all keys were one. */
+  /** Merges a separate key field into the value, because all keys would otherwise be one object. */
   private static @Nullable Object withKey(String f, @Nullable Object key, @Nullable Object value) {
     if (key == null
         || f.equals("txn")
@@ -133,11 +136,16 @@ final class OpFields {
     return Arrays.asList(key, value);
   }
 
-  /** The op of a tuple {@code [process type f value error]}, of three items at least. */
+  /**
+   * Converts a tuple {@code [process type f value error]} to an op. The last two items are
+   * optional.
+   */
   RecordedOp ofTuple(int line, List<?> tuple) {
     if (tuple.size() < 3 || tuple.size() > 5) {
       throw new MalformedHistoryException(
-          "a tuple of " + tuple.size() + " is no op: write [process type f value error]");
+          "an op tuple must have 3 to 5 items, but has "
+              + tuple.size()
+              + ": write [process type f value error]");
     }
     return RecordedOp.untimed(
         line,

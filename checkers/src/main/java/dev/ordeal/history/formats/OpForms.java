@@ -10,11 +10,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads ops that stand as data, in EDN or JSON: maps or tuples, one by one or in collections, or
- * all in one field of a map that says more of the test.
+ * Reads ops from EDN or JSON data. They are maps or tuples, and occur at the top level, in
+ * collections, or in one field of a map that describes the whole test.
  */
 final class OpForms {
-  /** How Ordeal's own lines of JSON begin, even where somebody has formatted them anew. */
+  /** The leading fields of Ordeal's own JSON lines, which identify them even after reformatting. */
   private static final List<String> OWN = List.of("index", "time", "process", "type", "f");
 
   private final EdnReader forms;
@@ -33,7 +33,7 @@ final class OpForms {
     messages = new LogLine(importer.clients());
   }
 
-  /** Reads to the end of the characters; the reader stays open. */
+  /** Reads to the end of the input. Does not close the reader. */
   static Imported read(Reader in, Dialect dialect, ImportOptions options) throws IOException {
     var ops = new OpForms(in, dialect, options);
     ops.all();
@@ -61,7 +61,7 @@ final class OpForms {
     }
   }
 
-  /** What is left of a tuple that was entered. */
+  /** Reads the remaining items of a tuple that was entered. */
   private List<@Nullable Object> tuple() throws IOException {
     var tuple = new ArrayList<@Nullable Object>();
     do {
@@ -85,8 +85,8 @@ final class OpForms {
         importer.add(fields.ofTuple(line, tuple));
       } else {
         throw new MalformedHistoryException(
-            "no op: write a map {:process 0, :type :invoke, :f :read, :value nil}, or a tuple"
-                + " [0 :invoke :read nil]");
+            "expected an op: a map {:process 0, :type :invoke, :f :read, :value nil} or a tuple [0"
+                + " :invoke :read nil]");
       }
     } catch (IllegalArgumentException e) {
       String because = String.valueOf(e.getMessage());
@@ -95,7 +95,7 @@ final class OpForms {
     }
   }
 
-  /** The ops in the one field that holds some, where a map is no op but tells of a whole test. */
+  /** Returns the ops inside a map that describes a whole test, if exactly one field holds ops. */
   private static List<?> opsWithin(Map<?, ?> map) {
     if (map.containsKey("type")) {
       return List.of();
@@ -114,7 +114,7 @@ final class OpForms {
 
   private void addMap(int line, Map<?, ?> map) throws IOException {
     if (!map.containsKey("type") && map.get("message") instanceof String message) {
-      // Jepsen logs objects when it is asked to; most of them say no op.
+      // Jepsen can log JSON objects, most of which contain no op.
       messages.op(line, message).ifPresent(importer::add);
       return;
     }
@@ -126,16 +126,16 @@ final class OpForms {
     }
     RecordedOp op = fields.ofMap(line, map);
     if (op.index() == 0) {
-      // Another history begins; what tells the order of all is for the importer to say.
+      // Another history begins here. The importer determines the order of all ops.
       count = 0;
     }
     if (isOwn && op.index() != count) {
       throw new MalformedHistoryException(
-          "its index is "
+          "the index is "
               + op.index()
-              + ", but it is op "
+              + ", but should be "
               + count
-              + ": a line is missing, or out of order");
+              + ": a line is missing or out of order");
     }
     count++;
     importer.add(op);

@@ -17,39 +17,40 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key-value logs of Porcupine: {@code {:process 0, :type :ok, :f :get, :key "7", :value ""}}, a
- * line per op.
+ * Reads and writes Porcupine's key-value logs, which have one op per line, such as {@code {:process
+ * 0, :type :ok, :f :get, :key "7", :value ""}}.
  *
- * <p>Functions are get, put and append; an op's value is {@code {key value}}, that of a get that
- * begins has a null value. The lines are taken as a millisecond apart. The model is {@code
+ * <p>The functions are {@code get}, {@code put} and {@code append}. The value of an op is a map
+ * with the entries {@code key} and {@code value}, and the latter is null in the invocation of a
+ * {@code get}. Lines are placed one millisecond apart. The matching model is {@code
  * key-value-store}.
  *
- * <p>Porcupine passes over completions that are no {@code :ok}, and takes what they ended as done.
- * So the lines of what failed, and of a get that nobody saw the answer of, get a field more: it
- * passes over these, too.
+ * <p>Porcupine skips completions other than {@code :ok}, and treats their operations as having
+ * taken effect. The lines of failed operations and of indeterminate reads are therefore written
+ * with an additional field, which makes Porcupine skip them entirely.
  */
 public final class PorcupineKv {
   static final Set<String> FUNCTIONS = Set.of("get", "put", "append");
 
-  /** Stands where Porcupine wants the key. */
+  /** Written where Porcupine expects the key, so that it skips the line. */
   private static final String UNCLAIMED = ", :claims nil";
 
   private PorcupineKv() {}
 
   /**
-   * The history that a log says.
+   * Parses a Porcupine key-value log.
    *
-   * @throws MalformedHistoryException if something in it is no op of a key-value store, or if the
-   *     ops break a rule of histories; it names the line
+   * @throws MalformedHistoryException if an entry is not a key-value op or the history is not
+   *     well-formed; the message names the line
    */
   public static History parse(String text) {
     return FromText.read(text, PorcupineKv::read);
   }
 
   /**
-   * Reads a history to the end of the characters, within limits; the reader stays open.
+   * Reads a Porcupine key-value log to the end of the input. Does not close the reader.
    *
-   * @throws MalformedHistoryException as {@link #parse}, or if it goes beyond the limits
+   * @throws MalformedHistoryException as for {@link #parse}, or if a limit is exceeded
    */
   public static History read(Reader in, Limits limits) throws IOException {
     return read(in, ImportOptions.of(limits)).history();
@@ -79,14 +80,15 @@ public final class PorcupineKv {
       return fields;
     }
     throw new MalformedHistoryException(
-        "no op: write {:process 0, :type :invoke, :f :put, :key \"x\", :value \"1\"}, where :f"
-            + " is :get, :put or :append");
+        "expected an op such as {:process 0, :type :invoke, :f :put, :key \"x\", :value \"1\"},"
+            + " where :f is :get, :put or :append");
   }
 
   /**
-   * A history as Porcupine's tests read it, an op a line; what the nemesis did is left out.
+   * Returns a history in the format of Porcupine's tests, with one op per line and without nemesis
+   * ops.
    *
-   * @throws IllegalArgumentException if an op is not one of a key-value store; it names the op
+   * @throws IllegalArgumentException if an op is not a key-value op; the message names the op
    */
   public static String print(History history) {
     var out = new StringBuilder();
@@ -98,7 +100,7 @@ public final class PorcupineKv {
     return out.toString();
   }
 
-  /** Writes an op a line; nothing if {@link #print} would refuse the history. */
+  /** Writes one op per line. Writes nothing if {@link #print} would reject the history. */
   static void write(History history, Appendable out) throws IOException {
     var keys = new HashMap<String, Object>();
     for (int at = 0; at < history.size(); at++) {
@@ -124,7 +126,9 @@ public final class PorcupineKv {
     }
   }
 
-  /** An op with the value that its line says: of all but an answered get, what was asked. */
+  /**
+   * Returns an op with the value to write: the result of a successful get, and otherwise the input.
+   */
   private static Op said(History history, int at) {
     Op op = history.get(at);
     boolean isAnswer = op.type() == Type.OK && op.f().equals("get");
@@ -134,7 +138,7 @@ public final class PorcupineKv {
         op.index(), op.time(), op.process(), op.type(), op.f(), value, op.error(), op.cause());
   }
 
-  /** Whether the operation of an op says something: it happened, or changed something perhaps. */
+  /** Returns whether an op's operation matters to a checker: it succeeded, or may have written. */
   private static boolean claims(History history, int at) {
     int end = history.type(at) == Type.INVOKE ? history.partner(at) : at;
     if (end < 0 || history.type(end) == Type.INFO) {
@@ -154,13 +158,15 @@ public final class PorcupineKv {
               + op.index()
               + " ("
               + RecordedOp.shown(op.toString())
-              + ") is none of a key-value store: only get, put and append of {key value}, with a"
-              + " text as the value, can be written so");
+              + ") is not a key-value op: this format supports only get, put and append of {key"
+              + " value} with a string value");
     }
     Object before = keys.putIfAbsent(text(key), key);
     if (before != null && !before.equals(key)) {
       throw new IllegalArgumentException(
-          "key " + text(key) + " is a number here and a text there: in this format both are one");
+          "key "
+              + text(key)
+              + " occurs both as a number and as a string, which this format cannot distinguish");
     }
   }
 

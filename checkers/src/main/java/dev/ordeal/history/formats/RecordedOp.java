@@ -6,13 +6,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An op as a file says it, before it has its place in a history.
+ * An op as it was parsed from a file, before it is placed in a history.
  *
- * @param line the line of the file, from 1
- * @param index the position that the file gives it, or {@link #NONE}
- * @param time a {@link Long} of nanoseconds or a {@link Double} of seconds, if the file has any
- * @param tied whether it happened at the very time of the op before it
- * @param process the number that {@link Clients} gave it
+ * @param line the line number, from 1
+ * @param index the index that the file gives it, or {@link #NONE}
+ * @param time a {@link Long} of nanoseconds or a {@link Double} of seconds; null if it has none
+ * @param tied whether it has exactly the time of the previous op
+ * @param process the number that {@link Clients} assigned
  */
 record RecordedOp(
     int line,
@@ -25,12 +25,12 @@ record RecordedOp(
     @Nullable Object value,
     @Nullable Object error) {
 
-  /** No index. */
+  /** The index of an op that has none. */
   static final long NONE = -1;
 
   private static final int SHOWN_CHARS = 60;
 
-  /** An op that says neither its place nor its time. */
+  /** Returns an op without index and time. */
   static RecordedOp untimed(
       int line,
       int process,
@@ -41,7 +41,7 @@ record RecordedOp(
     return new RecordedOp(line, NONE, null, false, process, type, f, value, error);
   }
 
-  /** The type that a form names, in letters of either case. */
+  /** Parses the type of an op, ignoring case. */
   static Op.Type typeOf(@Nullable Object form) {
     String word = form instanceof String text ? text.strip().toLowerCase(Locale.ROOT) : "";
     return switch (word.startsWith(":") ? word.substring(1) : word) {
@@ -53,27 +53,27 @@ record RecordedOp(
           throw new MalformedHistoryException(
               "type "
                   + (form instanceof String && word.isEmpty() ? "\"\"" : shown(form))
-                  + " is none: write invoke, ok, fail or info");
+                  + " is unknown: write invoke, ok, fail or info");
     };
   }
 
-  /** A form as a message shows it: files of strangers hold long ones. */
+  /** Returns a value for a message, truncated because imported values can be long. */
   static String shown(@Nullable Object form) {
     String text = form instanceof String string ? string : EdnPrinter.text(form);
     return text.length() <= SHOWN_CHARS ? text : text.substring(0, SHOWN_CHARS) + "...";
   }
 
-  /** This op in a history. */
+  /** Converts this to an op of a history. */
   Op op(long newTime, int newProcess, Op.Type newType) {
     return new Op(Op.UNPLACED, newTime, newProcess, newType, f, value, error);
   }
 
-  /** What began this; nobody knows when. */
+  /** Returns an invocation for this completion, without a time. */
   RecordedOp invocation() {
     return untimed(line, process, Op.Type.INVOKE, f, value, null);
   }
 
-  /** The same op by another process. */
+  /** Returns a copy with the given process. */
   RecordedOp by(int newProcess) {
     return new RecordedOp(line, index, time, tied, newProcess, type, f, value, error);
   }

@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 
 /**
- * The order of lines that says of a history, without its times, what these say.
+ * Orders the lines of an export so that their order alone implies the same concurrency as the
+ * times.
  *
- * <p>To Ordeal, ops at one time are concurrent. Other checkers know only the order of the lines, so
- * of ops at one time those that begin come first, as far as their processes allow: one that does
- * two things at one time ends the first, begins the second, and only then others end theirs.
+ * <p>Ordeal treats ops with equal times as concurrent, but other checkers only see the order of the
+ * lines. Among ops with equal times, invocations therefore come first, as far as their processes
+ * allow. A process with two operations at that time completes the first and invokes the second
+ * before other processes complete theirs.
  */
 final class Ties {
   private final History history;
@@ -26,7 +28,7 @@ final class Ties {
     this.lines = lines;
   }
 
-  /** Hands out the positions of all ops in the order of their lines. */
+  /** Passes the positions of all ops to a consumer, in the order in which to write them. */
   static void inLines(History history, IntConsumer lines) {
     var ties = new Ties(history, lines);
     int at = 0;
@@ -60,7 +62,10 @@ final class Ties {
     }
   }
 
-  /** Begins what a process can begin now; what it ends then waits, longer if nothing follows. */
+  /**
+   * Writes a process's leading invocations, and queues its next completion. The completion is
+   * written last if no other op of the process follows.
+   */
   private void begin(Deque<Integer> ops) {
     while (!ops.isEmpty() && history.type(ops.element()) == Type.INVOKE) {
       lines.accept(ops.remove());

@@ -3,16 +3,18 @@ package dev.ordeal.history.formats;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Whole numbers, as programs write them that have only texts or only fractions. */
+/** Parses whole numbers that a program wrote as strings or as doubles. */
 final class WholeNumbers {
-  /** Below this, each whole number is a double of its own. */
+  /** Below this magnitude, a double represents every whole number exactly. */
   private static final double EXACT = 1L << 53;
 
   private static final Pattern DIGITS = Pattern.compile("-?[0-9]{1,18}");
 
   private WholeNumbers() {}
 
-  /** The number that {@code 3}, {@code 3.0} and {@code "3"} are; null for all else. */
+  /**
+   * Returns the number for {@code 3}, {@code 3.0} or {@code "3"}; null if the value is not whole.
+   */
   static @Nullable Long whole(@Nullable Object form) {
     if (form instanceof Double number && number == Math.rint(number) && Math.abs(number) < EXACT) {
       return (long) (double) number;

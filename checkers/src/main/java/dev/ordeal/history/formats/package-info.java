@@ -1,4 +1,6 @@
-/** Formats of other tools: readers and writers of the histories that other checkers keep. */
+/**
+ * Readers and writers for the history formats of other tools: Jepsen, Knossos, Elle and Porcupine.
+ */
 @NullMarked
 package dev.ordeal.history.formats;
 

@@ -13,37 +13,40 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that only a failed operation brought in, and that somebody read all the same. Looked for
- * where that cannot be chance: nobody else said the value, and what the reader answers are values
- * that clients had said, not sums or numbers of the system's own.
+ * Finds values that were read although only a failed operation wrote them. To rule out
+ * coincidences, no other invocation may contain the value, and the reading function must normally
+ * return values that clients wrote, rather than sums or numbers that the system generates.
  */
 public final class ReturnedValues {
-  /** A longer history is not searched: its checker has enough to do. */
+  /** Longer histories are not searched, to save time. */
   private static final int LONGEST = 500_000;
 
-  /** How much of what a reader answers must be known: the rest may be initial values. */
+  /**
+   * The share of a function's results that clients must have written; the rest may be initial
+   * values.
+   */
   private static final double KNOWN = 0.9;
 
   private final History history;
 
-  /** What failed, by the value that it alone had. */
+  /** The failed operations, by a value that only their input contains. */
   private final Map<Object, Source> failed = new LinkedHashMap<>();
 
   /**
-   * Where a value comes from.
+   * The origin of a value.
    *
-   * @param invoked the position of its operation
-   * @param field what it is called there; empty outside of a map
+   * @param invoked the position of the invocation that contains it
+   * @param field the map key under which it appears; empty outside a map
    */
   private record Source(int invoked, String field) {
 
-    /** A token of 24 is not the value 24. */
+    /** Values under different map keys are unrelated: the token 24 is not the value 24. */
     boolean isCalled(String other) {
       return field.isEmpty() || other.isEmpty() || field.equals(other);
     }
   }
 
-  /** Takes each value with what it is called. */
+  /** Receives each scalar of a value with its map key. */
   @FunctionalInterface
   private interface Scalars {
     void accept(String field, Object value);
@@ -53,7 +56,7 @@ public final class ReturnedValues {
     this.history = history;
   }
 
-  /** A sentence on them, if there are any. */
+  /** Returns a note on such values, if there are any. */
   public static Optional<String> of(History history) {
     return history.size() > LONGEST ? Optional.empty() : new ReturnedValues(history).find();
   }
@@ -79,9 +82,7 @@ public final class ReturnedValues {
     return seen.entrySet().stream().findFirst().map(first -> note(first, seen.size()));
   }
 
-  /**
-   * Of a value that was read before anybody said it, the operation that failed is not the source.
-   */
+  /** A value that was read before the failed operation was invoked cannot come from it. */
   private void see(String field, Object value, int end, Map<Object, Integer> seen) {
     Source source = failed.get(value);
     if (source == null || !source.isCalled(field)) {
@@ -128,7 +129,7 @@ public final class ReturnedValues {
     return inputs;
   }
 
-  /** Whether what this function answers is what clients had said. */
+  /** Returns whether the results of this function are mostly values that clients wrote. */
   private boolean echoes(String reader, Set<Object> inputs) {
     var counts = new long[2];
     for (int at = 0; at < history.size(); at++) {
@@ -159,13 +160,14 @@ public final class ReturnedValues {
 
   private String note(Map.Entry<Object, Integer> first, int all) {
     int invoked = Objects.requireNonNull(failed.get(first.getKey())).invoked;
-    return ("The value %s was read at %s although its %s failed at %s%s: the system kept what it"
-            + " refused, or the client says fail where nobody knows.")
+    return ("The value %s was read at %s although its %s failed at %s%s: either the system applied"
+            + " a request that it rejected, or the client records fail for an indeterminate"
+            + " operation.")
         .formatted(
             Excerpts.brief(first.getKey()),
             Excerpts.seconds(history.time(first.getValue())),
             history.f(invoked),
             Excerpts.seconds(history.time(history.partner(invoked))),
-            all == 1 ? "" : ", and " + (all - 1) + " more such");
+            all == 1 ? "" : " (and " + (all - 1) + " more like it)");
   }
 }

@@ -49,7 +49,7 @@ final class Exercise {
   private final Map<String, Usage> usages = new LinkedHashMap<>();
   private long invocations;
 
-  /** What happened to one function. The bit sets hold the numbers of intervals. */
+  /** The outcomes of one function. The bit sets hold interval numbers. */
   private final class Usage {
     final BitSet tried = new BitSet();
     final BitSet succeeded = new BitSet();
@@ -59,7 +59,7 @@ final class Exercise {
     long oks;
     int lastOk = -1;
 
-    /** Successes less rejections, in times when the function was known to work. */
+    /** The number of successes minus rejections, while the function was known to work. */
     long balance;
 
     void add(int at, int interval, int lastNemesisOp) {
@@ -87,8 +87,8 @@ final class Exercise {
     }
 
     /**
-     * Returns how many intervals say anything. If rejection is the usual result, as for a lock that
-     * is held or a name that is taken, then an interval with rejections does not.
+     * Returns the number of intervals that count. If rejection is the usual result, as for a lock
+     * that is held or a name that is taken, an interval with only rejections does not count.
      */
     int intervals() {
       var counted = (BitSet) tried.clone();
@@ -99,7 +99,7 @@ final class Exercise {
       return counted.cardinality();
     }
 
-    /** A function that never succeeded is another gap. */
+    /** A function that never succeeded is reported as a different gap. */
     boolean isHardlyExercised() {
       int fresh = succeeded.cardinality();
       return oks > 0
@@ -115,7 +115,7 @@ final class Exercise {
   }
 
   /**
-   * Returns a gap for each such function.
+   * Returns a gap for each main function that hardly ever succeeded.
    *
    * @param exempt the functions that need not succeed
    */

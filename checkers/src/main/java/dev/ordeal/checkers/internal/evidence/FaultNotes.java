@@ -21,8 +21,8 @@ final class FaultNotes {
   private static final int SHARE = 3;
 
   private static final String ONLY_KILLS =
-      "Unsynced writes were not tested: power-loss only killed the nodes. Use withDisks(), and"
-          + " keep the nodes' data in place.data().";
+      "Unsynced writes were not tested: power-loss only killed the nodes. Use withDisks(), and keep"
+          + " the nodes' data in place.data().";
   private static final String UNUSED_DISKS =
       "Unsynced writes were not tested: power-loss only killed the nodes, because their data"
           + " folders were empty. Keep the nodes' data in place.data().";
@@ -71,7 +71,10 @@ final class FaultNotes {
             .formatted(what, when, Notation.moment(first.at().time()), first.reason()));
   }
 
-  /** If none was confirmed, that is a gap. */
+  /**
+   * Returns a note if many faults had no effect. If none had one, that is reported as a gap
+   * instead.
+   */
   private static Optional<String> unconfirmed(KindRecord kind) {
     var observations =
         kind.applied().stream()
@@ -89,7 +92,9 @@ final class FaultNotes {
                 .formatted(confirmed, kind.applied().size(), kind.kind(), because(reasons))));
   }
 
-  /** If none was applied, that is a gap. */
+  /**
+   * Returns a note if many faults were not applied. If none was, that is reported as a gap instead.
+   */
   private static Optional<String> unapplied(KindRecord kind) {
     int applied = kind.applied().size();
     int planned = kind.planned();

@@ -22,7 +22,10 @@ final class FaultOverlaps {
 
   private FaultOverlaps() {}
 
-  /** Returns a gap if no fault of the kind was confirmed, and most attempts met another fault. */
+  /**
+   * Returns a gap if no fault of the kind was confirmed, and most attempts overlapped another
+   * fault.
+   */
   static Optional<Gap> of(KindRecord kind, FaultTimeline timeline) {
     if (!kind.confirmed().isEmpty()) {
       return Optional.empty();
@@ -75,6 +78,6 @@ final class FaultOverlaps {
         + (nodes.isEmpty() ? "" : " of " + String.join(" ", nodes))
         + " from "
         + Notation.moment(fault.began().time())
-        + (fault.isHealed() ? " to " + Notation.moment(fault.healed().time()) : " on");
+        + (fault.isHealed() ? " to " + Notation.moment(fault.healed().time()) : " onwards");
   }
 }

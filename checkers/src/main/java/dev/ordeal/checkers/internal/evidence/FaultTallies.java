@@ -68,15 +68,18 @@ final class FaultTallies {
   private Optional<Gap> gap(KindRecord kind, FaultTally tally) {
     String fault = "The fault " + kind.kind();
     if (tally.applied() == 0) {
-      String text = fault + " was asked for, but never applied" + lastFailure(kind.failures());
+      String text = fault + " was planned but never applied" + lastFailure(kind.failures());
       return Optional.of(new Gap(whyUnapplied(kind), FaultNotes.sentence(text)));
     }
     if (tally.bit() == 0) {
-      String text = fault + " was never seen to bite" + lastObservation(kind);
+      String text = fault + " was never confirmed to take effect" + lastObservation(kind);
       return Optional.of(new Gap(Gap.Cause.OTHER, FaultNotes.sentence(text)));
     }
     return tally.inFlight() == 0
-        ? Optional.of(new Gap(Gap.Cause.OTHER, fault + " met no client operation in flight."))
+        ? Optional.of(
+            new Gap(
+                Gap.Cause.OTHER,
+                fault + " took effect, but no client operation was in flight while it was active."))
         : Optional.empty();
   }
 
@@ -92,16 +95,18 @@ final class FaultTallies {
     int tries = failures.size();
     return tries == 0
         ? ""
-        : ", of " + tries + (tries == 1 ? " try: " : " tries: ") + failures.get(tries - 1).reason();
+        : (tries == 1 ? "; the only attempt" : "; the last of " + tries + " attempts")
+            + " failed: "
+            + failures.get(tries - 1).reason();
   }
 
-  /** A fault that is probed at its heal reports the more telling observation. */
+  /** Prefers the latest observation, because a probe at the heal is the more informative one. */
   private static String lastObservation(KindRecord kind) {
     return kind.applied().stream()
         .filter(fault -> !fault.probe().observation().isEmpty())
         .sorted(Comparator.comparingInt(fault -> fault.probe().reported().position()))
         .map(fault -> ": " + fault.probe().observation())
-        .reduce(", and nobody probed it", (before, last) -> last);
+        .reduce(", because it was not probed", (before, last) -> last);
   }
 
   private FaultTally probed(KindRecord kind) {

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.evidence;
 
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
@@ -20,16 +21,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long faults kept those away who held something: if none lasted as long as a lease does, no
- * lease can have run out, and that is what most of its promises are about.
+ * Measures for how long faults made the holders of a lease unreachable. If no fault lasted as long
+ * as the lease, no lease can have expired, and most guarantees of a lease concern its expiry.
  *
- * <p>Process p talks to the node at p modulo their number; what that node suffers, its clients do.
- * A fault is taken to last from the invocation of its injection to the end of its healing, so that
- * no absence was longer than told here.
+ * <p>Process p uses the node at p modulo the number of nodes, and is affected by every fault of
+ * that node. A fault is taken to last from the invocation of its injection to the end of its heal,
+ * so the reported times are upper bounds.
  */
 public final class Holders {
 
-  /** How a fault keeps a node away, and does nothing else to it. */
+  /** The faults that make a node unreachable without any other effect. */
   private enum Absence {
     PAUSED("paused"),
     STALLED("stalled"),
@@ -46,9 +47,9 @@ public final class Holders {
   }
 
   /**
-   * When a node was away, in nanoseconds.
+   * A period in which a node was unreachable, in nanoseconds.
    *
-   * @param lastEnd the latest end of this one and of those before it
+   * @param lastEnd the latest end of this period and all earlier ones
    */
   private record Away(Absence how, long from, long to, long lastEnd) {}
 
@@ -62,7 +63,9 @@ public final class Holders {
       all.add(new Away(how, from, to, Math.max(to, before)));
     }
 
-    /** Those that meet a span that ends now; none that is asked for later ends sooner. */
+    /**
+     * Returns the absences that overlap an interval. {@code now} must not decrease between calls.
+     */
     List<Away> meeting(long from, long now) {
       while (begun < all.size() && all.get(begun).from <= now) {
         begun++;
@@ -86,7 +89,7 @@ public final class Holders {
   }
 
   /**
-   * Looks at a history.
+   * Analyses the lease holders of a run.
    *
    * @param nodes the names of the nodes that clients connect to, in order
    */
@@ -121,7 +124,7 @@ public final class Holders {
     }
   }
 
-  /** When it was healed, or when it ended by itself, as a stall does. */
+  /** Returns when a fault was healed, or when it ended by itself, as a stall does. */
   private static long end(AppliedFault fault, History history) {
     long healed = Math.min(fault.healed().time(), history.time(history.size() - 1));
     return fault
@@ -131,8 +134,8 @@ public final class Holders {
   }
 
   /**
-   * A lease may run out from when it was asked for until its return was answered: what a node that
-   * is away has taken or not yet passed on is held, too.
+   * A lease counts as held from its request until its release completes, because an unreachable
+   * node may hold a lease that it has acquired but not yet reported, or not yet released.
    */
   private void follow(History history) {
     var since = new HashMap<Integer, Long>();
@@ -157,17 +160,20 @@ public final class Holders {
     return history.type(at) == Type.OK && history.f(at).equals(lease.gained());
   }
 
-  /** It was given back, or is asked for again: a return that failed is believed by then. */
+  /**
+   * A hold ends with a release, or with the next request: by then the client has given up on a
+   * failed release.
+   */
   private boolean isOver(History history, int at) {
     return history.type(at) == Type.OK && history.f(at).equals(lease.returned())
         || history.type(at) == Type.INVOKE && history.f(at).equals(lease.gained());
   }
 
   /**
-   * A process holds no more.
+   * Records that a process no longer holds the lease.
    *
-   * @param isGivenUp whether nobody knows how its last operation ended: that may still be done when
-   *     the fault is over
+   * @param isGivenUp whether its last operation is indeterminate, and so may still take effect when
+   *     the fault ends
    */
   private void ended(int process, @Nullable Long since, long now, boolean isGivenUp) {
     if (since != null) {
@@ -178,45 +184,52 @@ public final class Holders {
     }
   }
 
-  /** What is missing if no lease can have run out; a note if these faults let none run out. */
+  /**
+   * Returns a gap if no fault was long enough for a lease to expire, or a note if no holder was
+   * unreachable for that long.
+   */
   public Evidence evidence() {
     if (longestHeld.isEmpty()) {
       return Evidence.none();
     }
     return isTooShort()
-        ? new Evidence(Map.of(), Map.of(), List.of(gap()))
+        ? Evidence.missing(List.of(new Gap(Gap.Cause.OTHER, gap())))
         : new Evidence(Map.of(), Map.of(), List.of(), note().stream().toList());
   }
 
   /**
-   * Whether no lease can have run out, if it is known how long one lasts. What does more to a node
-   * than to keep it away matters at once; and whom a fault meets is luck, which is no gap.
+   * Returns whether the lease's length is known and no fault lasted that long. Other kinds of
+   * fault, such as a crash, matter at any length. Whether a fault hits a holder is random, so that
+   * is no gap.
    */
   private boolean isTooShort() {
     return !isOther && longest < lease.length().toNanos();
   }
 
   private String gap() {
-    return "No fault lasted as long as a %s does, which is %s: the %s; let faults last longer."
+    return "No fault outlasted the %s's lease of %s: the %s. Use longer faults."
         .formatted(lease.what(), seconds(lease.length().toNanos()), absence());
   }
 
-  /** Where nobody said how long a lease lasts, only the reader can know whether that matters. */
+  /** If the length of the lease is unknown, only the user can decide whether the times suffice. */
   private Optional<String> note() {
     long length = lease.length().toNanos();
-    return length > 0 && Collections.max(longestHeld.values()) >= length
-        ? Optional.empty()
-        : Optional.of(
-            "The %s: this tests no %s that lasts %s."
-                .formatted(absence(), lease.what(), length == 0 ? "longer" : seconds(length)));
+    long held = Collections.max(longestHeld.values());
+    if (length > 0 && held >= length) {
+      return Optional.empty();
+    }
+    String unknown = held > 0 ? "a longer lease" : "a lease";
+    return Optional.of(
+        "The %s, so the expiry of %s was not tested."
+            .formatted(absence(), length > 0 ? "a lease of " + seconds(length) : unknown));
   }
 
   private String absence() {
     var met = longestHeld.entrySet().stream().filter(one -> one.getValue() > 0).toList();
-    var holder = lease.what() + "'s holder was ";
+    var holder = lease.what() + " holder was ";
     if (met.isEmpty()) {
       var kinds = longestHeld.keySet().stream().map(how -> how.word);
-      return holder + "never " + kinds.collect(Collectors.joining(" or ")) + " while it held it";
+      return holder + "never " + kinds.collect(Collectors.joining(" or "));
     }
     return holder
         + met.stream()

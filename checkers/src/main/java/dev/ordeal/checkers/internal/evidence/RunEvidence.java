@@ -18,9 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects the evidence that a history gives: what clients did, and under which faults. */
+/** Collects the evidence of a history: which operations clients ran, and under which faults. */
 public final class RunEvidence {
-  private static final Gap NO_OPERATIONS = new Gap(Gap.Cause.OTHER, "No client did anything.");
+  private static final Gap NO_OPERATIONS =
+      new Gap(Gap.Cause.OTHER, "The history contains no client operations.");
   private static final int TYPES = Op.Type.values().length;
 
   private RunEvidence() {}
@@ -65,7 +66,9 @@ public final class RunEvidence {
     notes.addAll(Successes.of(timeline).nevers());
     if (timeline.kinds().isEmpty() && !roles.others().isEmpty()) {
       notes.add(
-          "The nemesis began no fault, but did this: " + String.join(", ", roles.others()) + ".");
+          "The nemesis injected no recognised fault; its operations were: "
+              + String.join(", ", roles.others())
+              + ".");
     }
     return new Evidence(tallies, faults.all(), List.of(), notes)
         .and(FaultNotes.of(timeline))
@@ -74,7 +77,7 @@ public final class RunEvidence {
   }
 
   private static List<Gap> missedTriggers(History history) {
-    String text = "What the plan waited for never happened: %s; so this was not done: %s.";
+    String text = "The trigger \"%s\" never fired, so this part of the plan did not run: %s.";
     return TriggersOf.history(history).stream()
         .filter(trigger -> trigger.hits().isEmpty())
         .map(trigger -> new Gap(Gap.Cause.OTHER, text.formatted(trigger.when(), trigger.plan())))

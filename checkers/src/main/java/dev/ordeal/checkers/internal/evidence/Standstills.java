@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is to be said of faults under which nothing succeeded.
+ * Reports faults during which no operation succeeded.
  *
- * <p>A safe system may stop, and if it answered again afterwards, its answers were put to the test:
- * that is a note. Where nothing succeeded afterwards either, no answer shows that it bore the
- * fault: that is a gap.
+ * <p>A safe system may be unavailable during a fault. If it served clients again afterwards, those
+ * results were checked, and the outage is only a note. If nothing succeeded afterwards either, no
+ * result shows that the system tolerated the fault, which is a gap.
  */
 final class Standstills {
-  private static final String NOTHING_SHOWN = "Nothing succeeded after ";
-  private static final String NOTHING_ASKED = "Nobody asked for anything after ";
+  private static final String NOTHING_SHOWN = "No operation succeeded after ";
+  private static final String NOTHING_ASKED = "No operation was invoked after ";
 
   private final Map<String, List<Spell>> kinds = new LinkedHashMap<>();
 
@@ -34,9 +34,9 @@ final class Standstills {
   }
 
   /**
-   * The kinds after which nothing succeeded any more. Where earlier ones of a kind were borne, the
-   * last says something only if clients asked on after its healing: else the history ends during
-   * it, and might have gone on.
+   * Returns a gap for each kind of fault after which nothing succeeded. If the system tolerated
+   * earlier faults of the kind, the last one counts only if clients continued after its heal.
+   * Otherwise the history merely ends during that fault.
    */
   List<Gap> gaps() {
     var gaps = new ArrayList<Gap>();
@@ -45,9 +45,10 @@ final class Standstills {
           Spell first = spells.get(0);
           Spell last = spells.get(spells.size() - 1);
           if (first.sequel() == Sequel.CUT_OFF || first.sequel() == Sequel.FAILURE) {
-            gaps.add(gap(kind, first, "so nothing was shown of it"));
+            gaps.add(
+                gap(kind, first, "so the run does not show that the system tolerates this fault"));
           } else if (last.sequel() == Sequel.FAILURE) {
-            gaps.add(gap("the last " + kind, last, "so the system never came back"));
+            gaps.add(gap("the last " + kind, last, "so the system never recovered"));
           }
         });
     return gaps;
@@ -59,7 +60,7 @@ final class Standstills {
         NOTHING_SHOWN + kind + " " + words(spell.span()) + ", " + so + error(spell) + ".");
   }
 
-  /** The kinds after which nobody asked for anything. */
+  /** Returns a gap for each kind of fault after which no operation was invoked. */
   List<Gap> silences(Set<String> momentary) {
     return kinds.entrySet().stream()
         .filter(kind -> kind.getValue().get(0).sequel() == Sequel.SILENCE)
@@ -70,12 +71,15 @@ final class Standstills {
                     + kind.getKey()
                     + " "
                     + words(kind.getValue().get(0).span())
-                    + ", so nothing was shown of it.")
+                    + ", so the run does not show that the system tolerates this fault.")
         .map(text -> new Gap(Gap.Cause.NOTHING_AFTER_FAULT, text))
         .toList();
   }
 
-  /** Those of these kinds, which met no operation, after which something succeeded. */
+  /**
+   * Returns a note for each of the given kinds, which overlapped no operation, if an operation
+   * succeeded later.
+   */
   List<String> unmet(Set<String> some) {
     return kinds.entrySet().stream()
         .filter(kind -> some.contains(kind.getKey()))
@@ -91,7 +95,9 @@ final class Standstills {
         .toList();
   }
 
-  /** The kinds during which nothing succeeded, though something did later. */
+  /**
+   * Returns a note for each kind of fault during which nothing succeeded, if something did later.
+   */
   List<String> notes() {
     var notes = new ArrayList<String>();
     kinds.forEach(
@@ -106,13 +112,19 @@ final class Standstills {
 
   private static String note(String kind, List<Spell> vain, int all) {
     Spell first = vain.get(0);
-    return "No operation succeeded while "
-        + kind
-        + " was in force"
-        + (all == 1 ? " " : ", " + vain.size() + " of " + all + " times, first ")
-        + words(first.span())
-        + ", of "
-        + first.of(Set.of()).tried()
+    int tried = first.of(Set.of()).tried();
+    String during =
+        all == 1
+            ? "the " + kind + " fault"
+            : "%d of %d %s faults".formatted(vain.size(), all, kind);
+    String when = vain.size() == 1 ? " %s:" : ". During the first of these %s,";
+    return "No operation succeeded during "
+        + during
+        + when.formatted(words(first.span()))
+        + " "
+        + tried
+        + (tried == 1 ? " was" : " were")
+        + " attempted"
         + error(first)
         + ".";
   }

@@ -15,13 +15,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/** Which function was tried in which phase of a trial, and what came of it. */
+/** Counts the attempts and successes of each function in each phase of a run. */
 final class Successes {
   private final Map<String, Map<Phase, Attempts>> byF = new LinkedHashMap<>();
   private final boolean hasEnd;
   private final boolean hadFaults;
 
-  /** What one function came to in one phase. */
+  /** The attempts of one function in one phase. */
   private static final class Attempts {
     private static final int ERRORS_MAX = 100_000;
 
@@ -41,10 +41,10 @@ final class Successes {
       }
     }
 
-    /** As the end of a sentence: how many they were, and what they failed of. */
+    /** Returns the end of a sentence, with the number of attempts and their most frequent error. */
     String words() {
       var why = Frequencies.mostOften(errors);
-      return ", of " + invoked + (why.isEmpty() ? "" : "; " + why) + ".";
+      return " (" + invoked + " attempted)" + (why.isEmpty() ? "" : "; " + why) + ".";
     }
   }
 
@@ -53,7 +53,7 @@ final class Successes {
     this.hadFaults = hadFaults;
   }
 
-  /** Sorts every operation into the phases that its beginning lies in. */
+  /** Assigns every operation to the phases in which it was invoked. */
   static Successes of(FaultTimeline timeline) {
     History history = timeline.history();
     List<AppliedFault> injections = timeline.faults();
@@ -74,7 +74,10 @@ final class Successes {
     return successes;
   }
 
-  /** An operation that began under a fault and ended after it did not succeed during it. */
+  /**
+   * An operation that began during a fault and ended after the heal did not succeed during the
+   * fault.
+   */
   private static LinkedHashSet<Phase> phases(
       History history, int at, List<AppliedFault> open, boolean hadFault, int mark) {
     var phases = new LinkedHashSet<Phase>();
@@ -101,7 +104,7 @@ final class Successes {
     }
   }
 
-  /** A sentence for each function that did not succeed where it must. */
+  /** Returns a gap for each function and phase in which a required success is missing. */
   List<Gap> gaps(Map<String, Tally> tallies, Expectations expected) {
     var gaps = new ArrayList<Gap>();
     var all = new LinkedHashSet<>(tallies.keySet());
@@ -119,7 +122,7 @@ final class Successes {
       }
     }
     if (gaps.isEmpty() && hasEnd && hadFaults && !tallies.isEmpty() && isEndEmpty(tallies)) {
-      String text = "Nothing was " + words(Phase.END) + Phase.Part.UNTRIED;
+      String text = "No operation was invoked" + words(Phase.END) + ".";
       gaps.add(new Gap(Gap.Cause.NOT_INVOKED, "", Phase.Part.END, text));
     }
     return gaps;
@@ -139,23 +142,26 @@ final class Successes {
 
   private Gap gap(String f, Phase phase) {
     var attempts = attempts(f, phase);
-    String text = "No " + f + " was " + words(phase);
-    return attempts.invoked == 0
-        ? new Gap(Gap.Cause.NOT_INVOKED, f, phase.part(), text + Phase.Part.UNTRIED)
-        : new Gap(Gap.Cause.NO_SUCCESS, f, phase.part(), text + attempts.words());
+    String subject = "No " + f + " operation ";
+    if (attempts.invoked == 0) {
+      String verb = phase.part() == Phase.Part.DURING ? "began and ended" : "was invoked";
+      return new Gap(Gap.Cause.NOT_INVOKED, f, phase.part(), subject + verb + words(phase) + ".");
+    }
+    String text = subject + "succeeded" + words(phase) + attempts.words();
+    return new Gap(Gap.Cause.NO_SUCCESS, f, phase.part(), text);
   }
 
   private static String words(Phase phase) {
     return switch (phase.part()) {
-      case ANYTIME -> "ever ok";
-      case BEFORE -> "ok before the first fault";
-      case DURING -> "ok during " + (phase.kind().isEmpty() ? "a fault" : phase.kind());
-      case AFTER -> "ok after a fault was healed";
-      case END -> "ok in the end, after everything was healed";
+      case ANYTIME -> " in the whole run";
+      case BEFORE -> " before the first fault";
+      case DURING -> " during " + (phase.kind().isEmpty() ? "a fault" : phase.kind());
+      case AFTER -> " after a fault was healed";
+      case END -> " after the final heal";
     };
   }
 
-  /** A sentence for each function that never succeeded, where nobody said that it must. */
+  /** Returns a note for each function that never succeeded, for histories without expectations. */
   List<String> nevers() {
     return byF.keySet().stream()
         .filter(f -> attempts(f, Phase.ANYTIME).ok == 0)

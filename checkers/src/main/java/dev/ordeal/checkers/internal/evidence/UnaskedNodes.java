@@ -12,20 +12,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Successes that no node can have given: if all goes on as before while none runs, clients do not
- * ask the nodes of the trial, and no fault can be shown to be borne.
+ * Detects clients that do not use the nodes of the trial: all their operations succeed even while
+ * no node is running. Such a run cannot show that the system tolerates any fault.
  *
- * <p>Who only reads may have what it reads at hand, and is not suspected.
+ * <p>A client that uses only one function may be reading from a cache, and is not reported.
  */
 public final class UnaskedNodes {
-  /** Fewer may have been answered before, and noted after. */
+  /** Fewer operations may have been served before the crash, and recorded after it. */
   private static final int ENOUGH = 10;
 
   private static final int FUNCTIONS = 2;
 
   private UnaskedNodes() {}
 
-  /** In nanoseconds since the trial began. */
+  /** An interval, in nanoseconds since the run began. */
   private record Span(long from, long to) {
 
     Optional<Span> and(Span other) {
@@ -39,7 +39,7 @@ public final class UnaskedNodes {
   }
 
   /**
-   * A sentence, if there is something to say.
+   * Returns the text of a gap if clients do not use the nodes.
    *
    * @param nodes the names of the nodes that clients connect to
    */
@@ -72,13 +72,13 @@ public final class UnaskedNodes {
   private static String words(int number, long first) {
     return String.format(
         Locale.ROOT,
-        "All %d operations that began and ended while no node ran were ok, the first at %.3fs, so"
-            + " clients do not ask the nodes: let them connect to node.address().",
+        "All %d operations that ran while every node was down succeeded, the first at %.3fs, so the"
+            + " clients do not use the nodes: connect them to node.address().",
         number,
         first / 1e9);
   }
 
-  /** When none of the nodes ran, for certain. */
+  /** Returns the periods in which all nodes were certainly down. */
   private static List<Span> silences(History history, List<String> nodes) {
     if (nodes.isEmpty()) {
       return List.of();

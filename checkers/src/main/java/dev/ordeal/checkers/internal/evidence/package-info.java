@@ -1,4 +1,6 @@
-/** Finds what a verdict rests on, and what is missing for a valid one. */
+/**
+ * Collects the evidence that supports a verdict, and finds the gaps that make a run inconclusive.
+ */
 @NullMarked
 package dev.ordeal.checkers.internal.evidence;
 

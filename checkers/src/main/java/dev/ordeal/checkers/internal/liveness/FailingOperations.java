@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds operations of the final phase that keep failing at nodes that otherwise work: one key that
- * a node cannot read, or writes that no node accepts. A rejection may be by design, and does not
- * count. The final state was not shown then, so these are gaps in the evidence.
+ * Finds operations of the final phase that keep failing at nodes that otherwise work, such as reads
+ * of one key at one node, or writes at all nodes. Rejections may be by design, and do not count.
+ * Such failures leave the final state unverified, so they are evidence gaps.
  */
 final class FailingOperations {
   private static final int ATTEMPTS = 3;
@@ -109,7 +109,8 @@ final class FailingOperations {
     Object input = history.value(history.partner(last.index()));
     return new Gap(
         Gap.Cause.NODE_NOT_RECOVERED,
-        "On %s, %d attempts in a row failed from %s to %s, without a fault; the last: %s%s: %s."
+        ("On %s, %d consecutive attempts failed from %s to %s, when no fault was active; the last"
+                + " was %s%s: %s.")
             .formatted(
                 where,
                 streak.size(),

@@ -63,7 +63,7 @@ public final class NodeLiveness {
         timeline.faults().stream().mapToInt(fault -> fault.healed().position()).max().orElse(-1);
   }
 
-  /** Returns the verdict with what the nodes' liveness adds; unchanged without a final heal. */
+  /** Returns the verdict with the results of this check added; unchanged without a final heal. */
   public static Verdict addedTo(
       Verdict verdict, FaultTimeline timeline, NodeResponses responses, Duration recovery) {
     var liveness = new NodeLiveness(timeline, responses, recovery);
@@ -149,8 +149,9 @@ public final class NodeLiveness {
   }
 
   /**
-   * Returns whether the requests went on until the recovery time was over, give or take one pause
-   * between them. A final generator may wait for up to half of that time before its first request.
+   * Returns whether the requests continued until the end of the recovery time, within one pause
+   * between requests. A final generator may wait for up to half of that time before its first
+   * request.
    */
   private boolean coversRecovery(Streak streak) {
     int first = firstInvocation(streak);

@@ -35,7 +35,7 @@ public final class NodeResponses {
   private final int finalHeal;
   private final Set<String> spares = new HashSet<>();
 
-  /** What the nodes did with one function. */
+  /** The outcomes of one function at each node. */
   private final class Usage {
     final boolean[] endsOk = new boolean[nodes.size()];
     final boolean[] wasRejected = new boolean[nodes.size()];
@@ -103,7 +103,7 @@ public final class NodeResponses {
     }
   }
 
-  /** The heal of {@code join} removes a node again, so it is no member in the end. */
+  /** The heal of {@code join} removes the node again, so it is not a member at the end. */
   private void findSpares(List<AppliedFault> injections) {
     var members = new ArrayList<Object>();
     for (AppliedFault fault : injections) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What clients try while one injection is certainly in force. */
+/** Counts the client operations during the time in which one fault is certainly active. */
 final class AttemptsUnderFault {
   private static final int ERRORS_MAX = 1_000;
 
@@ -26,9 +26,10 @@ final class AttemptsUnderFault {
   private final List<Object> errors = new ArrayList<>();
 
   /**
-   * Watches one.
+   * Creates a counter for one fault.
    *
-   * @param patience how long an operation waits at least to have been tried without an end
+   * @param patience the nanoseconds that an unsuccessful operation must have had during the fault
+   *     to count as an attempt
    */
   AttemptsUnderFault(History history, AppliedFault injection, long patience) {
     this.history = history;
@@ -38,19 +39,20 @@ final class AttemptsUnderFault {
     this.end = history.time(Math.min(to, history.size() - 1));
   }
 
-  /** The position from which on it was in force. */
+  /** Returns the first position at which the fault was certainly active. */
   int from() {
     return injection.applied().position();
   }
 
-  /** The position before which it was in force. */
+  /** Returns the position before which the fault was certainly active. */
   int to() {
     return to;
   }
 
   /**
-   * An operation that may meet it, by the position of its invocation. One that failed at once was
-   * tried only if there was time for a success: else a short fault would know failures alone.
+   * Adds the operation that is invoked at a position. An operation that failed at once counts only
+   * if there was time for a success, because a short fault would otherwise see nothing but
+   * failures.
    */
   void add(int invocation) {
     int completion = history.partner(invocation);

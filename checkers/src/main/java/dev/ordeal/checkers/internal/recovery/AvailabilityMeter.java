@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** Tells from a history what clients got while faults were in force, in one pass over its ops. */
+/** Measures the availability of a system during each fault, in one pass over the history. */
 public final class AvailabilityMeter {
   private final History history;
   private final Set<String> exempt;
@@ -23,7 +23,7 @@ public final class AvailabilityMeter {
 
   private final List<AttemptsUnderFault> open = new ArrayList<>();
 
-  /** The position after which no fault was in force. */
+  /** The position after which no fault was active. */
   private final int allHealed;
 
   private int next;
@@ -98,8 +98,9 @@ public final class AvailabilityMeter {
   }
 
   /**
-   * What 99 % of the successful operations that met no fault did not exceed, rounded up to a power
-   * of two; of all successful ones if each met a fault, and nothing if there was none.
+   * Returns the 99th percentile of the latency of successful fault-free operations, rounded up to a
+   * power of two. Uses all successful operations if each overlapped a fault, and returns 0 if there
+   * are none.
    */
   private long patience(FaultWindows storms) {
     long[] calm = new long[Long.SIZE];
@@ -115,7 +116,9 @@ public final class AvailabilityMeter {
     return nearlyAll(LongStream.of(calm).sum() == 0 ? any : calm);
   }
 
-  /** The power of two below which 99 % of these are, which are counted by their bits. */
+  /**
+   * Returns the 99th percentile, as a power of two, of a histogram that is indexed by bit length.
+   */
   private static long nearlyAll(long[] lengths) {
     long all = LongStream.of(lengths).sum();
     if (all == 0) {

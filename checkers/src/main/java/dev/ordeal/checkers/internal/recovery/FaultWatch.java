@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is seen of one injection, from its beginning until well after its healing. */
+/** Collects the metrics of one fault, from its injection until the system has recovered. */
 final class FaultWatch {
   private static final long NEVER = -1;
 
@@ -33,12 +33,12 @@ final class FaultWatch {
     return load;
   }
 
-  /** An operation is asked for, or in flight, since its healing. */
+  /** Records that an operation is invoked or in flight after the heal. */
   void asked(long time) {
     asked = asked == NEVER ? time : asked;
   }
 
-  /** The first ok since its healing. */
+  /** Records the first success after the heal. */
   void ok(long time, int at) {
     long after = windows.faultFreeUntil(time) - windows.faultFreeUntil(asked);
     firstOk = new Comeback(Duration.ofNanos(time), Duration.ofNanos(after), at);
@@ -51,10 +51,10 @@ final class FaultWatch {
   }
 
   /**
-   * All of it.
+   * Returns the metrics of this fault.
    *
-   * @param throughput that of the calm, unless there is none to compare with
-   * @param until when the last was asked for
+   * @param throughput the baseline throughput; empty if there is none to compare with
+   * @param until the time of the last client activity, in nanoseconds
    */
   Healed told(Optional<Throughput> throughput, long until) {
     boolean wasAsked = asked != NEVER;

@@ -7,12 +7,12 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Counts a load of operations. */
+/** Counts operations, and collects the latencies of the successful ones. */
 final class LoadCount {
   private final LongArrayList latencies = new LongArrayList();
   private long operations;
 
-  /** An operation, by the position of its invocation. */
+  /** Adds the operation that is invoked at a position. */
   void add(History history, int invocation) {
     operations++;
     int end = history.partner(invocation);
@@ -31,7 +31,7 @@ final class LoadCount {
     return new Load(operations, sorted.length, Optional.of(latency));
   }
 
-  /** The least that so many percent do not exceed. */
+  /** Returns a nearest-rank percentile. */
   private static Duration rank(long[] sorted, int percent) {
     long rank = (sorted.length * (long) percent + 99) / 100;
     return Duration.ofNanos(sorted[(int) Math.max(0, rank - 1)]);

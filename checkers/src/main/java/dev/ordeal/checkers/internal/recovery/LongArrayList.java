@@ -2,7 +2,7 @@ package dev.ordeal.checkers.internal.recovery;
 
 import java.util.Arrays;
 
-/** LongArrayList, of which more come. */
+/** A growable {@code long} array. */
 final class LongArrayList {
   private static final int FIRST = 16;
 
@@ -24,7 +24,9 @@ final class LongArrayList {
     return items[at];
   }
 
-  /** The position of the first that is not less, if they are in order. */
+  /**
+   * Returns the index of the first item that is at least {@code least}. The items must be sorted.
+   */
   int firstFrom(long least) {
     int low = 0;
     int high = size;
@@ -39,7 +41,7 @@ final class LongArrayList {
     return low;
   }
 
-  /** They, in order. */
+  /** Returns a sorted copy of the items. */
   long[] sorted() {
     long[] copy = Arrays.copyOf(items, size);
     Arrays.sort(copy);

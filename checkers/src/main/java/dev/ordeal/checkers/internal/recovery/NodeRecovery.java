@@ -24,7 +24,9 @@ public final class NodeRecovery {
   private final NodeResponses responses;
   private final FaultWindows faults;
 
-  /** The earliest healed fault since the node last worked, or -1: it has waited longest. */
+  /**
+   * The earliest fault that was healed since the node last worked, or -1. Its wait is the longest.
+   */
   private int awaited = -1;
 
   private long healedAt;
@@ -79,7 +81,7 @@ public final class NodeRecovery {
     }
   }
 
-  /** A fault after which the node got no request says nothing about it. */
+  /** Skips a fault after which the node got no request, because its recovery was not observed. */
   private void healed(int fault, int at) {
     if (awaited < 0 || askedAt == NONE) {
       awaited = fault;

@@ -8,16 +8,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The spans without success: each begins with an ok if something is in flight then, else with the
- * first operation that is asked for after it, and ends with the next ok.
+ * Finds the periods without a successful operation. A period begins at a success if another
+ * operation is in flight then, and otherwise at the next invocation. It ends at the next success.
  */
 final class Outages {
   private static final long NOBODY = -1;
 
-  /** Those that the present span is laid at the door of: in force, or the last that were. */
+  /** The faults to which the current outage is attributed: the active ones, or else the latest. */
   private final List<FaultWatch> current = new ArrayList<>();
 
-  /** Those that were, when the present span began. */
+  /** The faults that were current earlier in the current outage. */
   private final List<FaultWatch> former = new ArrayList<>();
 
   private long since = NOBODY;
@@ -45,7 +45,7 @@ final class Outages {
     since = isMoreInFlight ? time : NOBODY;
   }
 
-  /** Nothing is in flight, and nobody asks for a while; the last who did was answered then. */
+  /** Ends the current outage at the last completion, because clients are idle from then on. */
   void pause(long time) {
     close(time);
     since = NOBODY;

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * Measures from a history how a system bore its faults and came back: one pass over its ops, in
- * which each injection is watched from its beginning to the first ok after its healing.
+ * Computes the {@link Recovery} metrics in one pass over a history. Each fault is tracked from its
+ * injection to the first success after its heal.
  */
 public final class RecoveryMeter {
   private final History history;
@@ -28,7 +28,7 @@ public final class RecoveryMeter {
   private final FaultWindows windows;
   private final List<FaultWatch> watches = new ArrayList<>();
 
-  /** The position of the invocation that heals everything in the end, or the end. */
+  /** The position of the final heal's invocation, or the size of the history. */
   private final int mainEnd;
 
   private final Outages outages = new Outages();

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * The ok operations of the calm on the clock of the calm: how many there are a second, and from
- * when on after a healing there are so many again.
+ * Measures the baseline throughput, and when it is regained after a heal. Times are on the
+ * <em>fault-free clock</em>, which stops while a fault is active.
  */
 final class Throughput {
   private static final double REGAINED = 0.9;
@@ -25,17 +25,20 @@ final class Throughput {
   private long window = WINDOW_MAX;
   private OptionalDouble perWindow = OptionalDouble.empty();
 
-  /** Per ok: the position of the first from which on a window is full enough; the size if none. */
+  /**
+   * For each success, the index of the next one that begins a window with enough successes, or the
+   * number of successes if there is none.
+   */
   private int[] nextFull = {};
 
-  /** An ok in calm: when, on the clock of the calm and on the trial's, and which op. */
+  /** Adds a fault-free success, with its time on the fault-free clock and on the run's clock. */
   void ok(long calmTime, long time, int index) {
     calm.add(calmTime);
     times.add(time);
     indexes.add(index);
   }
 
-  /** All oks are known; these times are of the clock of the calm. */
+  /** Computes the baseline after the last success. The arguments are on the fault-free clock. */
   void complete(long newBegin, long newFirstFault, long newEnd) {
     begin = newBegin;
     firstFault = newFirstFault;
@@ -86,11 +89,11 @@ final class Throughput {
   }
 
   /**
-   * The first moment from which on a window has 90 % of the calm throughput: at once, or with an
-   * ok.
+   * Returns the beginning of the first window with 90 % of the baseline throughput, which is either
+   * the given time or that of a later success.
    *
-   * @param since when it was healed and asked for, on the clock of the calm
-   * @param time the same on the trial's clock
+   * @param since when the fault was healed and clients were active, on the fault-free clock
+   * @param time that moment on the run's clock
    */
   Optional<Comeback> regained(long since, long time) {
     int first = calm.firstFrom(since);
@@ -110,7 +113,7 @@ final class Throughput {
     return new Comeback(Duration.ofNanos(time), Duration.ofNanos(after), (int) indexes.get(at));
   }
 
-  /** How long it was looked for a full window. */
+  /** Returns the length of the period that was searched for a window with enough successes. */
   Duration measuredSince(long since) {
     return Duration.ofNanos(perWindow.isEmpty() ? 0 : Math.max(0, end - window - since));
   }

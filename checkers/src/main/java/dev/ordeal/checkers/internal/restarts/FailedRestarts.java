@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Checks the nodes that could not start when every fault was healed. Such a node is an anomaly,
- * unless it may refuse to start, which is a note, or it may depend on another node that is down,
- * which is a gap.
+ * Checks the nodes that could not start after all faults were healed. Such a node is an anomaly,
+ * with two exceptions. If a fault or the trial allows it not to start, it gives a note. If it may
+ * depend on another node that is down, it gives a gap.
  */
 public final class FailedRestarts {
   private static final String ANOMALY = "failed-restart";
@@ -56,7 +56,7 @@ public final class FailedRestarts {
       note(start, excuse.get());
     } else if (!others.isEmpty()) {
       String text =
-          "%s cannot start again, but it may depend on what is down too (%s): it %s"
+          ("%s cannot start again, but it may depend on nodes that are also down (%s): it %s")
               .formatted(start.node(), String.join(", ", others), reasonAndLog(start));
       evidence = evidence.and(Evidence.missing(List.of(new Gap(Gap.Cause.OTHER, text))));
     } else if (!start.exited() && failed.stream().anyMatch(FailedStart::exited)) {
@@ -110,7 +110,10 @@ public final class FailedRestarts {
         .or(() -> last(timeline.faults().stream().filter(one -> one.targets().mayAffect(node))));
   }
 
-  /** Returns the node's first crash by itself, unless a fault explains it or crashed it before. */
+  /**
+   * Returns the node's first spontaneous crash, unless a fault explains it or crashed the node
+   * before.
+   */
   private Optional<Crash> ownCrash(String node) {
     return Crash.in(timeline).stream()
         .filter(crash -> crash.report().node().equals(node) && crash.cause().isEmpty())

@@ -6,7 +6,7 @@ import dev.ordeal.history.History;
 public final class Acknowledgements {
   /**
    * The result of an {@code ack} at a queue that removes a job when it delivers it. Such a queue
-   * cannot redeliver a job whose delivery was lost on the way.
+   * cannot redeliver a job whose delivery was lost.
    */
   public static final String REMOVED_ON_DEQUEUE = "removed-on-dequeue";
 

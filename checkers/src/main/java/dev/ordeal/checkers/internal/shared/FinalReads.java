@@ -52,7 +52,7 @@ public final class FinalReads {
       this.isOutdated = isOutdated;
     }
 
-    /** Returns the reads in the order of their invocations; none if they decide nothing. */
+    /** Returns the reads in the order of their invocations; empty if no read is conclusive. */
     public List<R> reads() {
       return reads;
     }
@@ -124,9 +124,9 @@ public final class FinalReads {
   /**
    * Returns the deciding reads of one object.
    *
-   * <p>One address may stand for several replicas, of which the last read happened to reach a good
-   * one. So if a node returned a complete state, and later an incomplete one when the recovery time
-   * was over, that incomplete read decides for the node.
+   * <p>One address may stand for several replicas, and the last read may happen to reach a good
+   * one. So if a node returned a complete state, and later an incomplete one at the end of the
+   * recovery time, the incomplete read is the deciding one for that node.
    *
    * @param reads the successful reads of the object, final or not
    * @param invocation returns the invocation of a read
@@ -195,8 +195,8 @@ public final class FinalReads {
   }
 
   /**
-   * Returns whether an operation began when the recovery time was over or nearly so, by the
-   * {@linkplain #stability stability period}. Returns false if the history has no recovery time.
+   * Returns whether an operation began after the recovery time, or within one {@linkplain
+   * #stability stability period} before its end. Returns false if the history has no recovery time.
    */
   public boolean isAtDeadline(Op invocation) {
     return isAtDeadline(invocation.time());

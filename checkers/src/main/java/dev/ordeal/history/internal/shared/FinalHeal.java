@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a trial records about its final phase, as the input of the final {@code heal}. Checkers are
- * functions of the history alone, and learn from this which node served a read and how long the
+ * The settings of a trial's final phase, recorded as the input of the final {@code heal}. Checkers
+ * see only the history, and use this record to find out which node served a read and how long the
  * system had to recover.
  *
  * @param nodes the nodes that clients use: process p uses the one at p modulo their number. Empty

@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that was ready and then ended, although no fault ended it.
+ * A node that was ready and then exited, although no fault ended it.
  *
- * @param ago how long before the completion of the op that records it
+ * @param ago the time from the crash to the completion of the op that records it
  * @param reason completes a sentence that begins with the node's name
  * @param lastLine the last line of its log; empty if it printed nothing
  */

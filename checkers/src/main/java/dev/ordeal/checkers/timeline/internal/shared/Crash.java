@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A crash of a node by itself, on the timeline of a run.
+ * A spontaneous crash of a node, on the timeline of a run.
  *
  * @param time in nanoseconds since the trial began
  * @param cause the injected fault to which a correct node may respond by exiting
@@ -23,7 +23,9 @@ public record Crash(NodeCrash report, long time, Optional<AppliedFault> cause) {
   private static final Set<String> WHILE_ACTIVE =
       Set.of("full-disk", "slow-sync", "MEMORYKINDS", "leave", "replace");
 
-  /** A node may exit at any time after these: it finds the damage late, or is no member. */
+  /**
+   * A node may exit at any time after these faults: it detects the damage late, or is not a member.
+   */
   private static final Set<String> LASTING =
       Set.of("flip-bytes", "torn-write", "fail-sync", "join");
 

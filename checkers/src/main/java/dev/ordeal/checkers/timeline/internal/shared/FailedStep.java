@@ -10,7 +10,7 @@ package dev.ordeal.checkers.timeline.internal.shared;
  */
 public record FailedStep(Type type, String f, String kind, String id, Moment at, String reason) {
 
-  /** What failed. */
+  /** The kind of step that failed. */
   public enum Type {
     /** An injection found no node to hit. */
     NO_TARGET,

@@ -9,35 +9,35 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the name of a nemesis's function says that it does: {@code start-partition}, {@code
- * kill-kv}, {@code net-stop}, {@code del-shuffle-leader}.
+ * Infers what a nemesis function does from its name, such as {@code start-partition}, {@code
+ * kill-kv}, {@code net-stop} or {@code del-shuffle-leader}.
  *
- * <p>The words are those of Jepsen's nemeses (the namespaces {@code jepsen.nemesis}, {@code
- * .combined}, {@code .time}, {@code .file} and {@code .membership}), of tests that follow them, and
- * of Ordeal.
+ * <p>The recognised words come from Jepsen's nemeses (the namespaces {@code jepsen.nemesis}, {@code
+ * .combined}, {@code .time}, {@code .file} and {@code .membership}), from tests that follow their
+ * conventions, and from Ordeal.
  *
- * @param words its words, without those that only say that nodes are meant
+ * @param words the words of the name, without those that only refer to nodes
  */
 record FaultName(List<String> words) {
-  /** That of a function which no history named. */
+  /** The name of a function that does not occur in the history. */
   static final FaultName NONE = new FaultName(List.of());
 
   private static final int LENGTH_MAX = 200;
 
-  /** They narrow nothing down: to kill a node is to kill. */
+  /** Words that carry no information: {@code kill-node} means the same as {@code kill}. */
   private static final Set<String> NODES =
       set(
           "all node nodes db dbs database process processes server servers service services daemon"
               + " instance instances cluster member members replica replicas the a an of random"
               + " some one");
 
-  /** They look, wait or tell, and harm nobody. */
+  /** Verbs of functions that only observe, wait or log. */
   private static final Set<String> HARMLESS =
       set(
           "check log wait sleep noop nothing status list phase watch unwatch hit skip view"
               + " refresh collect dump snapshot info");
 
-  /** They are over as soon as they are done, though what they did may stay. */
+  /** Verbs of faults that need no heal, although their effect may last. */
   private static final Set<String> MOMENTARY =
       set(
           "restart reboot join rejoin grow add compact defrag flush transfer move rebalance shuffle"
@@ -51,7 +51,7 @@ record FaultName(List<String> words) {
   private static final Set<String> SKEWED = set("bump strobe skew jump shift");
   private static final Set<String> WEAK = set("slow flaky delay lossy drop");
 
-  /** Per verb the verbs of what it ends. */
+  /** For each verb, the verbs of the faults that it ends. */
   private static final Map<String, Set<String>> ENDS = new HashMap<>();
 
   static {
@@ -71,32 +71,35 @@ record FaultName(List<String> words) {
     ends("on", set("off"));
   }
 
-  /** They end whatever is named beside them. */
+  /** Verbs that end the fault that the rest of the name refers to. */
   private static final Set<String> CURES =
       set(
           "heal recover restore repair mend fix undo revert clear end finish free release feed"
               + " hasten del delete unset");
 
-  /** Alone, they end whatever nothing else ends. */
+  /** Verbs that, on their own, end every fault that has no more specific heal. */
   private static final Set<String> GENERAL =
       set("heal recover restore repair mend fix undo revert");
 
-  /** They do nothing but end: with nothing before them, there was nothing to end. */
+  /** Verbs that never begin a fault, even if no fault precedes them. */
   private static final Set<String> ONLY_END =
       set("resume continue cont thaw revive reconnect rejoin reset");
 
-  /** What can be stopped and is no part of a system. */
+  /**
+   * Nouns that name a fault rather than a component, so that {@code stop} with one of them is a
+   * heal.
+   */
   private static final Set<String> FAULTS =
       set("partition packet net network skew split ring slow fault");
 
-  /** Pairs that no rule finds. */
+  /** Heals and their faults that no rule pairs. */
   private static final Map<List<String>, List<String>> ODD =
       Map.of(
           List.of("restart", "after", "tear"), List.of("torn", "write"),
           List.of("replace", "disk"), List.of("lose", "disk"),
           List.of("join", "new"), List.of("replace"));
 
-  /** Jepsen puts old pieces of a file back: that is the fault, not its end. */
+  /** Jepsen's fault that restores old chunks of a file. Despite its name, it is not a heal. */
   private static final List<String> OLD_PIECES = List.of("restore", "file", "chunks");
 
   private static Set<String> set(String words) {
@@ -125,17 +128,20 @@ record FaultName(List<String> words) {
     return !words.isEmpty() && MOMENTARY.contains(words.get(0));
   }
 
-  /** Whether it says no more than that something starts or stops: a process, or a nemesis. */
+  /**
+   * Returns whether the name is just {@code start} or {@code stop}, which may refer to a process or
+   * to a fault.
+   */
   boolean isVague() {
     return words.equals(List.of("stop")) || words.equals(List.of("start"));
   }
 
-  /** Whether it ends whatever nothing else ends. */
+  /** Returns whether the function ends every fault that has no more specific heal. */
   boolean isGeneral() {
     return words.size() == 1 && GENERAL.contains(words.get(0));
   }
 
-  /** Whether it can only be meant to end something. */
+  /** Returns whether the function can only be a heal. */
   boolean onlyEnds() {
     boolean isStop = words.contains("stop") && words.stream().anyMatch(FAULTS::contains);
     boolean isCure = isGeneral() || (words.size() > 1 && words.stream().anyMatch(CURES::contains));
@@ -143,7 +149,7 @@ record FaultName(List<String> words) {
     return isOther && !words.equals(OLD_PIECES);
   }
 
-  /** Whether it starts what the other, which may only have paused it, belongs to. */
+  /** Returns whether this function starts a component that the other one stopped or paused. */
   boolean startsWhatWasStopped(FaultName other) {
     return words.contains("start")
         && other.words.stream()
@@ -151,7 +157,7 @@ record FaultName(List<String> words) {
             .anyMatch(verb -> isOf(without(words, "start"), other, verb));
   }
 
-  /** Whether it is a word for ending, beside the whole name of the other. */
+  /** Returns whether this name is the whole other name plus a verb that means "end". */
   boolean namesAndEnds(FaultName other) {
     return words.size() == other.words.size() + 1
         && words.stream()
@@ -159,7 +165,7 @@ record FaultName(List<String> words) {
             .anyMatch(verb -> without(words, verb).equals(other.words));
   }
 
-  /** Whether it ends the other, by their names. */
+  /** Returns whether the names suggest that this function heals the other one. */
   boolean ends(FaultName other) {
     return namesAndEnds(other)
         || other.words.equals(ODD.get(words))
@@ -176,7 +182,7 @@ record FaultName(List<String> words) {
                     || done.equals(undone) && isOf(rest, other, done));
   }
 
-  /** Whether the other does this verb to the same things, or this is about all things. */
+  /** Returns whether the other name applies the verb to these objects, or no object is given. */
   private static boolean isOf(List<String> things, FaultName other, String verb) {
     return things.isEmpty() || things.equals(without(other.words, verb));
   }

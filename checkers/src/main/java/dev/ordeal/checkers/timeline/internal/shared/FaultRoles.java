@@ -3,30 +3,32 @@ package dev.ordeal.checkers.timeline.internal.shared;
 import dev.ordeal.history.History;
 import java.util.Map;
 
-/** Which functions of a nemesis begin a fault, and which end which. */
+/** Specifies which nemesis functions inject a fault, and which heal which fault. */
 interface FaultRoles {
-  /** What the harness does at the end of every trial: it ends each fault that is still there. */
+  /**
+   * The final heal, which the harness runs at the end of every trial to end all remaining faults.
+   */
   String HEAL_ALL = "heal";
 
-  /** Whether this function injects a fault. */
+  /** Returns whether this function injects a fault. */
   boolean begins(String f);
 
   /**
-   * Whether this function heals faults that the function {@code kind} injected; one may heal its
-   * own, as a restart does.
+   * Returns whether this function heals the faults that the function {@code kind} injects. A
+   * function may heal its own fault, as a restart does.
    */
   boolean ends(String f, String kind);
 
-  /** Whether what the nemesis did at this position healed all faults that there were. */
+  /** Returns whether the nemesis op at this position heals all faults. */
   boolean endsAll(History history, int at);
 
   /**
-   * The position at which the nemesis had done what it began at this one, as it reported; negative
-   * if that does not count, as it never did.
+   * Returns the position at which the nemesis operation that is invoked at this position was done;
+   * negative if it never completed.
    */
   int done(History history, int invocation);
 
-  /** Those of a plan, which names for each function that injects the one that heals it. */
+  /** Returns the roles of a plan, which maps each injecting function to the one that heals it. */
   static FaultRoles planned(Map<String, String> kinds) {
     return new FaultRoles() {
       @Override

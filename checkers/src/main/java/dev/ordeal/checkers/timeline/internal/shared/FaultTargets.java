@@ -14,7 +14,7 @@ public record FaultTargets(List<String> nodes, Set<Link> links) {
   /** One direction of a connection. An end is a node, or {@code clients}. */
   public record Link(String from, String to) {}
 
-  /** Copies its parts. */
+  /** Copies the collections. */
   public FaultTargets {
     nodes = List.copyOf(nodes);
     links = Set.copyOf(links);

@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the nemesis did in one run. Evidence, recovery metrics, checkers and reports all read it.
+ * The faults of one run, as the nemesis recorded them. Evidence, recovery metrics, checkers and
+ * reports all read this timeline.
  *
- * @param kinds the functions of the nemesis that inject, each with the one that heals it
+ * @param kinds maps each nemesis function that injects a fault to the one that heals it
  * @param faults the faults that were applied, in the order in which they began
  * @param failures the injections and heals that failed, in the order in which they began
- * @param skips the turns of the plan that were dropped
- * @param watches the times that the plan waited for a trigger, in the order in which they began
- * @param finalHeal the position of the completion of the last heal of everything; -1 if there is
- *     none, if it failed, or if an injection follows it
+ * @param skips the planned faults that were skipped
+ * @param watches the waits for a trigger, in the order in which they began
+ * @param finalHeal the position of the final heal's completion; -1 if there is none, if it failed,
+ *     or if an injection follows it
  */
 public record FaultTimeline(
     History history,
@@ -29,10 +30,13 @@ public record FaultTimeline(
   /** A planned fault that was dropped, because the previous one was still being healed. */
   public record SkippedTurn(String kind, String id, Moment at) {}
 
-  /** One wait for a condition, after which a plan starts; {@code hit} may be never. */
+  /**
+   * One wait for a condition that starts a plan. {@code hit} is {@link Moment#NEVER} if it never
+   * held.
+   */
   public record Watch(String condition, String plan, Moment hit) {}
 
-  /** Copies its parts. */
+  /** Copies the collections. */
   public FaultTimeline {
     kinds = Collections.unmodifiableMap(new LinkedHashMap<>(kinds));
     faults = List.copyOf(faults);
@@ -44,7 +48,7 @@ public record FaultTimeline(
   /**
    * Returns the timeline of a run whose plan is known.
    *
-   * @param kinds the functions of the nemesis that inject, each with the one that heals it
+   * @param kinds maps each nemesis function that injects a fault to the one that heals it
    */
   public static FaultTimeline of(History history, Map<String, String> kinds) {
     return TimelineReader.read(history, FaultRoles.planned(kinds), kinds);

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What happened to all planned faults of one kind.
+ * The outcomes of all planned faults of one kind.
  *
  * @param applied the faults that were applied
  * @param failures the injections and heals that failed
- * @param skipped how many turns were dropped
+ * @param skipped the number of planned faults that were skipped
  */
 public record KindRecord(
     String kind, List<AppliedFault> applied, List<FailedStep> failures, int skipped) {
 
-  /** Copies its parts. */
+  /** Copies the lists. */
   public KindRecord {
     applied = List.copyOf(applied);
     failures = List.copyOf(failures);

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.timeline.internal.shared;
 
 /**
- * What the probes of one fault observed.
+ * The observations of the probes of one fault.
  *
  * @param result whether the fault was seen to take effect
  * @param observation the last observation; may be empty

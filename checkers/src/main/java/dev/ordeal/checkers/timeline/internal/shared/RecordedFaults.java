@@ -14,23 +14,24 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the nemesis of an imported history does, by the names of its functions and their order:
- * nobody says which of them injects what, and who heals it.
+ * Infers the roles of the nemesis functions of an imported history from their names and their
+ * order, because such a history does not declare which function injects or heals which fault.
  *
- * <p>Where either of two functions may undo the other, as {@code start} and {@code stop} do, the
- * one that comes first injects: a nemesis of partitions starts them, one of processes stops those.
- * Where only one of them comes, after all that clients did, it ends what never began.
+ * <p>If either of two functions could undo the other, as {@code start} and {@code stop} can, the
+ * one that occurs first injects: a partition nemesis begins with {@code start}, and a process
+ * nemesis with {@code stop}. If only one of them occurs, and only after all client operations, it
+ * is treated as a heal without a fault.
  */
 public final class RecordedFaults implements FaultRoles {
-  /** No nemesis does so many things; what comes after them is left out. */
+  /** The maximum number of nemesis functions; further ones are ignored. */
   private static final int FUNCTIONS_MAX = 100;
 
   private final Map<String, FaultName> names = new LinkedHashMap<>();
 
-  /** Those that inject, each with one that heals it; empty if none does. */
+  /** Maps each injecting function to one that heals it, or to an empty string. */
   private final Map<String, String> kinds = new LinkedHashMap<>();
 
-  /** Of the others: what they heal. */
+  /** Maps each other function to the kinds of fault that it heals. */
   private final Map<String, Set<String>> healed = new HashMap<>();
 
   private final PlannedRoles planned;
@@ -72,7 +73,7 @@ public final class RecordedFaults implements FaultRoles {
         });
   }
 
-  /** Of several that heal a kind, the first that comes after it says best how it was healed. */
+  /** If several functions heal a kind, returns the first that occurs after it. */
   private String healer(String kind) {
     var order = new ArrayList<>(names.keySet());
     Collections.rotate(order, -order.indexOf(kind));
@@ -97,12 +98,12 @@ public final class RecordedFaults implements FaultRoles {
     return !isEnd && !name.onlyEnds();
   }
 
-  /** Those that inject, each with one that heals it; empty if none does. */
+  /** Maps each injecting function to one that heals it, or to an empty string if none does. */
   public Map<String, String> kinds() {
     return kinds;
   }
 
-  /** What it did, if that is no fault that anybody knows; empty if it did nothing else. */
+  /** Returns the nemesis functions that are neither recognised faults nor known to be harmless. */
   public List<String> others() {
     return names.entrySet().stream()
         .filter(each -> !begins(each.getKey()) && !each.getValue().isHarmless())
@@ -111,7 +112,7 @@ public final class RecordedFaults implements FaultRoles {
         .toList();
   }
 
-  /** Those that are over as soon as they are done. */
+  /** Returns the kinds of fault that end as soon as they are injected. */
   public Set<String> momentary() {
     return kinds.keySet().stream().filter(kind -> ends(kind, kind)).collect(toSet());
   }
@@ -136,7 +137,9 @@ public final class RecordedFaults implements FaultRoles {
             && names.keySet().stream().noneMatch(other -> !begins(other) && ends(other, fault)));
   }
 
-  /** What has the whole name of one fault ends no other, though that may be called alike. */
+  /**
+   * A function that contains the whole name of one fault heals no other, even with a similar name.
+   */
   private boolean ends(String f, FaultName fault) {
     boolean isNamed = kinds.keySet().stream().anyMatch(other -> name(f).namesAndEnds(name(other)));
     return isNamed ? name(f).namesAndEnds(fault) : name(f).ends(fault);
@@ -146,7 +149,7 @@ public final class RecordedFaults implements FaultRoles {
     return names.getOrDefault(f, FaultName.NONE);
   }
 
-  /** What heals in the very end, heals everything. */
+  /** A {@code heal} that is the last nemesis operation heals all faults. */
   @Override
   public boolean endsAll(History history, int at) {
     boolean isLast = at == last || history.partner(at) == last;
@@ -154,8 +157,9 @@ public final class RecordedFaults implements FaultRoles {
   }
 
   /**
-   * Some say once what they do, and never that it was done: the import then ends it, without a
-   * value, where the next begins, or leaves it open.
+   * Some tools record a nemesis operation once and never report its completion. The importer then
+   * completes it without a value when the next one begins, or leaves it open. Such an operation
+   * counts as done at its invocation.
    */
   @Override
   public int done(History history, int invocation) {

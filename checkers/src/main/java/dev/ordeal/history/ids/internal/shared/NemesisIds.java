@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The ids that tell overlapping ops of the nemesis apart. */
+/** The ids that distinguish overlapping operations of the nemesis. */
 public final class NemesisIds {
   /** The key of the id in an op's value. */
   public static final String KEY = "id";
