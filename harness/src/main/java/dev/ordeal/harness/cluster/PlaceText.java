@@ -66,11 +66,9 @@ final class PlaceText {
   private SetupFailure unknown(String open) {
     return new SetupFailure(
         ("unknown placeholder %s for %s: use ${name}, ${number}, ${data}, ${host}, ${port},"
-                    + " ${address}")
-                .formatted(open, place.name())
-            + " or ${addresses}. The last four can refer to another node or port, as in"
-            + " ${n1.host}, ${peer.host} or ${n1.peer.host};"
-            + " the nodes are %s, and the ports are %s"
-                .formatted(place.all().keySet(), place.ports().keySet()));
+                + " ${address} or ${addresses}. The last four can refer to another node or port,"
+                + " as in ${n1.host}, ${peer.host} or ${n1.peer.host}; the nodes are %s, and the"
+                + " ports are %s")
+            .formatted(open, place.name(), place.all().keySet(), place.ports().keySet()));
   }
 }
