@@ -8,12 +8,14 @@ final class AnomalyPage {
       """
       # Anomalies
 
-      What a verdict calls an anomaly, what that means, and what usually causes it; the text of a \
-      conviction has the
-      same line. An anomaly has one name, whichever algorithm finds it. `assertAnomaly` and \
-      `Seeds` take the names of the
-      last column as well: those of the literature, and coarser ones that fit a witness before \
-      its cause is known.
+      This page lists the anomalies that the built-in checkers report. A failed trial prints the \
+      same meaning and usual
+      causes. An anomaly has one name, whichever algorithm finds it, and `assertAnomaly` matches \
+      exactly that name.
+
+      The last column lists the names used in the literature, former names, and more general \
+      anomalies that this one
+      refines. Only the deprecated `assertConvicted` and `Seeds.convict` accept these aliases.
       """;
 
   private AnomalyPage() {}
@@ -25,7 +27,7 @@ final class AnomalyPage {
       if (!kind.topic().equals(topic)) {
         topic = kind.topic();
         page.append("\n## ").append(topic).append("\n\n");
-        page.append("| name | meaning | usual causes | also found as |\n|---|---|---|---|\n");
+        page.append("| name | meaning | usual causes | aliases |\n|---|---|---|---|\n");
       }
       page.append(
           "| `%s` | %s | %s | %s |\n"
