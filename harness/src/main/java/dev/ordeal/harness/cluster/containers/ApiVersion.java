@@ -8,9 +8,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * The version of its API in which an engine is spoken to. Newer versions of Testcontainers, and
- * Spring Boot for older ones, ask for 1.44; most give up on an older engine instead of asking for
- * less.
+ * Selects the Docker API version. Newer versions of Testcontainers, and Spring Boot with older
+ * ones, request version 1.44, and most of them fail on an older engine instead of falling back.
  */
 final class ApiVersion {
   private static final String PROPERTY = "api.version";
@@ -18,7 +17,7 @@ final class ApiVersion {
 
   private ApiVersion() {}
 
-  /** Has Testcontainers ask an older engine for what it speaks, unless the user said a version. */
+  /** Makes Testcontainers use an older engine's newest API version, unless the user set one. */
   static void settle(Optional<String> newest) {
     newest
         .filter(version -> EngineDiagnosis.compare(version, ASKED_FOR) < 0)
@@ -26,7 +25,7 @@ final class ApiVersion {
         .ifPresent(version -> System.setProperty(PROPERTY, version));
   }
 
-  /** By the user: what lies on the class path may be another library's wish, as Spring Boot's. */
+  /** Returns whether the user set a version. The class path is ignored: libraries put one there. */
   private static boolean isSaid() {
     if (System.getProperty(PROPERTY) != null) {
       return true;

@@ -15,8 +15,9 @@ import java.util.function.BiConsumer;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * The proxies of all links of a cluster: on each machine, a container with those of the nodes
- * there. So a link between two machines is cut where it begins, whoever else is cut off.
+ * The proxies for all links of a container cluster. Each machine runs one proxy container for the
+ * links that start at its nodes. A link between two machines is therefore cut at its source,
+ * independently of other faults.
  */
 final class ClusterLinks implements AutoCloseable {
   private final Fleet fleet;
@@ -30,10 +31,10 @@ final class ClusterLinks implements AutoCloseable {
   }
 
   /**
-   * Starts them.
+   * Starts the proxy containers.
    *
    * @param network the id of the nodes' network
-   * @param adopt has a container take its name in it
+   * @param adopt attaches a container to that network under the given name
    */
   static ClusterLinks open(
       Fleet fleet,
@@ -51,7 +52,7 @@ final class ClusterLinks implements AutoCloseable {
     }
     var meshes = new ConcurrentLinkedQueue<LinkMesh>();
     InParallel.run(
-        "starting links",
+        "starting the proxy containers",
         servers.keySet(),
         machine -> {
           var server = Objects.requireNonNull(servers.get(machine));
@@ -70,22 +71,22 @@ final class ClusterLinks implements AutoCloseable {
     return servers.values();
   }
 
-  /** Those that serve a node. */
+  /** Returns the proxy container on a node's machine. */
   LinksContainer of(String node) {
     return Optional.ofNullable(servers.get(fleet.of(node))).orElseThrow();
   }
 
-  /** Where the proxy of a link listens, from here; nowhere if containers cannot be reached. */
+  /** Returns the address of a link's proxy, or empty if this JVM cannot reach containers. */
   Optional<HostPort> linkFromHere(String from, String to) {
     return of(from.equals(LinkMesh.CLIENTS) ? to : from).linkFromHere(from, to);
   }
 
-  /** Whether this machine reaches the containers of all nodes at their own addresses. */
+  /** Returns whether this machine can reach all node containers at their own addresses. */
   boolean direct() {
     return servers.values().stream().allMatch(LinksContainer::direct);
   }
 
-  /** How one of them ended, if it does not run any more. */
+  /** Describes how a proxy container exited, or returns empty if all are running. */
   Optional<String> ended() {
     return servers.values().stream().flatMap(server -> server.ended().stream()).findFirst();
   }

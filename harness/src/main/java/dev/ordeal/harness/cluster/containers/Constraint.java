@@ -5,10 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What must hold of a machine, as the placement constraints of Docker's services have it: {@code
- * node.labels.rack == a}.
+ * A placement constraint in the syntax of Docker services, such as {@code node.labels.rack == a}.
  *
- * @param nodes for whom; for all, if there are none
+ * @param nodes the nodes to which it applies; an empty list means all nodes
  */
 record Constraint(String attribute, boolean isEqual, String value, List<String> nodes) {
   private static final Pattern FORM = Pattern.compile("\\s*([\\w.-]+)\\s*(==|!=)\\s*(.+?)\\s*");
@@ -17,7 +16,10 @@ record Constraint(String attribute, boolean isEqual, String value, List<String> 
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
-          text + " is no constraint: write node.labels.rack == a, or node.hostname != box");
+          "constraint must have the form 'node.labels.rack == a' or 'node.hostname != box',"
+              + " but was '"
+              + text
+              + "'");
     }
     return new Constraint(
         parts.group(1), parts.group(2).equals("=="), parts.group(3), List.copyOf(nodes));

@@ -25,8 +25,9 @@ import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.containers.wait.strategy.WaitStrategy;
 
 /**
- * A cluster of containers on a network of its own: kill, pause and restart are the engine's, and
- * every directed link between two nodes runs through a proxy in a container beside them.
+ * A backend that runs each node as a container on a private Docker network. The container engine
+ * kills, pauses and restarts nodes. Each one-way link between two nodes passes through its own
+ * proxy, which runs in an additional container.
  *
  * <pre>{@code
  * ContainerBackend.of(5, "my/server:1.2")
@@ -35,12 +36,12 @@ import org.testcontainers.containers.wait.strategy.WaitStrategy;
  *         "PEERS", place.peersText(), "DATA", place.data()))
  * }</pre>
  *
- * <p>A node's durable data lives in its container, which is killed and started again as the same
- * one; it is gone when the cluster closes. A node is called by its name in the network, but must
- * reach its peers at the addresses of its {@link NodePlace}, or the nemesis has no hold on it.
+ * <p>A restart reuses the node's container, so its data survives until the cluster is closed. A
+ * node's host name is its node name, but nodes must connect to their peers at the addresses in
+ * their {@link NodePlace}. Otherwise they bypass the proxies, and network faults have no effect.
  */
 public final class ContainerBackend implements Backend {
-  /** The wait is ours: a node has no mapped port, and perhaps no shell, to ask for its state. */
+  /** Leaves readiness checks to Ordeal: a node has no mapped port, and may have no shell. */
   static final WaitStrategy READY_AT_ONCE =
       new AbstractWaitStrategy() {
         @Override
@@ -53,15 +54,20 @@ public final class ContainerBackend implements Backend {
     this.settings = settings;
     if (settings.nodes().count() < 1 || settings.nodes().count() > LinksContainer.NODES_MAX) {
       throw new IllegalArgumentException(
-          "a cluster of "
-              + settings.nodes().count()
-              + " nodes: 1 to "
+          "nodes must be between 1 and "
               + LinksContainer.NODES_MAX
-              + " can be");
+              + ", but was "
+              + settings.nodes().count());
     }
   }
 
-  /** Nodes {@code n1} to {@code n<nodes>} of an image; it is pulled if it is not on the engine. */
+  /**
+   * Returns a backend whose nodes {@code n1} to {@code n<nodes>} run the given image. The image is
+   * pulled if the engine does not have it.
+   *
+   * @throws IllegalArgumentException if {@code nodes} is less than 1 or exceeds the supported
+   *     maximum
+   */
   public static ContainerBackend of(int nodes, String image) {
     return new ContainerBackend(
         ContainerSettings.of(
@@ -73,7 +79,10 @@ public final class ContainerBackend implements Backend {
             }));
   }
 
-  /** Nodes of an image that is made on this machine; their command is a class and arguments. */
+  /**
+   * Returns a backend whose nodes run a {@link JavaImage}, which is built on this machine. Use
+   * {@link #command(String...)} to specify the main class and its arguments.
+   */
   public static ContainerBackend of(int nodes, JavaImage image) {
     return new ContainerBackend(
         ContainerSettings.of(
@@ -86,163 +95,196 @@ public final class ContainerBackend implements Backend {
   }
 
   /**
-   * Nodes of containers that Testcontainers knows how to set up. They get a network, a name and
-   * labels; their own wait strategy holds at their first start.
+   * Returns a backend whose nodes are the Testcontainers containers that the function creates.
+   * Ordeal sets their network, host name and labels. A container's own wait strategy applies only
+   * to its first start.
    */
   public static ContainerBackend of(
       int nodes, Function<NodePlace, ? extends GenericContainer<?>> containers) {
-    return new ContainerBackend(
-        ContainerSettings.of(nodes, "containers of the user's", engine -> containers));
+    return new ContainerBackend(ContainerSettings.of(nodes, "user-defined", engine -> containers));
   }
 
-  /** The same, with nodes that listen on this port in their containers; else 7000. */
+  /**
+   * Returns a copy whose nodes listen on the given port in their containers. The default is 7000.
+   */
   public ContainerBackend port(int port) {
     return new ContainerBackend(settings.with(settings.program().withPort(port)));
   }
 
   /**
-   * The same, with a further port of this name, which has links of its own through proxies, cut
-   * along with the others. A node finds it in {@link NodePlace#listen(String)} and {@link
-   * NodePlace#peers(String)}, a client in {@link Node#address(String)}.
+   * Returns a copy whose nodes have an additional named port. The port has its own proxies, and a
+   * network fault affects all ports of a link. A node gets the addresses from {@link
+   * NodePlace#listen(String)} and {@link NodePlace#peers(String)}, and a client from {@link
+   * Node#address(String)}.
+   *
+   * @throws IllegalArgumentException if the name is invalid or already used, or if there are too
+   *     many ports
    */
   public ContainerBackend port(String name, int port) {
     var one = PortNames.of(name).get(0);
     if (settings.program().more().size() == LinksContainer.PORTS_MAX
         || settings.program().more().containsKey(one)) {
       throw new IllegalArgumentException(
-          "port "
+          "cannot add the port "
               + one
-              + " is one too many, or there already: "
-              + settings.program().more().keySet()
-              + "; at most "
-              + LinksContainer.PORTS_MAX);
+              + ": names must be unique and at most "
+              + LinksContainer.PORTS_MAX
+              + " are allowed, but the backend already has "
+              + settings.program().more().keySet());
     }
     return new ContainerBackend(settings.with(settings.program().withPort(one, port)));
   }
 
-  /** The same, with these arguments for the image's entry point. */
+  /**
+   * Returns a copy that computes the arguments of the image's entry point from the node's place. By
+   * default, the image's own command is used.
+   */
   public ContainerBackend command(Function<? super NodePlace, ? extends List<String>> command) {
     return new ContainerBackend(settings.with(settings.program().withCommand(command)));
   }
 
   /**
-   * The same, with arguments that {@linkplain NodePlace#fill leave open} what differs from node to
-   * node.
+   * Returns a copy with the given arguments for the image's entry point. They may contain
+   * {@linkplain NodePlace#fill placeholders} for per-node values.
    */
   public ContainerBackend command(String... arguments) {
     return command(place -> Stream.of(arguments).map(place::fill).toList());
   }
 
   /**
-   * The same, with a file at this path of the container, such as {@code /etc/my.conf}, whose text
-   * {@linkplain NodePlace#fill leaves open} what differs from node to node.
+   * Returns a copy that puts a file into each container at the given path, such as {@code
+   * /etc/my.conf}. The text may contain {@linkplain NodePlace#fill placeholders} for per-node
+   * values.
    */
   public ContainerBackend file(String path, String text) {
     return new ContainerBackend(settings.with(settings.program().withFile(path, text)));
   }
 
-  /** The same, with these environment variables beside those of the image. */
+  /** Returns a copy whose nodes get these environment variables in addition to the image's. */
   public ContainerBackend environment(
       Function<? super NodePlace, ? extends Map<String, String>> environment) {
     return new ContainerBackend(settings.with(settings.program().withEnvironment(environment)));
   }
 
-  /** The same, with durable data in this folder of the container; else {@code /data}. */
+  /**
+   * Returns a copy whose nodes keep their durable data in the given folder of the container. The
+   * default is {@code /data}.
+   */
   public ContainerBackend data(String folder) {
     return new ContainerBackend(settings.with(settings.program().withData(folder)));
   }
 
-  /** The same, but a node has this long to get ready; else 60 s. */
+  /**
+   * Returns a copy with the given time limit for a node to become ready. The default is 60 seconds.
+   */
   public ContainerBackend startTimeout(Duration timeout) {
     return with(settings.nodes().withStartTimeout(timeout));
   }
 
   /**
-   * The same, but a node is ready only when this says so too; else, when its port accepts a
-   * connection. Asked again until it does; an exception means not yet.
+   * Returns a copy in which a node is ready only when the predicate also returns true. By default,
+   * a node is ready as soon as its port accepts a connection. The predicate is polled, and an
+   * exception counts as "not ready yet".
    */
   public ContainerBackend readyWhen(Predicate<? super Node> ready) {
     return with(settings.nodes().withReadyWhen(ready));
   }
 
   /**
-   * The same, but a node is ready only when it answers a GET of this path, such as {@code /health},
-   * with a status from 200 to 399. What it answers instead is told if it does not get ready.
+   * Returns a copy in which a node is ready only when an HTTP GET of the given path, such as {@code
+   * /health}, returns a status from 200 to 399. If a node does not become ready, the failure shows
+   * its response.
+   *
+   * @throws IllegalArgumentException if the path does not begin with a slash
    */
   public ContainerBackend readyAt(String path) {
     return readyWhen(new HttpQuestion(path));
   }
 
   /**
-   * The same, but a node is ready only when it has printed a line since its start in which this is
-   * found: {@code readyWhenLogged("started in \\d+ ms")}.
+   * Returns a copy in which a node is ready only when, since its latest start, it has printed a
+   * line that contains a match of the regular expression: {@code readyWhenLogged("started in \\d+
+   * ms")}.
    */
   public ContainerBackend readyWhenLogged(String regex) {
     return with(settings.nodes().withReadyLine(regex));
   }
 
   /**
-   * The same, but this is what probes ask its nodes, to see whether faults bite; else {@link
-   * Question#ours}, of which servers that do not speak our JSON complain in their logs.
+   * Returns a copy whose probes send the given request to confirm that a fault took effect. The
+   * default is {@link Question#ours}, a line of JSON that servers with another protocol may log as
+   * an error.
    */
   public ContainerBackend probe(Question question) {
     return with(settings.nodes().withProbe(question));
   }
 
-  /** The same, with the capability {@link Leadership}. */
+  /**
+   * Returns a copy that finds the current leader with the given function. This provides the {@link
+   * Leadership} capability, which faults that target the leader require.
+   */
   public ContainerBackend leader(Function<? super List<Node>, Optional<Node>> leader) {
     return with(settings.nodes().withLeader(leader));
   }
 
   /**
-   * The same, with the capability {@link Leadership}: the leader is who was the last to print a
-   * line in which this is found, as long as it runs. That also finds a leader whom nobody can ask.
+   * Returns a copy that finds the current leader in the logs, and so provides the {@link
+   * Leadership} capability. The leader is the node that most recently printed a line with a match
+   * of the regular expression, as long as that node is running. This also works for a leader that
+   * cannot be queried.
    */
   public ContainerBackend leaderWhenLogged(String regex) {
     return with(settings.nodes().withLeaderLine(regex));
   }
 
   /**
-   * Returns a copy that runs the links' proxies on this server. The default is {@link
-   * ProxyServer#embedded}. The original cannot report whether the system uses a link.
+   * Returns a copy that runs the links' proxies on the given server. The default is {@link
+   * ProxyServer#embedded}. The original Toxiproxy cannot report whether the system uses a link.
    */
   public ContainerBackend proxies(ProxyServer server) {
     return new ContainerBackend(settings.with(server));
   }
 
   /**
-   * The same, but spread over the machines of a swarm, on a network that leads to all of them. What
-   * needs an engine on this machine, such as disks with faults, needs all of them here.
+   * Returns a copy that spreads the nodes over the machines of a Docker Swarm, connected by an
+   * overlay network. Features that need a local engine, such as disk faults, then require all
+   * engines of the swarm to run on this machine.
    */
   public ContainerBackend on(Swarm swarm) {
     return new ContainerBackend(settings.with(swarm));
   }
 
   /**
-   * The same, but nodes reach each other directly, and links between them are cut by dropping
-   * packets: for a system whose peers cannot be pointed at a proxy. Such links can only be cut, and
-   * only where this JVM is root on Linux and the engine is on this machine.
+   * Returns a copy whose nodes connect to each other directly, and that partitions the network by
+   * dropping packets. Use this for a system whose nodes cannot be configured to connect through a
+   * proxy. Links between nodes can then only be cut. This JVM must run as root on Linux, and the
+   * engine must run on this machine.
    */
   public ContainerBackend packets() {
     return with(settings.nodes().with(Option.PACKETS));
   }
 
   /**
-   * The same, with the capability {@link Disks}: the nodes' data folders lie on a file system of
-   * ours, which is mounted on this machine and bound into the containers; so the engine must run on
-   * this machine too. Needs Linux, FUSE and the right to mount; where one is missing, the cluster
-   * does not open and says which. The data are held in memory: 256 MiB for each node at most.
+   * Returns a copy that supports disk faults (the {@link Disks} capability) by putting the nodes'
+   * data folders on Ordeal's fault-injecting file system. The file system is mounted on this
+   * machine and bind-mounted into the containers. The data is held in memory, up to 256 MiB per
+   * node.
+   *
+   * <p>This requires an engine on this machine, Linux, FUSE and permission to mount. If one is
+   * missing, opening the cluster fails with a message that names it.
    */
   public ContainerBackend withDisks() {
     return with(settings.nodes().with(Option.DISKS));
   }
 
   /**
-   * The same, with the capability {@link dev.ordeal.harness.cluster.Clocks}: nodes run under this
-   * machine's libfaketime (the package {@code libfaketime}, or {@code -Dordeal.faketime=PATH}),
-   * which is mounted into their containers. That takes an engine on this machine, and an image with
-   * glibc no older than this machine's needs: not one of Alpine. Wall clocks go wrong, monotonic
-   * ones do not.
+   * Returns a copy that supports clock skew (the {@link dev.ordeal.harness.cluster.Clocks}
+   * capability) by mounting this machine's libfaketime into the containers. Install the package
+   * {@code libfaketime}, or set {@code -Dordeal.faketime=PATH}. Only wall clocks are affected;
+   * monotonic clocks stay correct.
+   *
+   * <p>This requires an engine on this machine, and an image whose glibc is recent enough for that
+   * library. Alpine images do not work.
    */
   public ContainerBackend withClocks() {
     return with(settings.nodes().with(Option.CLOCKS));
@@ -260,9 +302,9 @@ public final class ContainerBackend implements Backend {
         + settings.what()
         + settings.swarm().map(swarm -> ", over " + swarm).orElse("")
         + (settings.nodes().has(Option.PACKETS)
-            ? "), links between them cut by dropping packets"
-            : "), each directed link through a Toxiproxy proxy in a container beside them")
-        + (settings.nodes().has(Option.DISKS) ? ", data on faulty disks" : "");
+            ? "), links between nodes cut by dropping packets"
+            : "), each directed link through a Toxiproxy proxy in a separate container")
+        + (settings.nodes().has(Option.DISKS) ? ", data on fault-injecting disks" : "");
   }
 
   @Override

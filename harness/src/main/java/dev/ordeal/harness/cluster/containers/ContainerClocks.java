@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * The clocks of containers: libfaketime of this machine, and the file that it reads, in a folder
- * that is mounted into each.
+ * Controls the wall clocks of containers. A folder with this machine's libfaketime and its control
+ * file is mounted into each container.
  */
 final class ContainerClocks extends FileClocks {
   private static final String MOUNTED = "/ordeal-clock";
@@ -65,7 +65,7 @@ final class ContainerClocks extends FileClocks {
     this.containers = containers;
   }
 
-  /** Before it is created. */
+  /** Adds the mounts and variables for libfaketime to a container that is not yet created. */
   void mountInto(GenericContainer<?> container, String name) {
     var folder = folder(name);
     try {
@@ -89,8 +89,9 @@ final class ContainerClocks extends FileClocks {
   }
 
   /**
-   * In a sticky folder, {@code fs.protected_regular} keeps libfaketime from opening a file of
-   * another user, such as the one who runs the tests. A user's own mount stays as it is.
+   * Removes the sticky bit from {@code /dev/shm}, unless the user mounted it. In a sticky folder,
+   * {@code fs.protected_regular} prevents libfaketime from opening a file that belongs to another
+   * user, such as the user who runs the tests.
    */
   private static void clearStickyBit(HostConfig host) {
     var mounts = Objects.requireNonNullElse(host.getMounts(), List.<Mount>of());

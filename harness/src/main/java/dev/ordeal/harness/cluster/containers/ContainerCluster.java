@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 
-/** Containers, the network they share, and the proxies between them. */
+/** A cluster of containers, with their shared network and the proxies between them. */
 final class ContainerCluster extends RealCluster {
   static final String BACKEND = "containers";
 
@@ -81,7 +81,7 @@ final class ContainerCluster extends RealCluster {
         : new ContainerStorage(this::process, settings.program().data());
   }
 
-  /** Starts everything; what it has started when it fails is for {@link #close} to end. */
+  /** Starts the proxies and nodes. After a failure, {@link #close} cleans up what was started. */
   void open() {
     Leftovers.sweep(fleet.engines());
     AbandonedData.entrust(site().data());
@@ -130,7 +130,7 @@ final class ContainerCluster extends RealCluster {
     }
   }
 
-  /** Closing the object that Testcontainers has of it does not remove it; {@link #close} does. */
+  /** Creates the network. Only this cluster's {@link #close} removes it from the engine. */
   private SharedNetwork newNetwork() {
     return SharedNetwork.create(
         fleet.first(), "ordeal-" + id, Labels.ofCluster(id), fleet.isSwarm());
@@ -214,7 +214,8 @@ final class ContainerCluster extends RealCluster {
   NodeContainer process(Node node) {
     var container = containers.get(node.name());
     if (container == null) {
-      throw new IllegalArgumentException(node.name() + " is no node of this cluster: " + names());
+      throw new IllegalArgumentException(
+          node.name() + " is not a node of this cluster, whose nodes are " + names());
     }
     return container;
   }
@@ -275,10 +276,10 @@ final class ContainerCluster extends RealCluster {
         .ended()
         .map(
             how ->
-                "the container of the links "
+                "the proxy container "
                     + how
-                    + " in mid-run, and nobody of ours ended it: was the container engine stopped?"
-                    + " Run the trial again");
+                    + " during the run, although Ordeal did not stop it. Check whether the"
+                    + " container engine was stopped, and run the trial again");
   }
 
   private Optional<Traffic> traffic() {
@@ -308,7 +309,7 @@ final class ContainerCluster extends RealCluster {
             name -> address(name).map(at -> new HostPort(at, settings.program().port())));
   }
 
-  /** Where a node is, from here; the clients' way to it if it has no address, or none to us. */
+  /** Returns a node's own address if this JVM can reach it, and otherwise its client proxy. */
   private HostPort home(Node node) {
     return address(node.name())
         .filter(address -> links().direct())

@@ -30,8 +30,9 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 
 /**
- * The container engine that Testcontainers finds. Calls to it are bounded, and survive an interrupt
- * of the caller: faults must be healed and clusters closed after one, too.
+ * The container engine that Testcontainers finds. Every call to the engine has a timeout and
+ * completes even if the calling thread is interrupted, because faults must still be healed and
+ * clusters closed after an interrupt.
  */
 public final class ContainerEngine {
   private static final Duration BOUND = Duration.ofSeconds(90);
@@ -67,16 +68,16 @@ public final class ContainerEngine {
     this.isInSwarm = isInSwarm;
   }
 
-  /** One in a swarm, where it has this address of its machine's. */
+  /** Returns an engine that is a swarm member and whose machine has the given address. */
   static ContainerEngine inSwarm(DockerClient client, EngineApi api, String address) {
     return new ContainerEngine(client, api, address, true);
   }
 
   /**
-   * The engine of this machine, looked for once.
+   * Returns the container engine that Testcontainers is configured to use. The lookup happens once
+   * per JVM.
    *
-   * @throws SetupFailure if there is none that can be used: one sentence on why, and what still
-   *     works without it
+   * @throws SetupFailure if no engine is usable; the message gives the reason and a fix
    */
   public static ContainerEngine find() {
     synchronized (LOCK) {
@@ -90,7 +91,7 @@ public final class ContainerEngine {
     }
   }
 
-  /** Why containers cannot be used here, in one sentence; empty if they can. */
+  /** Returns the reason why no container engine is usable, or empty if one is. */
   public static Optional<String> problem() {
     try {
       find();
@@ -118,7 +119,7 @@ public final class ContainerEngine {
     }
   }
 
-  /** Testcontainers' own client comes last: with it, Testcontainers starts its cleaner. */
+  /** Connects. Testcontainers' own client is created last, because creating it starts Ryuk. */
   private static ContainerEngine connected(Map<String, String> environment) {
     MixedLibraries.require();
     var factory = DockerClientFactory.instance();
@@ -131,27 +132,27 @@ public final class ContainerEngine {
     return new ContainerEngine(factory.client(), api, factory.dockerHostIpAddress());
   }
 
-  /** Commands for the engine; safe for use by many threads. */
+  /** Returns the engine's client, which is thread-safe. */
   DockerClient client() {
     return client;
   }
 
-  /** What the client has no word for. */
+  /** Returns raw HTTP access, for requests that the client does not support. */
   EngineApi api() {
     return api;
   }
 
-  /** No registry delivered this image to it, or is asked again. */
+  /** Records that an image could not be pulled to this engine, so that it is not tried again. */
   void cannotObtain(String image) {
     UNOBTAINABLE.add(api.host() + " " + image);
   }
 
-  /** Whether no registry delivers this image to it. */
+  /** Returns whether an earlier attempt to pull the image to this engine failed. */
   boolean isUnobtainable(String image) {
     return UNOBTAINABLE.contains(api.host() + " " + image);
   }
 
-  /** Starts a container of Testcontainers' here. */
+  /** Starts a Testcontainers container on this engine. */
   void start(GenericContainer<?> container) {
     if (isInSwarm) {
       new FarStart(container, client).run();
@@ -160,23 +161,23 @@ public final class ContainerEngine {
     }
   }
 
-  /** Ends all calls, and lets none begin: it will not answer any more. */
+  /** Marks the engine as lost: cancels the calls in flight and rejects new ones. */
   void giveUp(String why) {
     lost = why;
     underWay.forEach(call -> call.cancel(true));
   }
 
-  /** Whether it was given up. */
+  /** Returns whether the engine has been marked as lost. */
   boolean isLost() {
     return lost != null;
   }
 
-  /** The host on which the engine maps ports of containers. */
+  /** Returns the host on which the engine publishes container ports. */
   String host() {
     return host;
   }
 
-  /** The one address at which ports of ours are to be mapped, if that is known to be enough. */
+  /** Returns the single address on which to publish ports, if one is known to be sufficient. */
   Optional<String> publishesAt() {
     try {
       boolean isHere = InetAddress.getByName(host).isLoopbackAddress();
@@ -187,12 +188,13 @@ public final class ContainerEngine {
   }
 
   /**
-   * Whether this machine stands on a bridge network of the engine and reaches its containers
-   * directly: then a refused connection is refused, and not accepted and dropped by the engine's
-   * own port mapper. {@code -Dordeal.containers.direct=false} says that it does not.
+   * Returns whether this machine is attached to a bridge network of the engine and can reach its
+   * containers directly. A closed port then refuses connections, whereas the engine's port mapper
+   * would accept and drop them. {@code -Dordeal.containers.direct=false} forces the result to
+   * false.
    *
-   * <p>The bridge is known by the name that the engine gives it after the network. Its address
-   * would not do: another engine, far away or rootless, may have given the same to one of its own.
+   * <p>The bridge is identified by its interface name, which the engine derives from the network
+   * id. Its address is not unique: a remote or rootless engine may use the same one.
    */
   boolean reachesDirectly(String network) {
     if ("false".equals(System.getProperty(DIRECT))) {
@@ -206,8 +208,8 @@ public final class ContainerEngine {
   }
 
   /**
-   * Whether a process of a container is one of this machine, and ours to see: an engine elsewhere
-   * tells a number that is somebody else's here.
+   * Returns whether a container's process runs on this machine and this JVM may inspect it. A
+   * process id from a remote engine would refer to an unrelated local process.
    */
   static boolean isHere(String container, long pid) {
     var process = Path.of("/proc", Long.toString(pid));
@@ -220,16 +222,16 @@ public final class ContainerEngine {
   }
 
   /**
-   * Carries out a call.
+   * Makes a call to the engine.
    *
-   * @param what what it is for, as in "the engine failed while <i>pausing n1</i>"
-   * @throws IllegalStateException if it failed, or took longer than 90 seconds
+   * @param what a description of the call, as in "the engine failed while <i>pausing n1</i>"
+   * @throws IllegalStateException if the call fails or takes longer than 90 seconds
    */
   <T extends @Nullable Object> T call(String what, Callable<T> call) {
     return call(what, BOUND, call);
   }
 
-  /** The same within another bound. */
+  /** Makes a call to the engine with the given timeout. */
   <T extends @Nullable Object> T call(String what, Duration bound, Callable<T> call) {
     var running = callers.submit(call);
     underWay.add(running);
@@ -246,7 +248,7 @@ public final class ContainerEngine {
               + what
               + " within "
               + bound.toSeconds()
-              + " s: it hangs or is overloaded; look at its own log",
+              + " s: it is hung or overloaded; check the engine's log",
           hangs);
     } catch (ExecutionException failure) {
       throw rethrown(what, Objects.requireNonNullElse(failure.getCause(), failure));

@@ -76,7 +76,7 @@ final class ContainerLauncher extends NodeLauncher {
     cluster.disconnect(node);
   }
 
-  /** Nothing is known of a node whose machine is lost. */
+  /** Returns false for a node on a lost machine, because its state is unknown. */
   @Override
   public boolean isDead(Node node) {
     return !cluster.process(node).engine().isLost() && !alive(node);

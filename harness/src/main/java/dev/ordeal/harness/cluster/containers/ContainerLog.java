@@ -20,8 +20,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one node over all its starts: what its container prints, written as it comes, so that
- * a killed test still has it; and marks of what was done to it.
+ * The log file of one node across all its incarnations. It interleaves the container's output with
+ * markers for what Ordeal did to the node. Output is written as it arrives, so that the log
+ * survives if the test JVM is killed.
  */
 final class ContainerLog implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -43,7 +44,7 @@ final class ContainerLog implements AutoCloseable {
     }
   }
 
-  /** Appends a line of ours: {@code --- 2026-11-21T10:22:31.123Z started ...}. */
+  /** Appends a marker line such as {@code --- 2026-11-21T10:22:31.123Z started ...}. */
   void mark(String what) {
     write(
         ("--- " + Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + what + "\n")
@@ -59,7 +60,7 @@ final class ContainerLog implements AutoCloseable {
     }
   }
 
-  /** Follows what the container prints from now on; an engine tells only until it ends. */
+  /** Streams the container's output into the log. The stream ends when the container exits. */
   void follow(DockerClient client, String container) {
     finish();
     rememberWhatIsKnown();
@@ -85,8 +86,8 @@ final class ContainerLog implements AutoCloseable {
   }
 
   /**
-   * An engine asked again begins at the start. Its time stamps, all of one length, order the lines
-   * and say which were told before.
+   * Appends a line unless it is already in the log. Each new stream replays the output from the
+   * beginning, so duplicates are recognised by their fixed-length timestamps.
    */
   private synchronized void take(byte[] payload) {
     int space = 0;
@@ -100,7 +101,7 @@ final class ContainerLog implements AutoCloseable {
     }
   }
 
-  /** The container has ended: waits, a bounded time, for its last words. */
+  /** Waits up to five seconds for the remaining output of a container that has exited. */
   void finish() {
     var callback = following;
     following = null;
@@ -114,14 +115,14 @@ final class ContainerLog implements AutoCloseable {
     }
   }
 
-  /** The last lines; none if it cannot be read. */
+  /** Returns the last lines of the log, or an empty list if it cannot be read. */
   List<String> tail(int lines) {
     try (var log = new RandomAccessFile(file.toFile(), "r")) {
       long start = Math.max(0, log.length() - TAIL_BYTES);
       var bytes = new byte[(int) (log.length() - start)];
       log.seek(start);
       log.readFully(bytes);
-      // Nodes may print bytes of any charset; nothing of it may hide the rest.
+      // Decode leniently: nodes may print bytes in any charset.
       var all = new String(bytes, StandardCharsets.UTF_8).lines().toList();
       return all.subList(Math.max(0, all.size() - lines), all.size());
     } catch (IOException unreadable) {

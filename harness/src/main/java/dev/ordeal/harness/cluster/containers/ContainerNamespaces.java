@@ -11,8 +11,9 @@ final class ContainerNamespaces {
   private ContainerNamespaces() {}
 
   /**
-   * The namespace of a container, if it runs, and on this machine. Another machine has other
-   * processes under the same numbers, and nobody may filter what those hear.
+   * Returns the network namespace of a container that is running on this machine. For a remote
+   * container it returns empty, because the process id would refer to an unrelated local process
+   * whose traffic must not be filtered.
    */
   static Optional<NetworkNamespace> of(String node, String container, ContainerState state) {
     return Optional.ofNullable(state.getPidLong())
@@ -22,21 +23,21 @@ final class ContainerNamespaces {
   }
 
   /**
-   * Sees whether packets can be filtered there.
+   * Checks that packets can be filtered in the namespace.
    *
-   * @throws SetupFailure if not, with what is missing
+   * @throws SetupFailure if a prerequisite is missing
    */
   static void requireFilter(Optional<NetworkNamespace> namespace) {
     var obstacle =
         namespace
             .map(NetworkNamespace::filterObstacle)
-            .orElse(Optional.of("no process of theirs is seen here"));
+            .orElse(Optional.of("their processes are not visible on this machine"));
     if (obstacle.isPresent()) {
       throw new SetupFailure(
-          "packets between containers cannot be dropped from here ("
+          "cannot drop packets between containers ("
               + obstacle.get()
-              + "): that needs Linux, root, the commands nsenter and iptables, and an engine on"
-              + " this machine; leave out .packets() to cut links by proxies");
+              + "): this requires Linux, root, the commands nsenter and iptables, and an engine on"
+              + " this machine; remove .packets() to cut links with proxies instead");
     }
   }
 }

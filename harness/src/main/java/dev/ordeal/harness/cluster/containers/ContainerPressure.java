@@ -14,9 +14,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starves containers: of processor time and memory by their control groups, as {@code docker
- * update} does, and of file descriptors by the limits of their processes, where those are seen from
- * here.
+ * Limits the resources of containers. CPU time and memory are limited through cgroups, as {@code
+ * docker update} does. File descriptors are limited through the resource limits of the container's
+ * processes, which must be visible on this machine.
  */
 final class ContainerPressure implements Pressure {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -39,7 +39,7 @@ final class ContainerPressure implements Pressure {
                     ? Optional.of(
                         "the processes of container "
                             + node.name()
-                            + " are not seen from here: that takes an engine on this machine, and"
+                            + " are not visible on this machine: this requires a local engine and"
                             + " root")
                     : Optional.empty());
   }
@@ -64,14 +64,14 @@ final class ContainerPressure implements Pressure {
     var target = "/containers/" + containers.apply(node).id() + "/update";
     var engine = containers.apply(node).engine();
     engine.call(
-        "changing the processor limit of " + node.name(),
+        "changing the CPU limit of " + node.name(),
         () -> {
           engine.api().post(target, limits, PATIENCE);
           return true;
         });
   }
 
-  /** What it uses and the rest; an engine takes no "unlimited" back, so that is all there is. */
+  /** Limits memory to usage plus {@code left}. An engine cannot restore "unlimited" afterwards. */
   private Pressed memory(Node node, long left) {
     var now = read(node, Resource.MEMORY).orElseThrow(() -> stopped(node));
     setMemory(node, now.used() + left);
@@ -88,7 +88,7 @@ final class ContainerPressure implements Pressure {
   }
 
   private static IllegalStateException stopped(Node node) {
-    return new IllegalStateException(node.name() + " does not run; start it first");
+    return new IllegalStateException(node.name() + " is not running; start it first");
   }
 
   @Override
@@ -120,7 +120,7 @@ final class ContainerPressure implements Pressure {
     return value == null ? 0 : value;
   }
 
-  /** The first frame comes at once; the engine waits a second for the one it compares with. */
+  /** Reads the first frame of the statistics stream; a one-off request would wait a second. */
   private Statistics statistics(Node node) {
     var id = containers.apply(node).id();
     var engine = containers.apply(node).engine();

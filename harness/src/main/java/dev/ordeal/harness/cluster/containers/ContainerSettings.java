@@ -13,13 +13,13 @@ import java.util.function.Function;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * What a {@link ContainerBackend} was told.
+ * The configuration of a {@link ContainerBackend}.
  *
- * @param what one phrase on what the nodes are made of
- * @param containers makes a node's container; asked once an engine is there
- * @param program what runs in it
- * @param proxies the server of the links
- * @param swarm the machines they run on; if there is none, the one that Testcontainers finds
+ * @param what a short description of the nodes' image
+ * @param containers creates the nodes' containers once an engine is available
+ * @param program the program that runs in each container
+ * @param proxies the server that runs the links' proxies
+ * @param swarm the machines to use; if empty, the engine that Testcontainers finds is used
  */
 record ContainerSettings(
     NodeSettings nodes,
@@ -29,20 +29,20 @@ record ContainerSettings(
     ProxyServer proxies,
     Optional<Swarm> swarm) {
 
-  /** Makes containers, and before that the image of them. */
+  /** Pulls or builds the image on an engine, and returns a factory for the nodes' containers. */
   interface Source {
     Function<NodePlace, ? extends GenericContainer<?>> on(ContainerEngine engine);
   }
 
   /**
-   * What a node runs.
+   * The program that a node runs.
    *
-   * @param port where it listens in its container
-   * @param command its arguments; empty: as its image says
-   * @param environment variables beside those of its image
-   * @param data its folder for durable data, in its container
-   * @param more further ports, by name
-   * @param files texts by their paths in its container
+   * @param port the main port in the container
+   * @param command the arguments; if empty, the image's own command is used
+   * @param environment variables in addition to those of the image
+   * @param data the folder for durable data in the container
+   * @param more the additional ports, by name
+   * @param files the contents of files, by their paths in the container
    */
   record Program(
       int port,
@@ -93,7 +93,7 @@ record ContainerSettings(
         Optional.empty());
   }
 
-  /** The engines for nodes of these names. */
+  /** Returns the engines that will run the named nodes. */
   Fleet fleet(List<String> names) {
     return swarm
         .map(machines -> Fleet.of(machines, names))

@@ -6,9 +6,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What containers have written into themselves: a node whose data is erased starts in a new one.
+ * The data that nodes write inside their containers. Erasing a node's data removes its container,
+ * so that the node starts again in a new one.
  *
- * @param data where nodes have been told to write
+ * @param data the nodes' data folder
  */
 record ContainerStorage(Function<Node, NodeContainer> container, String data) implements Storage {
   @Override
@@ -16,7 +17,7 @@ record ContainerStorage(Function<Node, NodeContainer> container, String data) im
     container.apply(node).remove();
   }
 
-  /** What is in a volume of the image's own, the engine does not tell. */
+  /** The engine does not report changes inside a volume that the image declares. */
   @Override
   public Optional<Boolean> hasData(Node node) {
     return container.apply(node).changed(data);

@@ -13,20 +13,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where Docker's own command line goes ({@code docker context use}). Testcontainers does not look
- * there, so that an engine which the user sees running is none for it.
+ * A context of the Docker CLI, as selected by {@code docker context use}. Testcontainers ignores
+ * contexts, so it may miss an engine that the {@code docker} command can reach.
  *
- * @param host as {@code DOCKER_HOST} has it
- * @param certificates the folder of those for TLS, if it has any
+ * @param host the engine's address, in the format of {@code DOCKER_HOST}
+ * @param certificates the folder with the TLS certificates, if there is one
  */
 record DockerContext(String name, String host, Optional<Path> certificates) {
 
-  /** One without certificates. */
+  /** Creates a context without certificates. */
   DockerContext(String name, String host) {
     this(name, host, Optional.empty());
   }
 
-  /** The current context, if it is not the default one and says where its engine is. */
+  /** Returns the current context, unless it is the default context or names no engine. */
   static Optional<DockerContext> current(Map<String, String> environment, Path home) {
     try {
       var name =
@@ -41,7 +41,7 @@ record DockerContext(String name, String host, Optional<Path> certificates) {
     }
   }
 
-  /** The context of this name, if there is one that says where its engine is. */
+  /** Returns the context with the given name, if it exists and names an engine. */
   static Optional<DockerContext> named(String name, Map<String, String> environment, Path home) {
     var contexts = folder(environment, home).resolve("contexts");
     try {

@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A way to an engine, as the user has it for Docker's own command line.
+ * The connection details of an engine, resolved as the Docker CLI resolves them.
  *
- * @param words what leads back to it by {@link #of}
- * @param host as {@code DOCKER_HOST} has it
- * @param certificates the folder of those for TLS, if it takes any
+ * @param words the text from which {@link #of} recreates this object
+ * @param host the engine's address, in the format of {@code DOCKER_HOST}
+ * @param certificates the folder with the TLS certificates, if any are needed
  */
 record EngineAccess(String words, URI host, Optional<Path> certificates) {
-  /** Between the words for a machine, and the address of another one that is reached alike. */
+  /** Separates an endpoint from the address of another machine that uses the same settings. */
   private static final char ALIKE = '#';
 
   private static final String LOCAL = "unix:///var/run/docker.sock";
 
-  /** The way that a context leads, or an address such as {@code ssh://user@host}. */
+  /** Resolves the name of a Docker context, or an address such as {@code ssh://user@host}. */
   static EngineAccess of(String words) {
     return of(words, System.getenv(), Path.of(System.getProperty("user.home", "/")));
   }
@@ -44,7 +44,8 @@ record EngineAccess(String words, URI host, Optional<Path> certificates) {
                 new SetupFailure(
                     "Docker has no context "
                         + words
-                        + ": see docker context ls, or give an address such as ssh://user@host"));
+                        + ": see docker context ls, or specify an address such as"
+                        + " ssh://user@host"));
   }
 
   private static URI uri(String host) {
@@ -52,12 +53,12 @@ record EngineAccess(String words, URI host, Optional<Path> certificates) {
       return new URI(host);
     } catch (URISyntaxException malformed) {
       throw new SetupFailure(
-          host + " is no address of an engine: write ssh://user@host or tcp://host:port",
+          host + " is not a valid engine address: use ssh://user@host or tcp://host:port",
           malformed);
     }
   }
 
-  /** As for Docker's command line, the variables speak of TCP alone. */
+  /** As with the Docker CLI, the TLS variables apply only to TCP addresses. */
   private static Optional<Path> certificates(String host, Map<String, String> environment) {
     return Optional.ofNullable(environment.get("DOCKER_CERT_PATH"))
         .filter(path -> host.startsWith("tcp:"))
@@ -65,12 +66,12 @@ record EngineAccess(String words, URI host, Optional<Path> certificates) {
         .map(Path::of);
   }
 
-  /** Whether other machines can be reached in the same way. */
+  /** Returns whether the address has a host part that can be replaced to reach other machines. */
   boolean leadsElsewhere() {
     return host.getHost() != null;
   }
 
-  /** The same way to another machine: with the same user, port and certificates. */
+  /** Returns the details for another machine, with the same user, port and certificates. */
   EngineAccess to(String address) {
     try {
       var there =
@@ -84,7 +85,7 @@ record EngineAccess(String words, URI host, Optional<Path> certificates) {
               null);
       return new EngineAccess(words + ALIKE + address, there, certificates);
     } catch (URISyntaxException malformed) {
-      throw new SetupFailure(address + " is no address of a machine", malformed);
+      throw new SetupFailure(address + " is not a valid machine address", malformed);
     }
   }
 }

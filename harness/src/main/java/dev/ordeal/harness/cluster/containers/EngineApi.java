@@ -17,41 +17,41 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plain requests to an engine, over the transport of Testcontainers' own client: a Unix socket, a
- * named pipe, TCP, or TLS. They say what is wrong before, and when, Testcontainers cannot; and they
- * do what older versions of its client have no word for.
+ * Sends raw HTTP requests to an engine over Testcontainers' own transport: a Unix socket, a named
+ * pipe, TCP or TLS. It is used to diagnose an engine that Testcontainers cannot use, and for
+ * requests that older Testcontainers clients do not support.
  *
- * <p>No request names an API version, so every engine understands.
+ * <p>Requests carry no API version, so every engine accepts them.
  *
- * @param host as {@code DOCKER_HOST} has it: {@code unix:///path} or {@code tcp://host:port}
- * @param tls the certificates, if the engine is behind TLS
+ * @param host the engine's address: {@code unix:///path} or {@code tcp://host:port}
+ * @param tls the certificates, if the engine uses TLS
  */
 record EngineApi(URI host, @Nullable SSLConfig tls) {
   private static final int REFUSED = 400;
 
-  /** An answer: its status, and its body as it came. */
+  /** The status and raw body of a response. */
   record Answer(int status, String body) {
 
-    /** The body's first JSON object; fails if there is none. */
+    /** Returns the JSON object in the body, and throws if there is none. */
     JsonObject json() throws IOException {
       int start = body.indexOf('{');
       if (start < 0) {
-        throw new IOException("no JSON in its answer");
+        throw new IOException("the response contains no JSON");
       }
       var text = body.substring(start, body.lastIndexOf('}') + 1);
       return JsonParser.parseString(text).getAsJsonObject();
     }
   }
 
-  /** Asks for something. */
+  /** Sends a GET request. */
   Answer get(String target, Duration patience) throws IOException, TimeoutException {
     return ask(Request.builder().method(Request.Method.GET).path(target).build(), patience);
   }
 
   /**
-   * Tells the engine to do something.
+   * Sends a POST request.
    *
-   * @throws IOException with the engine's words if it refuses
+   * @throws IOException with the engine's error message if the engine rejects the request
    */
   void post(String target, JsonObject body, Duration patience)
       throws IOException, TimeoutException {
@@ -68,7 +68,7 @@ record EngineApi(URI host, @Nullable SSLConfig tls) {
     }
   }
 
-  /** The transport bounds no wait for a Unix socket, and none for an answer that trickles in. */
+  /** Enforces the timeout, which the transport does not do for Unix sockets or slow responses. */
   private Answer ask(Request request, Duration patience) throws IOException, TimeoutException {
     var answer = new CompletableFuture<Answer>();
     try (var transport =
@@ -103,7 +103,7 @@ record EngineApi(URI host, @Nullable SSLConfig tls) {
     return new Answer(response.getStatusCode(), body);
   }
 
-  /** The transport wraps what went wrong. */
+  /** Extracts the {@code IOException} that the transport has wrapped. */
   private static IOException unwrapped(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof IOException io) {

@@ -22,12 +22,12 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says in one sentence why no container engine can be used: which address was tried, what was wrong
- * there, the cure, and what works without an engine.
+ * Explains why no container engine is usable. The message names the address that was tried, the
+ * problem, a fix, and the backends that work without an engine.
  *
- * @param settings what the user told Testcontainers
- * @param defaults the sockets where an engine listens unless told otherwise
- * @param context where Docker's own command line goes
+ * @param settings the user's Testcontainers settings
+ * @param defaults the default socket paths of an engine
+ * @param context the current context of the Docker CLI
  */
 record EngineDiagnosis(
     EngineSettings settings, List<Path> defaults, Optional<DockerContext> context) {
@@ -55,8 +55,9 @@ record EngineDiagnosis(
   }
 
   /**
-   * What is wrong with the engine that the user named. Asked beforehand, since Testcontainers would
-   * quietly take another one; empty if the user named none, or one that answers.
+   * Returns the problem with the engine that the user configured, or empty if it works or none is
+   * configured. This is checked first, because Testcontainers would silently fall back to another
+   * engine.
    */
   Optional<String> wrongChoice() {
     var problem = certificateProblem();
@@ -66,7 +67,7 @@ record EngineDiagnosis(
     return settings.host().flatMap(this::wrong).map(text -> text + STILL);
   }
 
-  /** Fails with what {@link #wrongChoice} says, if anything. */
+  /** Throws a {@link SetupFailure} if {@link #wrongChoice} finds a problem. */
   void refuseWrongChoice() {
     var wrong = wrongChoice();
     if (wrong.isPresent()) {
@@ -74,7 +75,7 @@ record EngineDiagnosis(
     }
   }
 
-  /** Without a folder of certificates Testcontainers finds no engine at all, not even a local. */
+  /** If the certificate folder is missing, Testcontainers finds no engine, not even a local one. */
   private Optional<String> certificateProblem() {
     var folder = settings.certificateFolder();
     var missing = settings.missingCertificates();
@@ -85,14 +86,14 @@ record EngineDiagnosis(
       return Optional.empty();
     }
     return Optional.of(
-        "DOCKER_TLS_VERIFY asks for TLS, but "
-            + folder.map(Setting::words).orElse("DOCKER_CERT_PATH is not set, so that")
+        "DOCKER_TLS_VERIFY enables TLS, but "
+            + folder.map(Setting::words).orElse("DOCKER_CERT_PATH is not set, so the client")
             + " has no "
             + String.join(", ", missing)
-            + ": set DOCKER_CERT_PATH to the folder that holds ca.pem, cert.pem and key.pem.");
+            + ": set DOCKER_CERT_PATH to the folder that contains ca.pem, cert.pem and key.pem.");
   }
 
-  /** What is wrong with this engine, if anything. */
+  /** Returns the problem with the engine at the given address, if there is one. */
   Optional<String> wrong(Setting host) {
     var unsupported = unsupported(host.words(), host.value());
     if (unsupported.isPresent()) {
@@ -106,7 +107,7 @@ record EngineDiagnosis(
     return wrong.isEmpty() ? Optional.empty() : Optional.of(wrong);
   }
 
-  /** What no version of Testcontainers speaks is refused by its name. */
+  /** Explains an address whose scheme no version of Testcontainers supports here. */
   private static Optional<String> unsupported(String words, String host) {
     if (host.startsWith("ssh://")) {
       return Optional.of(words + throughSsh(URI.create(host)));
@@ -115,7 +116,7 @@ record EngineDiagnosis(
     return host.startsWith("npipe:") && !windows
         ? Optional.of(
             words
-                + " is a named pipe, which only Windows has: write unix:///path/to/socket or"
+                + " is a named pipe, which only Windows supports: use unix:///path/to/socket or"
                 + " tcp://host:port.")
         : Optional.empty();
   }
@@ -123,8 +124,8 @@ record EngineDiagnosis(
   private static String throughSsh(URI host) {
     var user = host.getUserInfo() == null ? "" : host.getUserInfo() + "@";
     var port = host.getPort() < 0 ? "" : "-p " + host.getPort() + " ";
-    return " leads through SSH, which Testcontainers does not speak: forward the engine's socket"
-        + " (ssh -nNT -L /tmp/docker.sock:/var/run/docker.sock "
+    return " uses SSH, which Testcontainers does not support: forward the engine's socket (ssh -nNT"
+               + " -L /tmp/docker.sock:/var/run/docker.sock "
         + port
         + user
         + host.getHost()
@@ -133,7 +134,7 @@ record EngineDiagnosis(
         + ".";
   }
 
-  /** The sentence for what Testcontainers failed with. */
+  /** Returns an explanation of an exception that Testcontainers threw. */
   String explain(Throwable failure) {
     return cause(failure) + STILL;
   }
@@ -153,21 +154,21 @@ record EngineDiagnosis(
   }
 
   private String nowhere() {
-    return "No container engine: there is no socket "
+    return "No container engine found: there is no socket "
         + String.join(" or ", defaults.stream().map(Path::toString).toList())
         + ", and DOCKER_HOST is not set; "
         + context
             .map(EngineDiagnosis::unseen)
-            .orElse("start Docker, or set DOCKER_HOST to where it listens.");
+            .orElse("start Docker, or set DOCKER_HOST to its address.");
   }
 
   private static String unseen(DockerContext context) {
-    var words = "Docker's context " + context.name();
+    var words = "the Docker context " + context.name();
     return unsupported(words, context.host())
-        .orElse(words + " is not seen by Testcontainers: set DOCKER_HOST=" + context.host() + ".");
+        .orElse(words + " is ignored by Testcontainers: set DOCKER_HOST=" + context.host() + ".");
   }
 
-  /** The newest API that the engine speaks, if one answers where Testcontainers will look. */
+  /** Returns the newest API version of the engine that Testcontainers will use, if it responds. */
   Optional<String> newestApi() {
     var engine =
         settings
@@ -202,32 +203,32 @@ record EngineDiagnosis(
   }
 
   /**
-   * Asks an engine for its version.
+   * Queries an engine's version.
    *
-   * @param opinion the sentence on an engine that answers
-   * @return that, or a sentence on why none does
+   * @param opinion computes the message for an engine that responds
+   * @return that message, or an explanation of why the query failed
    */
   private String probe(String subject, String host, Function<JsonObject, String> opinion) {
     try {
       var answer = api(host).get("/version", PATIENCE);
       if (answer.status() == BAD_REQUEST && answer.body().contains("HTTPS")) {
         return subject
-            + " is behind TLS: set DOCKER_TLS_VERIFY=1, and DOCKER_CERT_PATH to the folder that"
-            + " holds ca.pem, cert.pem and key.pem.";
+            + " requires TLS: set DOCKER_TLS_VERIFY=1, and set DOCKER_CERT_PATH to the folder that"
+            + " contains ca.pem, cert.pem and key.pem.";
       }
       var version = answer.json();
       return version.has("ApiVersion")
           ? opinion.apply(version)
-          : subject + " does not speak the Docker API: correct it.";
+          : subject + " does not serve the Docker API: check the address.";
     } catch (UnknownHostException unknown) {
-      return subject + " names a machine that cannot be found: correct it.";
+      return subject + " names an unknown host: check the address.";
     } catch (TimeoutException silent) {
       return subject
-          + " does not answer within "
+          + " did not respond within "
           + PATIENCE.toSeconds()
-          + " s: correct it, or look at the engine's log.";
+          + " s: check the address and the engine's log.";
     } catch (IllegalArgumentException malformed) {
-      return subject + " is no address: write unix:///path/to/socket or tcp://host:port.";
+      return subject + " is not a valid address: use unix:///path/to/socket or tcp://host:port.";
     } catch (SSLException stranger) {
       return untrusted(subject, stranger);
     } catch (IOException | JsonParseException failure) {
@@ -238,13 +239,13 @@ record EngineDiagnosis(
   private String untrusted(String subject, SSLException failure) {
     var text = innermost(failure);
     return text.contains("Unsupported or unrecognized")
-        ? subject + " is not behind TLS, which DOCKER_TLS_VERIFY asks for: unset it."
+        ? subject + " does not use TLS, but DOCKER_TLS_VERIFY is set: unset it."
         : subject
-            + " is behind TLS, and does not go with the certificates of "
+            + " uses TLS, but the handshake failed with the certificates in "
             + settings.certificateFolder().map(Setting::words).orElse("DOCKER_CERT_PATH")
             + " ("
             + text
-            + "): correct that folder.";
+            + "): check that folder.";
   }
 
   private static String unreachable(String subject, String host, Exception failure) {
@@ -253,35 +254,35 @@ record EngineDiagnosis(
       return subject
           + " exists, but the user "
           + System.getProperty("user.name")
-          + " has no right to use it (permission denied): add the user to the group docker and log"
-          + " in again, or run a rootless engine.";
+          + " may not use it (permission denied): add the user to the group docker and log in"
+          + " again, or run a rootless engine.";
     }
     if (host.startsWith("unix://") && !Files.exists(Path.of(URI.create(host).getPath()))) {
-      return subject + " names a socket that does not exist: correct it, or start the engine.";
+      return subject + " names a socket that does not exist: check the path, or start the engine.";
     }
     if (failure instanceof ConnectException || text.contains("refused")) {
       return subject
-          + " is where an engine would listen, but none does ("
+          + " has no engine listening on it ("
           + text
           + "): start Docker, or correct DOCKER_HOST.";
     }
-    return subject + " does not speak the Docker API (" + text + "): correct it.";
+    return subject + " does not serve the Docker API (" + text + "): check the address.";
   }
 
   private static String incompatible(String subject, JsonObject version, String words) {
     var newest = text(version.get("ApiVersion"));
-    var engine = subject + " leads to Docker " + text(version.get("Version"));
+    var engine = subject + " connects to Docker " + text(version.get("Version"));
     if (isTooOld(version)) {
       return engine
-          + ", which is too old: it speaks API "
+          + ", which is too old: it supports API "
           + newest
           + " at most, and Testcontainers needs "
           + OLDEST_API
-          + "; update it to 17.09 or later.";
+          + "; upgrade Docker to 17.09 or later.";
     }
     var asked = System.getProperty("api.version");
     return engine
-        + ", which answers (API "
+        + ", which responds (API "
         + text(version.get("MinAPIVersion"))
         + " to "
         + newest
@@ -300,7 +301,7 @@ record EngineDiagnosis(
     return element == null ? "?" : element.getAsString();
   }
 
-  /** The words of the innermost cause that has any. */
+  /** Returns the message of the innermost cause that has one. */
   private static String innermost(Throwable failure) {
     var words = String.valueOf(failure.getMessage());
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -311,7 +312,7 @@ record EngineDiagnosis(
     return words.strip().replaceAll("\\s+", " ").replaceAll("\\.$", "");
   }
 
-  /** Compares versions such as 1.9 and 1.41 by their numbers. */
+  /** Compares versions such as 1.9 and 1.41 numerically. */
   static int compare(String left, String right) {
     var a = left.split("\\.");
     var b = right.split("\\.");

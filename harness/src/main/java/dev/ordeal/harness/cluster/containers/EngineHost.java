@@ -18,13 +18,13 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 
 /**
- * Where an engine publishes the ports of containers, as seen by a process that itself runs in one
- * and was given the engine's socket. Testcontainers takes the gateway of the engine's network, and
- * starts a container to look for it if the engine does not say; neither is right for an engine that
- * runs beside the process, and the second takes an image.
+ * Finds the host on which an engine publishes container ports when this JVM itself runs in a
+ * container that has the engine's socket. Testcontainers uses the gateway of the engine's network,
+ * and starts a helper container to find it if the engine reports none. Both are wrong if the engine
+ * runs in the same container as this JVM, and the helper needs an image.
  *
- * @param machine the name of the machine, or container, that this runs on
- * @param hasInterface whether there is a network interface of that name here
+ * @param machine the name of the machine or container in which this JVM runs
+ * @param hasInterface tests whether a local network interface with a given name exists
  * @param routes the lines of {@code /proc/net/route}
  */
 record EngineHost(String machine, Predicate<String> hasInterface, List<String> routes) {
@@ -34,12 +34,12 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
   private static final String EVERYWHERE = "00000000";
 
   /**
-   * What an engine says of itself.
+   * The information that an engine reports about itself.
    *
-   * @param machine the name of the machine, or container, that it runs on
-   * @param rootless whether its networks are in a namespace of its own
+   * @param machine the name of the machine or container in which the engine runs
+   * @param rootless whether its networks are in a separate namespace
    * @param bridge the interface of its default network
-   * @param gateway the engine's address there; an engine that has just been installed tells none
+   * @param gateway its address on that network; a newly installed engine reports none
    */
   record Engine(String machine, boolean rootless, String bridge, Optional<String> gateway) {
 
@@ -60,9 +60,9 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
   }
 
   /**
-   * Sees to it that Testcontainers knows.
+   * Passes the host to Testcontainers if necessary.
    *
-   * @return whether it does; else it will look with a container
+   * @return whether Testcontainers knows the host; if not, it will start a helper container
    */
   static boolean settle(DockerClient client, URI address, Map<String, String> environment) {
     if (!"unix".equals(address.getScheme())
@@ -98,7 +98,9 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
     }
   }
 
-  /** The host, if it is known; an engine that runs beside us has our name, and its bridge here. */
+  /**
+   * Returns the host, if known. An engine in this container has the same name and a local bridge.
+   */
   Optional<String> find(Engine engine) {
     boolean beside =
         machine.equals(engine.machine())
@@ -106,7 +108,7 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
     return beside ? Optional.of(LOOPBACK) : engine.gateway().or(this::defaultRoute);
   }
 
-  /** A container's way out leads over its engine's host; the kernel writes it lowest byte first. */
+  /** Returns the default gateway, which is the engine's host. The kernel lists it little-endian. */
   private Optional<String> defaultRoute() {
     return routes.stream()
         .map(line -> line.trim().split("\\s+"))
@@ -116,7 +118,7 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
         .findFirst();
   }
 
-  /** Testcontainers has a variable for it, which a JVM that runs cannot set, and nothing else. */
+  /** Sets the host by reflection: Testcontainers otherwise reads it only from the environment. */
   private static boolean tell(String host) {
     try {
       var strategy = DockerClientFactory.class.getDeclaredField("strategy");
@@ -127,7 +129,10 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
       return true;
     } catch (ReflectiveOperationException | RuntimeException changed) {
       System.getLogger(EngineHost.class.getName())
-          .log(System.Logger.Level.DEBUG, "Testcontainers looks for its host itself", changed);
+          .log(
+              System.Logger.Level.DEBUG,
+              "cannot set the Docker host; Testcontainers will detect it",
+              changed);
       return false;
     }
   }

@@ -13,25 +13,25 @@ import java.util.regex.Pattern;
 import org.testcontainers.DockerClientFactory;
 
 /**
- * What must be settled before Testcontainers starts its first container: it needs images of its
- * own, and waits minutes for those that cannot be pulled. Where they cannot, this says so at once,
- * and how to do without.
+ * Pulls the helper images that Testcontainers needs before it starts its first container.
+ * Testcontainers waits for minutes if it cannot pull them; this class fails early and explains how
+ * to run without them.
  *
  * @param images the images of the engine
  * @param environment the environment variables
- * @param hostKnown whether Testcontainers knows where ports of containers are published
+ * @param hostKnown whether Testcontainers knows the host on which container ports are published
  */
 record EnginePreparation(Images images, Map<String, String> environment, boolean hostKnown) {
   private static final Duration PULL = Duration.ofSeconds(90);
 
-  /** Testcontainers' cleaner. */
+  /** Ryuk, Testcontainers' clean-up container. */
   private static final Wanted RYUK =
       new Wanted(
           "org/testcontainers/utility/RyukContainer.class",
           "testcontainers/ryuk",
           "TESTCONTAINERS_RYUK_DISABLED=true");
 
-  /** What it looks for the engine's host with. */
+  /** The image with which Testcontainers detects the engine's host. */
   private static final Wanted ALPINE =
       new Wanted(
           "org/testcontainers/DockerClientFactory.class",
@@ -39,10 +39,10 @@ record EnginePreparation(Images images, Map<String, String> environment, boolean
           "TESTCONTAINERS_HOST_OVERRIDE=127.0.0.1");
 
   /**
-   * An image of Testcontainers'. Each version wants another tag and tells it nowhere, but its
-   * classes have it among their constants.
+   * A helper image of Testcontainers. Its tag differs between versions and has no public API, so it
+   * is read from the constants in a class file.
    *
-   * @param variable tells Testcontainers what it wants the image for
+   * @param variable the environment setting that makes the image unnecessary
    */
   private record Wanted(String type, String repository, String variable) {
 
@@ -59,9 +59,9 @@ record EnginePreparation(Images images, Map<String, String> environment, boolean
   }
 
   /**
-   * Sees to it that the images are there.
+   * Pulls the required helper images if they are missing.
    *
-   * @throws SetupFailure if one is needed and cannot be had
+   * @throws SetupFailure if a required image cannot be pulled
    */
   void prepare() {
     var missing = new ArrayList<Wanted>();
@@ -72,13 +72,13 @@ record EnginePreparation(Images images, Map<String, String> environment, boolean
     }
     if (!missing.isEmpty()) {
       throw new SetupFailure(
-          "The container engine answers, but Testcontainers wants the image "
+          "The container engine is running, but Testcontainers needs the image "
               + String.join(
                   " and the image ",
                   missing.stream().flatMap(one -> one.image().stream()).map(Images::named).toList())
-              + " first, and cannot pull it: set the environment variable "
+              + " and cannot pull it: set the environment variable "
               + String.join(" and ", missing.stream().map(Wanted::variable).toList())
-              + ", which does without (Ordeal removes its containers itself)."
+              + " to run without it (Ordeal removes its own containers)."
               + EngineDiagnosis.STILL);
     }
   }

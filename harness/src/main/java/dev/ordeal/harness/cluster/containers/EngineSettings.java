@@ -14,11 +14,11 @@ import org.testcontainers.dockerclient.EnvironmentAndSystemPropertyClientProvide
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
- * What the user told Testcontainers of the engine.
+ * The engine settings that the user configured for Testcontainers.
  *
  * @param environment the environment variables
  * @param file the settings in {@code ~/.testcontainers.properties}
- * @param certificates reads the certificates that belong to them, as Testcontainers does
+ * @param certificates loads the configured certificates in the same way as Testcontainers
  */
 record EngineSettings(
     Map<String, String> environment,
@@ -29,9 +29,9 @@ record EngineSettings(
   private static final List<String> CERTIFICATES = List.of("ca.pem", "cert.pem", "key.pem");
 
   /**
-   * A setting.
+   * A single setting.
    *
-   * @param words it as the user wrote it, and where if not in a variable
+   * @param words the setting as the user wrote it, followed by its file if it is not a variable
    */
   record Setting(String words, String value) {}
 
@@ -46,19 +46,19 @@ record EngineSettings(
     return new EngineSettings(System.getenv(), Map.copyOf(file), EngineSettings::readCertificates);
   }
 
-  @SuppressWarnings("deprecation") // Nothing else of it tells how it reads certificates.
+  @SuppressWarnings("deprecation") // No other API exposes the certificates.
   private static @Nullable SSLConfig readCertificates() {
     return new EnvironmentAndSystemPropertyClientProviderStrategy()
         .getTransportConfig()
         .getSslConfig();
   }
 
-  /** The address of the engine that the user chose. */
+  /** Returns the engine address that the user configured. */
   Optional<Setting> host() {
     return find("docker.host");
   }
 
-  /** Variables come first, as they do for Testcontainers. */
+  /** Looks up a setting. As in Testcontainers, environment variables take precedence. */
   private Optional<Setting> find(String name) {
     var variable = name.toUpperCase(Locale.ROOT).replace('.', '_');
     var value = environment.getOrDefault(variable, "");
@@ -70,19 +70,19 @@ record EngineSettings(
             set -> new Setting(name + "=" + set + " in ~/.testcontainers.properties", set.strip()));
   }
 
-  /** Whether the engine is to be spoken to through TLS; only 1 and true say so. */
+  /** Returns whether TLS is enabled. Only the values {@code 1} and {@code true} enable it. */
   boolean wantsTls() {
     return find("docker.tls.verify")
         .filter(set -> set.value().equals("1") || set.value().equalsIgnoreCase("true"))
         .isPresent();
   }
 
-  /** Where the user says that the certificates are. */
+  /** Returns the configured certificate folder. */
   Optional<Setting> certificateFolder() {
     return find("docker.cert.path");
   }
 
-  /** The files that are not there, of those that TLS takes. */
+  /** Returns the names of the files that TLS requires but that are missing. */
   List<String> missingCertificates() {
     var folder = certificateFolder().map(set -> Path.of(set.value()));
     return CERTIFICATES.stream()

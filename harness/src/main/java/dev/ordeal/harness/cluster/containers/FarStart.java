@@ -13,10 +13,10 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 
 /**
- * Starts a container of Testcontainers' on an engine that it does not know. It finds one engine for
- * the whole JVM, and has a cleaner run there before it starts anything, be it elsewhere; so of a
- * container this takes what the user has set, and does the rest itself. Wait strategies, which ask
- * for ports at that one engine, are left out.
+ * Starts a Testcontainers container on an engine other than the one that Testcontainers uses.
+ * Testcontainers supports one engine per JVM and starts Ryuk there before any container. This class
+ * therefore takes only the container's configuration, and creates and starts the container itself.
+ * Wait strategies are skipped, because they would query ports on the wrong engine.
  */
 final class FarStart {
   private static final Duration PAUSE = Duration.ofMillis(20);
@@ -30,7 +30,7 @@ final class FarStart {
     this.client = client;
   }
 
-  /** Creates and starts it; returns when its ports are mapped. */
+  /** Creates and starts the container, and waits until its ports are mapped. */
   void run() {
     try {
       var command = client.createContainerCmd(container.getDockerImageName());
@@ -53,7 +53,7 @@ final class FarStart {
     }
   }
 
-  @SuppressWarnings("deprecation") // Nothing else tells which files the user wants copied.
+  @SuppressWarnings("deprecation") // No other API exposes the files to copy.
   private void copyFiles() throws ReflectiveOperationException {
     container.getCopyToFileContainerPathMap().forEach(container::copyFileToContainer);
     var field = GenericContainer.class.getDeclaredField("copyToTransferableContainerPathMap");
@@ -64,7 +64,7 @@ final class FarStart {
                 container.copyFileToContainer((Transferable) content, (String) path));
   }
 
-  /** An engine tells of mapped ports a little later. */
+  /** Polls, because the engine reports mapped ports shortly after the start. */
   private InspectContainerResponse inspect(String id) {
     var found = client.inspectContainerCmd(id).exec();
     for (int look = 0; look < LOOKS && !hasPorts(found); look++) {

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 
-/** The engines on which the containers of a cluster run, and which node runs on which. */
+/** The engines that run the containers of a cluster, and the placement of the nodes on them. */
 final class Fleet implements Machines, AutoCloseable {
   private static final int ATTEMPTS = 5;
   private static final int PATIENCE_MILLIS = 1_000;
@@ -41,7 +41,7 @@ final class Fleet implements Machines, AutoCloseable {
     this.watch = swarm == null ? null : new MachineWatch(used());
   }
 
-  /** All nodes on one engine. */
+  /** Returns a fleet with all nodes on one engine. */
   static Fleet of(ContainerEngine engine, Collection<String> nodes) {
     var machine = new Machine("", engine, "", Map.of());
     var places = new LinkedHashMap<String, Machine>();
@@ -49,7 +49,7 @@ final class Fleet implements Machines, AutoCloseable {
     return new Fleet(List.of(machine), places, null);
   }
 
-  /** The nodes spread over a swarm. */
+  /** Returns a fleet with the nodes spread over a swarm. */
   static Fleet of(Swarm swarm, List<String> nodes) {
     var engines = SwarmEngines.connect(swarm.engines());
     try {
@@ -60,7 +60,7 @@ final class Fleet implements Machines, AutoCloseable {
     }
   }
 
-  /** Itself, if there are several machines. */
+  /** Returns the {@link Machines} capability if this fleet is a swarm. */
   Optional<Machines> machines() {
     return isSwarm() ? Optional.of(this) : Optional.empty();
   }
@@ -69,32 +69,32 @@ final class Fleet implements Machines, AutoCloseable {
     return swarm != null;
   }
 
-  /** All engines; the first makes networks and images for all. */
+  /** Returns all engines, beginning with {@link #first}. */
   List<ContainerEngine> engines() {
     return machines.stream().map(Machine::engine).toList();
   }
 
-  /** The one that makes networks and images for all. */
+  /** Returns the engine that creates networks and images for the whole fleet. */
   ContainerEngine first() {
     return machines.get(0).engine();
   }
 
-  /** The machines that have nodes. */
+  /** Returns the machines that run at least one node. */
   Set<Machine> used() {
     return new LinkedHashSet<>(places.values());
   }
 
-  /** Where a node runs. */
+  /** Returns the machine that runs a node. */
   Machine of(String node) {
     return Objects.requireNonNull(places.get(node), node);
   }
 
-  /** What leads another process back to the engines, in one word; empty if it finds them itself. */
+  /** Returns the engines' endpoints for the reaper, or an empty string for the default engine. */
   String access() {
     return String.join(",", machines.stream().map(Machine::access).toList());
   }
 
-  /** Sees to it that the engine of a machine has the image of a container, which another made. */
+  /** Copies a container's image from the first engine to a machine's engine if necessary. */
   void provide(GenericContainer<?> container, Machine machine) {
     if (isSwarm()) {
       var image = container.withImagePullPolicy(name -> false).getDockerImageName();
@@ -113,10 +113,10 @@ final class Fleet implements Machines, AutoCloseable {
   }
 
   /**
-   * Measures how long a connection to a machine takes from here, at best: so much later than one
-   * beside the nodes does a client hear of them.
+   * Measures the shortest time to connect from this JVM to a machine. This is the extra latency of
+   * a client compared with one that runs next to the nodes.
    *
-   * @param port where something accepts connections on it
+   * @param port a port on the machine that accepts connections
    */
   void measure(Machine machine, HostPort port) {
     if (!isSwarm()) {
@@ -135,7 +135,7 @@ final class Fleet implements Machines, AutoCloseable {
     distances.put(machine.name(), Duration.ofNanos(best));
   }
 
-  /** With their distances: {@code e1: n1 n3 (0.2 ms away), e2: n2 (0.3 ms away)}. */
+  /** Describes the placement: {@code e1: n1 n3 (0.2 ms away), e2: n2 (0.3 ms away)}. */
   @Override
   public String words() {
     return nodes().entrySet().stream()

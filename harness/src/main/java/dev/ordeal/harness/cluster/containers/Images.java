@@ -20,11 +20,13 @@ import org.testcontainers.images.RemoteDockerImage;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
 
-/** The images of an engine: looking, pulling, building, and clearing out those of ours. */
+/** Finds, pulls and builds the images of an engine, and removes old images that Ordeal built. */
 final class Images {
   private static final Duration PULL = Duration.ofMinutes(5);
 
-  /** An engine without a way to the registry waits for minutes, and says nothing meanwhile. */
+  /**
+   * How long a pull may stay silent. An engine that cannot reach its registry hangs for minutes.
+   */
   private static final Duration SILENCE = Duration.ofSeconds(20);
 
   private static final Duration BUILD = Duration.ofMinutes(10);
@@ -37,8 +39,8 @@ final class Images {
   }
 
   /**
-   * The name under which Testcontainers gets an image here, where the user set a mirror or a
-   * substitute; it has a tag, since the engine takes a name without one for all tags there are.
+   * Returns an image's name after applying the user's Testcontainers mirror or substitutor. The
+   * name always has a tag, because the engine would otherwise pull all tags.
    */
   static String named(String image) {
     return ImageNameSubstitutor.instance()
@@ -46,7 +48,7 @@ final class Images {
         .asCanonicalNameString();
   }
 
-  /** A container of an image that has this name here: no mirror has what was made here. */
+  /** Returns a container for exactly this image name. Mirrors do not have locally built images. */
   static GenericContainer<?> container(String name) {
     return new GenericContainer<>(
         new RemoteDockerImage(DockerImageName.parse(name))
@@ -66,7 +68,7 @@ final class Images {
         });
   }
 
-  /** Whether it is here, or could be pulled within a bound; asked of a registry once per JVM. */
+  /** Returns whether an image is present or could be pulled in time. A failure is not retried. */
   boolean obtain(String image, Duration bound) {
     var name = named(image);
     if (present(name)) {
@@ -85,10 +87,10 @@ final class Images {
   }
 
   /**
-   * Sees to it that an image is here.
+   * Pulls an image if the engine does not have it.
    *
-   * @return the name that it has here
-   * @throws SetupFailure if it is neither here nor can be pulled
+   * @return the image's name on the engine
+   * @throws SetupFailure if the image is missing and cannot be pulled
    */
   String require(String image) {
     var name = named(image);
@@ -96,7 +98,7 @@ final class Images {
     return name;
   }
 
-  /** The same by the name that it has here. */
+  /** Pulls an image by its exact name if the engine does not have it. */
   void obtainNamed(String name) {
     if (!present(name)) {
       pull(name, PULL);
@@ -115,16 +117,16 @@ final class Images {
         return;
       }
       if (!pull.awaitStarted(0, TimeUnit.SECONDS)) {
-        throw absent(name, "no registry answered within " + SILENCE.toSeconds() + " s", null);
+        throw absent(name, "no registry responded within " + SILENCE.toSeconds() + " s", null);
       }
       if (!isDone(pull, bound.minus(SILENCE))) {
-        throw absent(name, "the registry did not deliver within " + bound.toSeconds() + " s", null);
+        throw absent(name, "the pull did not finish within " + bound.toSeconds() + " s", null);
       }
     } catch (DockerException | DockerClientException | IOException failure) {
       throw absent(name, String.valueOf(failure.getMessage()).strip(), failure);
     } catch (InterruptedException interrupt) {
       Thread.currentThread().interrupt();
-      throw absent(name, "the wait was interrupted", interrupt);
+      throw absent(name, "the pull was interrupted", interrupt);
     }
   }
 
@@ -140,11 +142,11 @@ final class Images {
             + name
             + " is not on the engine and cannot be pulled ("
             + why
-            + "): correct its name, load it (docker load), or make one with JavaImage";
+            + "): check its name, load it with docker load, or build one with JavaImage";
     return cause == null ? new SetupFailure(text) : new SetupFailure(text, cause);
   }
 
-  /** Sees to it that an image is here that another engine has: no registry may know it. */
+  /** Copies an image from another engine if it is missing here; it may not be in any registry. */
   void copyFrom(ContainerEngine other, String name) {
     if (present(name)) {
       return;
@@ -179,7 +181,7 @@ final class Images {
     }
   }
 
-  /** Removes images of ours that are older than a day, not this one, and used by no container. */
+  /** Removes Ordeal's images that are older than a day and unused, except {@code keep}. */
   void clearOut(String kind, String keep) {
     var filter = Map.of(Labels.IMAGE, kind);
     long oldest = Instant.now().minus(KEPT).getEpochSecond();

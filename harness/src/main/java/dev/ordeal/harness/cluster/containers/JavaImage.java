@@ -26,23 +26,25 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * An image that runs Java classes, made on this machine; its command is a main class and arguments.
+ * A container image that is built locally from Java classes. The command of a container with this
+ * image is a main class followed by its arguments.
  *
- * <p>By default it stands on nothing: a runtime linked from the JDK that runs this, so that nothing
- * is pulled. Images are named by a hash of what went into them, built when first needed and used
- * again; {@code /data} is an empty folder for what a node must not forget.
+ * <p>By default the image has no base image. It contains a runtime linked from the current JDK, so
+ * nothing is pulled. An image is named by a hash of its contents, built on first use and then
+ * reused. It has an empty folder {@code /data} for the node's durable data.
  *
- * @param classPath folders and jars
+ * @param classPath the directories and jars to include
  * @param modules the modules of the linked runtime
- * @param base the image to stand on instead of a linked runtime; it has {@code java} on its path
- * @param options options of its JVM
+ * @param base a base image to use instead of the linked runtime; it must have {@code java} on its
+ *     path
+ * @param options the JVM options
  */
 public record JavaImage(
     List<Path> classPath, SortedSet<String> modules, Optional<String> base, List<String> options) {
-  /** To be changed with the way images are made, so that none of an older make is used. */
+  /** Change this whenever the build changes, so that images from older builds are not reused. */
   private static final String RECIPE = "1";
 
-  /** With a registry, though there is none: names without one are those of a mirror's images. */
+  /** Names a dummy registry, because a mirror's prefix would be added to a name without one. */
   private static final String REPOSITORY = "localhost/ordeal/";
 
   private static final List<String> SMALL =
@@ -56,19 +58,27 @@ public record JavaImage(
   private static final List<String> MODULES =
       List.of("java.base", "java.logging", "jdk.unsupported");
 
-  /** Copies its parts. */
+  /** Creates an image definition with immutable copies of the collections. */
   public JavaImage {
     classPath = List.copyOf(classPath);
     modules = Collections.unmodifiableSortedSet(new TreeSet<>(modules));
     options = List.copyOf(options);
   }
 
-  /** An image of these folders and jars, for small and quick nodes. */
+  /**
+   * Returns an image of the given directories and jars. By default, it has the modules {@code
+   * java.base}, {@code java.logging} and {@code jdk.unsupported}, and JVM options for a fast start
+   * and a 64 MiB heap.
+   */
   public static JavaImage of(List<Path> classPath) {
     return new JavaImage(classPath, new TreeSet<>(MODULES), Optional.empty(), SMALL);
   }
 
-  /** An image of the folders or jars from which these classes were loaded. */
+  /**
+   * Returns an image of the directories and jars from which the given classes were loaded.
+   *
+   * @throws IllegalArgumentException if a class belongs to the JDK
+   */
   public static JavaImage holding(Class<?>... classes) {
     return of(Arrays.stream(classes).map(JavaImage::source).distinct().toList());
   }
@@ -76,37 +86,45 @@ public record JavaImage(
   private static Path source(Class<?> type) {
     var source = type.getProtectionDomain().getCodeSource();
     if (source == null) {
-      throw new IllegalArgumentException(type + " is part of the JDK: name its module instead");
+      throw new IllegalArgumentException(
+          type + " is part of the JDK: add its module with modules(...) instead");
     }
     try {
       return Path.of(source.getLocation().toURI());
     } catch (URISyntaxException unusual) {
-      throw new IllegalArgumentException(type + " comes from " + source.getLocation(), unusual);
+      throw new IllegalArgumentException(
+          type + " was loaded from an unsupported location: " + source.getLocation(), unusual);
     }
   }
 
-  /** The same with more modules in the linked runtime, such as {@code java.sql}. */
+  /** Returns a copy whose linked runtime has additional modules, such as {@code java.sql}. */
   public JavaImage modules(String... more) {
     var all = new TreeSet<>(modules);
     all.addAll(List.of(more));
     return new JavaImage(classPath, all, base, options);
   }
 
-  /** The same on an image that has a Java runtime, such as {@code eclipse-temurin:17-jre}. */
+  /**
+   * Returns a copy that uses a base image with a Java runtime, such as {@code
+   * eclipse-temurin:17-jre}, instead of a linked runtime.
+   */
   public JavaImage onBase(String image) {
     return new JavaImage(classPath, modules, Optional.of(image), options);
   }
 
-  /** The same with these options of its JVM instead of those that make it small and quick. */
+  /**
+   * Returns a copy with the given JVM options, which replace the default options for a fast start
+   * and a small heap.
+   */
   public JavaImage options(String... options) {
     return new JavaImage(classPath, modules, base, List.of(options));
   }
 
   /**
-   * Builds it, unless it is there.
+   * Builds the image, unless the engine already has it.
    *
-   * @return its name
-   * @throws SetupFailure if it cannot be built
+   * @return the name of the image
+   * @throws SetupFailure if the image cannot be built
    */
   public String build() {
     return build(ContainerEngine.find());
@@ -128,7 +146,7 @@ public record JavaImage(
             });
         return name;
       } catch (IOException failure) {
-        throw new SetupFailure("cannot make an image of " + classPath + ": " + failure, failure);
+        throw new SetupFailure("cannot build an image of " + classPath + ": " + failure, failure);
       }
     }
   }
@@ -152,7 +170,7 @@ public record JavaImage(
     return name;
   }
 
-  /** JVMs that need it at once would all make it: one does, and the others find it. */
+  /** Builds under a file lock, so that concurrent JVMs do not all build the same image. */
   private static void makeUnlessThere(Images images, String name, Runnable make) {
     if (images.present(name)) {
       return;
@@ -167,7 +185,7 @@ public record JavaImage(
     }
   }
 
-  /** Of this user's JVMs, one at a time has it; where no file can be locked, all do. */
+  /** Takes the lock that this user's JVMs share, or returns empty if the file cannot be locked. */
   private static Optional<FileChannel> turn() {
     try {
       var folder = Files.createDirectories(CacheFolder.path());
@@ -181,7 +199,7 @@ public record JavaImage(
     }
   }
 
-  /** Closing the file gives the lock back. */
+  /** Releases the lock by closing its file. */
   private static void end(FileChannel turn) {
     try {
       turn.close();
@@ -263,7 +281,7 @@ public record JavaImage(
         }
       }
     } catch (IOException failure) {
-      throw new SetupFailure("cannot make an image: " + failure, failure);
+      throw new SetupFailure("cannot build an image: " + failure, failure);
     }
   }
 }

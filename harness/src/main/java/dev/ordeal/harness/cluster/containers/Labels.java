@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.containers;
 import dev.ordeal.harness.internal.reaper.Ownership;
 import java.util.Map;
 
-/** The labels on every container, network and image of ours. */
+/** The Docker labels on the containers, networks and images that Ordeal creates. */
 final class Labels {
   /** On containers and networks: the cluster they belong to. */
   static final String CLUSTER = "dev.ordeal.cluster";

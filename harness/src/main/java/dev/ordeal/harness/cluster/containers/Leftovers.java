@@ -25,27 +25,27 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * Removes the containers and networks of clusters whose JVM is gone, found by their labels: at the
- * next start, and in the reaper when this JVM is killed.
+ * Removes the containers and networks of clusters whose JVM has exited, which it finds by their
+ * labels. It runs when the next cluster starts, and in the reaper process if this JVM is killed.
  */
 public final class Leftovers implements Cleanup {
   private static final System.Logger LOG = System.getLogger(Leftovers.class.getName());
   private static final int ROUNDS = 5;
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** Clusters of this JVM of which an engine kept something, because it was away. */
+  /** The clusters of this JVM that could not be removed completely from their engines. */
   private static final Set<String> KEPT = ConcurrentHashMap.newKeySet();
 
-  /** What the reaper of this JVM was told of its clusters. */
+  /** The argument that was registered with the reaper for each cluster of this JVM. */
   private static final Map<String, String> ENTRUSTED = new ConcurrentHashMap<>();
 
-  /** For the reaper. */
+  /** Creates an instance. The reaper process calls this constructor. */
   public Leftovers() {}
 
   /**
-   * Has everything of a cluster removed if this JVM is killed.
+   * Registers a cluster with the reaper, which removes it if this JVM is killed.
    *
-   * @param access what leads the reaper to its engines, if it does not find the one by itself
+   * @param access the endpoints of the cluster's engines, or an empty string for the default engine
    */
   static void entrust(String cluster, String access) {
     var argument = (cluster + " " + access).strip();
@@ -54,9 +54,10 @@ public final class Leftovers implements Cleanup {
   }
 
   /**
-   * Removes everything of one cluster, also if an engine is away for a while.
+   * Removes the containers and networks of one cluster. Swarm engines that are unreachable are
+   * retried.
    *
-   * @param argument the cluster's label; and, if it was spread over machines, what leads to them
+   * @param argument the cluster's label, followed by its engines' endpoints if it ran on a swarm
    */
   @Override
   public void clean(String argument) {
@@ -78,17 +79,17 @@ public final class Leftovers implements Cleanup {
     try (var there = SwarmEngine.connect(EngineAccess.of(access))) {
       return remove(List.of(there.engine()), cluster);
     } catch (RuntimeException away) {
-      LOG.log(Level.DEBUG, "not reached yet", away);
+      LOG.log(Level.DEBUG, "the engine is not reachable yet", away);
       return false;
     }
   }
 
-  /** Removes what JVMs left that are gone; what others still use is not touched. */
+  /** Removes clusters that exited JVMs left behind. Clusters that are in use are not touched. */
   static void sweep(List<ContainerEngine> engines) {
     var orphans = new TreeSet<String>();
     engines.forEach(engine -> orphans.addAll(orphans(engine.client())));
     for (String cluster : orphans) {
-      LOG.log(Level.INFO, "removing what an earlier trial left: cluster " + cluster);
+      LOG.log(Level.INFO, "removing the leftovers of an earlier trial: cluster " + cluster);
       remove(engines, cluster);
     }
   }
@@ -113,10 +114,11 @@ public final class Leftovers implements Cleanup {
   }
 
   /**
-   * Removes the containers of a cluster from these engines, and then its network. A create that was
-   * under way when its JVM was killed may still add one: so it looks again.
+   * Removes the containers of a cluster from the given engines, and then its network. It checks
+   * again afterwards, because a request that was in flight when the JVM was killed may still create
+   * a container.
    *
-   * @return whether nothing is left; what an engine keeps that is away goes with a later sweep
+   * @return whether everything was removed; a later sweep cleans up engines that are unreachable
    */
   static boolean remove(List<ContainerEngine> engines, String cluster) {
     var there = engines.stream().filter(engine -> !engine.isLost()).toList();
@@ -138,7 +140,7 @@ public final class Leftovers implements Cleanup {
     return isGone;
   }
 
-  /** What was still there; a network goes only after the containers of all machines. */
+  /** Returns the ids that were found. A network can be removed only after all its containers. */
   private static List<String> removeFrom(ContainerEngine engine, String cluster) {
     return engine.call(
         "removing the containers of a cluster",
@@ -158,7 +160,7 @@ public final class Leftovers implements Cleanup {
         });
   }
 
-  /** All at once: the engine takes a good part of a second for each. */
+  /** Removes containers in parallel, because each removal takes almost a second. */
   static void removeContainers(ContainerEngine engine, Collection<String> ids) {
     var threads = new ArrayList<Thread>();
     for (String id : ids) {
@@ -188,12 +190,12 @@ public final class Leftovers implements Cleanup {
         });
   }
 
-  /** Gone already, or somebody else is removing it: the next round, or the next start, tells. */
+  /** Ignores a failed removal. The next round or the next sweep retries it if necessary. */
   private static void quietly(Runnable removal) {
     try {
       removal.run();
     } catch (NotFoundException | ConflictException underWay) {
-      LOG.log(Level.TRACE, "removed by somebody else", underWay);
+      LOG.log(Level.TRACE, "already removed by another process", underWay);
     } catch (DockerException failure) {
       LOG.log(Level.DEBUG, "not removed yet", failure);
     }

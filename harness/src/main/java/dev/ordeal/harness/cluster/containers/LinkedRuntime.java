@@ -19,19 +19,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A Java runtime that needs nothing but a Linux kernel: jlinked from the JDK that runs this, with
- * the shared libraries it needs from this machine beside it. The root of an image from scratch.
+ * A self-contained Java runtime for a {@code FROM scratch} image. It is linked with jlink from the
+ * current JDK, and includes the shared libraries of this machine that it needs.
  *
- * @param modules the modules it has
+ * @param modules the modules to include
  */
 record LinkedRuntime(SortedSet<String> modules) {
   private static final Path JDK = Path.of(System.getProperty("java.home"));
   private static final int LINK_SECONDS = 300;
 
-  /** As ldd prints it: {@code libz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x...)}. */
+  /** Matches a line of ldd such as {@code libz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x...)}. */
   private static final Pattern LIBRARY = Pattern.compile("(?m)(?:=>|^)\\s*(/\\S+)\\s+\\(0x");
 
-  /** Loaded by name when a host name is looked up: no ldd shows them; glibc 2.34 needs none. */
+  /** Libraries that glibc before 2.34 loads to resolve host names. ldd does not list them. */
   private static final List<String> NAME_SERVICE =
       List.of("libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2");
 
@@ -39,7 +39,7 @@ record LinkedRuntime(SortedSet<String> modules) {
     modules = Collections.unmodifiableSortedSet(new TreeSet<>(modules));
   }
 
-  /** What tells one runtime from another: the JDK, the machine, the modules. */
+  /** Returns a text that identifies the runtime by its JDK, architecture and modules. */
   String identity() {
     try {
       var release = Files.readString(JDK.resolve("release"));
@@ -49,14 +49,15 @@ record LinkedRuntime(SortedSet<String> modules) {
     }
   }
 
-  /** Writes {@code /jre}, the libraries, and the few files that libc looks for. */
+  /** Writes {@code /jre}, the shared libraries, and the configuration files that libc reads. */
   void writeTo(Path root) throws IOException {
     if (!System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux")) {
-      throw new SetupFailure(cannot("it is no JDK for Linux"));
+      throw new SetupFailure(cannot("it is not a JDK for Linux"));
     }
     var jlink = JDK.resolve("bin/jlink");
     if (!Files.isExecutable(jlink)) {
-      throw new SetupFailure(cannot("it has no " + jlink + " (a JRE, or a package of its own)"));
+      throw new SetupFailure(
+          cannot("it has no " + jlink + " (it is a JRE, or jlink is in a separate package)"));
     }
     var runtime = root.resolve("jre");
     run(
@@ -96,7 +97,7 @@ record LinkedRuntime(SortedSet<String> modules) {
     return outside(run(command), runtime);
   }
 
-  /** The libraries that an output of ldd names and that the runtime does not bring itself. */
+  /** Returns the libraries in the output of ldd that are not part of the runtime itself. */
   static SortedSet<String> outside(String ldd, Path runtime) {
     var found = new TreeSet<String>();
     for (Matcher line = LIBRARY.matcher(ldd); line.find(); ) {
@@ -130,25 +131,25 @@ record LinkedRuntime(SortedSet<String> modules) {
       var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (!process.waitFor(LINK_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new SetupFailure(cannot(command.get(0) + " does not end"));
+        throw new SetupFailure(cannot(command.get(0) + " did not finish"));
       }
       if (process.exitValue() != 0) {
-        throw new SetupFailure(cannot(String.join(" ", command) + " said: " + output.strip()));
+        throw new SetupFailure(cannot(String.join(" ", command) + " failed: " + output.strip()));
       }
       return output;
     } catch (IOException failure) {
       throw new UncheckedIOException(cannot(failure.toString()), failure);
     } catch (InterruptedException interrupt) {
       Thread.currentThread().interrupt();
-      throw new SetupFailure("interrupted while making a Java runtime", interrupt);
+      throw new SetupFailure("interrupted while linking a Java runtime", interrupt);
     }
   }
 
   private static String cannot(String why) {
-    return "cannot make an image of the JDK in "
+    return "cannot build an image from the JDK in "
         + JDK
         + ": "
         + why
-        + "; run with a full JDK for Linux, or give JavaImage.onBase an image with a Java runtime";
+        + "; use a full JDK for Linux, or pass an image with a Java runtime to JavaImage.onBase";
   }
 }

@@ -24,23 +24,23 @@ import java.util.stream.Collectors;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * The container beside the nodes of a machine that runs the proxies of the links that begin there,
- * and of the clients of these nodes.
+ * The proxy container of one machine. It runs the proxies for the links that start at the machine's
+ * nodes, and for the clients of those nodes.
  *
- * <p>It is never killed, so the ports that the engine maps to it stay, which those of a node do
- * not: a restart maps them anew. Clients therefore go through it, too.
+ * <p>The engine assigns new host ports to a node's container at each restart. This container is
+ * never killed, so its host ports are stable, and clients connect through it.
  */
 final class LinksContainer implements LinkLayout {
-  /** The port of a link is numbered by its two nodes, below this. */
+  /** The maximum number of nodes. A link's port number is computed from its two node indexes. */
   static final int NODES_MAX = 32;
 
-  /** So many ports a node may have beside the first. */
+  /** The maximum number of named ports of a node, in addition to its main port. */
   static final int PORTS_MAX = 16;
 
-  /** What its name in the network begins with; it is the name where there is but one. */
+  /** The container's network alias. In a swarm, a number is appended. */
   static final String ALIAS = "links";
 
-  /** So many links of a machine at most can be looked at from another one. */
+  /** The maximum number of links per machine whose ports are published for remote probes. */
   private static final int PROBED_MAX = 128;
 
   private static final int CONTROL_PORT = 8474;
@@ -61,9 +61,9 @@ final class LinksContainer implements LinkLayout {
   private final GenericContainer<?> container;
 
   /**
-   * A container of a network that is there.
+   * Configures a proxy container for an existing network.
    *
-   * @param alias its name in the network
+   * @param alias the container's name in the network
    * @param nodes all nodes of the cluster
    */
   LinksContainer(
@@ -94,7 +94,7 @@ final class LinksContainer implements LinkLayout {
     }
   }
 
-  /** The engine starts a process for each. */
+  /** Publishes only the necessary ports, because the engine starts a process for each. */
   private void publishPorts() {
     container.addExposedPort(CONTROL_PORT);
     for (String node : here) {
@@ -107,7 +107,7 @@ final class LinksContainer implements LinkLayout {
     }
   }
 
-  /** The name of the original's image here; empty if the server is to be ours. */
+  /** Returns the image of the original Toxiproxy, or empty if Ordeal's server is to be used. */
   private static Optional<String> original(ProxyServer server, ContainerEngine engine) {
     var images = new Images(engine);
     return switch (server.choice()) {
@@ -134,11 +134,11 @@ final class LinksContainer implements LinkLayout {
   }
 
   /**
-   * Starts it, in a network and with labels that the caller gave it.
+   * Starts the container. The caller must have set its network and labels.
    *
-   * <p>It asks nobody else for the name of a node that is dead: an outer name server may take
-   * seconds to say that it knows no n1. Docker's own takes ten to say that nobody else is there, so
-   * it is asked once and given a second.
+   * <p>External DNS is disabled, because an external server can take seconds to fail the lookup of
+   * a dead node. Docker's own resolver then takes ten seconds to fail, so lookups are limited to
+   * one attempt of one second.
    */
   void start() {
     container.withCreateContainerCmdModifier(
@@ -153,25 +153,26 @@ final class LinksContainer implements LinkLayout {
     try {
       engine.start(container);
     } catch (RuntimeException failure) {
-      throw new SetupFailure("the container of the proxies does not start: " + failure, failure);
+      throw new SetupFailure("the proxy container failed to start: " + failure, failure);
     }
     awaitServer();
   }
 
-  /** Until its API answers: a mapped port accepts connections before anybody listens behind it. */
+  /** Waits until the API responds. A mapped port accepts connections before the server listens. */
   private void awaitServer() {
     long deadline = System.nanoTime() + START.toNanos();
     while (!answers()) {
       var ended = ended();
       if (ended.isPresent() || System.nanoTime() - deadline > 0) {
         throw new SetupFailure(
-            "the container of the proxies "
+            "the proxy container "
                 + ended.orElseGet(
                     () ->
-                        "did not answer at %s within %d s: can the ports of that machine be reached"
+                        ("did not respond at %s within %d s: check that this JVM can reach the"
+                             + " ports")
                                 .formatted(control(), START.toSeconds())
-                            + " from here?")
-                + "; its log ends: "
+                            + " of that machine")
+                + "; its log ends with: "
                 + container.getLogs().strip());
       }
       LockSupport.parkNanos(POLL_NANOS);
@@ -191,8 +192,8 @@ final class LinksContainer implements LinkLayout {
   }
 
   /**
-   * Who controls the proxies can make this machine connect anywhere: nobody else shall, or, where
-   * this JVM is on another machine, nobody outside of the swarm's network.
+   * Publishes the ports on one address only: loopback, or the machine's address in the swarm's
+   * network. Anyone who can reach the proxies' API can make the machine connect to any address.
    */
   private void publishNarrowly(HostConfig host) {
     var published = host.getPortBindings();
@@ -208,7 +209,7 @@ final class LinksContainer implements LinkLayout {
     host.withPortBindings(narrow);
   }
 
-  /** How it ended, if it does not run any more. */
+  /** Describes how the container exited, or returns empty if it is running. */
   Optional<String> ended() {
     var state = state();
     return Boolean.TRUE.equals(state.getRunning())
@@ -218,11 +219,11 @@ final class LinksContainer implements LinkLayout {
 
   private ContainerState state() {
     return engine.call(
-        "looking after the container of the links",
+        "inspecting the proxy container",
         () -> engine.client().inspectContainerCmd(container.getContainerId()).exec().getState());
   }
 
-  /** Its namespace, if that is on this machine. */
+  /** Returns the container's network namespace, if it runs on this machine. */
   Optional<NetworkNamespace> namespace() {
     return ContainerNamespaces.of(alias, container.getContainerId(), state());
   }
@@ -231,7 +232,7 @@ final class LinksContainer implements LinkLayout {
     return container;
   }
 
-  /** Whether this machine reaches containers of the network at their own addresses. */
+  /** Returns whether this machine can reach the network's containers at their own addresses. */
   boolean direct() {
     return direct;
   }
@@ -252,27 +253,27 @@ final class LinksContainer implements LinkLayout {
         : new HostPort(engine.host(), container.getMappedPort(port));
   }
 
-  /** Where the server's HTTP API is, from here. */
+  /** Returns the address at which this JVM reaches the proxy server's HTTP API. */
   HostPort control() {
     return outside(CONTROL_PORT);
   }
 
-  /** Where a client reaches a node, from here. */
+  /** Returns the address at which a client in this JVM reaches a node's main port. */
   HostPort clients(String node) {
     return clients(node, FIRST);
   }
 
-  /** The same for the port of this name. */
+  /** Returns the address at which a client in this JVM reaches a named port of a node. */
   HostPort clients(String node, String port) {
     return outside(port(LinkMesh.CLIENTS, node, port));
   }
 
-  /** Where a node reaches a peer, in the network. */
+  /** Returns the address at which one node reaches another from inside the network. */
   HostPort link(String from, String to, String port) {
     return new HostPort(alias, port(from, to, port));
   }
 
-  /** Where the proxy of a link listens, from here; nowhere if it cannot be reached. */
+  /** Returns the address of a link's proxy, or empty if this JVM cannot reach it. */
   Optional<HostPort> linkFromHere(String from, String to) {
     if (from.equals(LinkMesh.CLIENTS)) {
       return Optional.of(clients(to));
@@ -280,7 +281,7 @@ final class LinksContainer implements LinkLayout {
     return probed ? Optional.of(outside(port(from, to, FIRST))) : Optional.empty();
   }
 
-  /** No node has a link to itself: there, but at the first port, is the place of the clients. */
+  /** Computes a proxy's port. For named ports, clients use the slot of a node's link to itself. */
   private int port(String from, String to, String port) {
     int end = nodes.indexOf(to);
     int block = ports().indexOf(port) * NODES_MAX * NODES_MAX;

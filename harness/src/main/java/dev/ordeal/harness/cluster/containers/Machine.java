@@ -3,22 +3,21 @@ package dev.ordeal.harness.cluster.containers;
 import java.util.Map;
 
 /**
- * A machine on which containers of a cluster may run.
+ * A machine that can run containers of a cluster.
  *
- * @param name its host name, or its address where others have the same
- * @param access what leads to its engine by {@link EngineAccess#of}
- * @param attributes what can be asked of it, as Docker names it: {@code node.labels.rack}
+ * @param name its host name, or its address if the host name is not unique
+ * @param access the endpoint of its engine, for {@link EngineAccess#of}
+ * @param attributes its attributes for placement constraints, such as {@code node.labels.rack}
  */
 record Machine(String name, ContainerEngine engine, String access, Map<String, String> attributes) {
   static final String AVAILABILITY = "node.availability";
   static final String ACTIVE = "active";
 
-  /** Copies the attributes. */
   Machine {
     attributes = Map.copyOf(attributes);
   }
 
-  /** Whether it takes work: a swarm's manager is often drained, to have none beside its own. */
+  /** Returns whether the machine accepts nodes. A swarm's manager is often drained and does not. */
   boolean takesNodes() {
     return attributes.getOrDefault(AVAILABILITY, ACTIVE).equals(ACTIVE);
   }

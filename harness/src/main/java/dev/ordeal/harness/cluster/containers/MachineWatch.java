@@ -11,9 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Notices that a machine went away: that its engine has not answered for some time. */
+/**
+ * Detects that a machine is lost, which means that its engine has not responded for ten seconds.
+ */
 final class MachineWatch implements AutoCloseable {
-  /** A busy machine may well take seconds to answer. */
+  /** Generous, because a busy machine can take several seconds to respond. */
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -23,7 +25,7 @@ final class MachineWatch implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final AtomicReference<Machines.Lost> lost = new AtomicReference<>();
 
-  /** Watches these, until it is closed. */
+  /** Starts watching the given machines until this watch is closed. */
   MachineWatch(Collection<Machine> machines) {
     this.machines = List.copyOf(machines);
     for (Machine machine : machines) {
@@ -33,12 +35,12 @@ final class MachineWatch implements AutoCloseable {
     }
   }
 
-  /** Whether all answer just now. */
+  /** Returns whether all engines respond at this moment. */
   boolean areAllThere() {
     return machines.stream().allMatch(machine -> silence(machine).isEmpty());
   }
 
-  /** The first that went away. */
+  /** Returns the first machine that was lost. */
   Optional<Machines.Lost> lost() {
     return Optional.ofNullable(lost.get());
   }
@@ -52,22 +54,24 @@ final class MachineWatch implements AutoCloseable {
           heard = System.nanoTime();
         } else if (System.nanoTime() - heard > SILENCE.toNanos()) {
           lost.compareAndSet(null, new Machines.Lost(machine.name(), heard, silence.get()));
-          machine.engine().giveUp(machine.name() + " went away: " + silence.get());
+          machine.engine().giveUp(machine.name() + " was lost: " + silence.get());
           return;
         }
       }
     } catch (InterruptedException never) {
-      // Nobody interrupts it; the end is the same.
+      // Nothing interrupts this thread; if something does, stop watching.
     }
   }
 
-  /** Why it did not answer; empty if it did. */
+  /** Pings a machine's engine. Returns the reason for a failure, or empty on success. */
   private static Optional<String> silence(Machine machine) {
     try {
       int status = machine.engine().api().get("/_ping", PATIENCE).status();
-      return status == OK ? Optional.empty() : Optional.of("its engine answers " + status);
+      return status == OK
+          ? Optional.empty()
+          : Optional.of("its engine responds with status " + status);
     } catch (TimeoutException silent) {
-      return Optional.of("its engine does not answer");
+      return Optional.of("its engine does not respond");
     } catch (IOException failure) {
       return Optional.of("its engine cannot be reached (" + failure.getMessage() + ")");
     }

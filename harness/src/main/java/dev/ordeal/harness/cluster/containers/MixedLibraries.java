@@ -9,39 +9,39 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * Sees that Testcontainers and what it stands on go together. A project may pin the version of one
- * of them, or leave one out, and gets the others from elsewhere; then classes or methods are
- * missing, and without this they would be missing in the middle of a trial.
+ * Detects incompatible versions of Testcontainers and its dependencies. A project that pins or
+ * excludes one of these libraries would otherwise get a linkage error in the middle of a trial.
  */
 final class MixedLibraries {
   private MixedLibraries() {}
 
   /**
-   * Loads what every container needs.
+   * Loads the classes that every container needs.
    *
-   * @throws LinkageError if it cannot be loaded
+   * @throws LinkageError if one of them cannot be loaded
    */
   static void require() {
     var unused = List.of(GenericContainer.class, DockerClient.class, DockerHttpClient.class);
   }
 
-  /** One sentence on what does not go together, and what to write into the project's pom. */
+  /** Returns a message that explains a linkage error and how to fix the project's POM. */
   static String explain(LinkageError failure) {
     var missing = String.valueOf(failure.getMessage());
     if (missing.startsWith("org/junit/rules/") || missing.startsWith("org/junit/runner")) {
       return "Testcontainers before 2.0 needs JUnit 4 ("
           + missing
-          + "), which this project leaves out: add"
+          + "), which this project excludes: add"
           + " <dependency><groupId>junit</groupId><artifactId>junit</artifactId>"
-          + "<version>4.13.2</version><scope>test</scope></dependency>, or take Testcontainers 2."
+          + "<version>4.13.2</version><scope>test</scope></dependency>,"
+          + " or upgrade to Testcontainers 2."
           + EngineDiagnosis.STILL;
     }
-    return "The libraries that reach the container engine do not go together ("
+    return "The Docker client libraries have incompatible versions ("
         + jars()
         + ": "
         + failure
-        + "): Testcontainers brings the docker-java that it was made for, so take the version of"
-        + " com.github.docker-java out of the project's pom."
+        + "): Testcontainers depends on a matching docker-java, so remove the version of"
+        + " com.github.docker-java from the project's POM."
         + EngineDiagnosis.STILL;
   }
 

@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 
-/** The container of one node, over all its starts. */
+/** The container of one node, across all its incarnations. */
 final class NodeContainer {
   private static final int TAIL_LINES = 12;
 
-  /** What an engine says of the exit of a process that SIGKILL ended. */
+  /** The exit code that an engine reports for a process that was killed by SIGKILL. */
   private static final long KILLED = 128 + 9;
 
   private final ContainerEngine engine;
@@ -39,7 +39,7 @@ final class NodeContainer {
   private int starts;
   private boolean wasReady;
 
-  /** One that {@code make} makes, anew after it was removed. */
+  /** Uses {@code make} to create the container, initially and after each removal. */
   NodeContainer(
       ContainerEngine engine, String name, Supplier<GenericContainer<?>> make, ContainerLog log) {
     this.engine = engine;
@@ -49,12 +49,12 @@ final class NodeContainer {
     this.log = log;
   }
 
-  /** The engine that has it. */
+  /** Returns the engine that runs this container. */
   ContainerEngine engine() {
     return engine;
   }
 
-  /** Creates and starts it; returns before it is ready. */
+  /** Creates and starts the container, without waiting until the node is ready. */
   private void create() {
     log.mark("start " + ++starts + " of " + name);
     try {
@@ -66,7 +66,7 @@ final class NodeContainer {
       }
       var words = innermost(failure);
       var why = SharedFolder.unseen(words).orElseGet(() -> words + "; " + explanation());
-      throw new SetupFailure(name + " does not start: " + why, failure);
+      throw new SetupFailure(name + " failed to start: " + why, failure);
     }
     log.follow(engine.client(), container.getContainerId());
   }
@@ -79,7 +79,7 @@ final class NodeContainer {
     return String.valueOf(cause.getMessage()).strip();
   }
 
-  /** Starts it, in a new container if there is none; returns before it is ready. */
+  /** Starts the container, creating it if necessary, without waiting until the node is ready. */
   synchronized void start() {
     if (id() == null) {
       create();
@@ -114,13 +114,13 @@ final class NodeContainer {
   }
 
   /**
-   * Removes it with all that it has written.
+   * Removes the container and all data in it.
    *
-   * @throws IllegalStateException if it runs
+   * @throws IllegalStateException if it is running
    */
   synchronized void remove() {
     if (running()) {
-      throw new IllegalStateException(name + " runs: kill it before its data is erased");
+      throw new IllegalStateException(name + " is running: kill it before erasing its data");
     }
     noteDeath();
     log.finish();
@@ -131,20 +131,20 @@ final class NodeContainer {
     }
   }
 
-  /** Whether it has written something below a folder; empty if nobody can tell. */
+  /** Returns whether the container has written to a folder, or empty if that is unknown. */
   Optional<Boolean> changed(String folder) {
     if (id() == null) {
       return Optional.of(false);
     }
     return engine
-        .call("looking at " + name, () -> engine.client().containerDiffCmd(id()).exec())
+        .call("inspecting " + name, () -> engine.client().containerDiffCmd(id()).exec())
         .stream()
         .filter(change -> change.getPath().startsWith(folder + "/"))
         .findAny()
         .map(change -> true);
   }
 
-  /** Asks it to end, and kills it after a time; it is told by how it ended. */
+  /** Stops the container, and kills it after the timeout. The exit code shows which happened. */
   synchronized Ending stop(Duration patience) {
     if (!running()) {
       noteDeath();
@@ -158,7 +158,7 @@ final class NodeContainer {
     return exitCode().filter(code -> code == KILLED).isPresent() ? Ending.KILLED : Ending.BY_ITSELF;
   }
 
-  /** Returns its exit code, if it has ended. */
+  /** Returns the container's exit code, if it has exited. */
   Optional<Long> exitCode() {
     return state()
         .filter(state -> !Boolean.TRUE.equals(state.getRunning()))
@@ -181,7 +181,7 @@ final class NodeContainer {
     return starts > 1;
   }
 
-  /** Returns each of its ends, after it was ready, that nothing had requested. */
+  /** Returns the unrequested exits of the node that occurred after it had become ready. */
   synchronized List<Death> unaskedDeaths() {
     noteDeath();
     return List.copyOf(unaskedDeaths);
@@ -200,7 +200,7 @@ final class NodeContainer {
     }
   }
 
-  /** Returns when the engine saw it end, or else the present time. */
+  /** Returns the exit time that the engine reports, or the current time if it reports none. */
   private Instant finishedAt() {
     try {
       return state()
@@ -216,7 +216,8 @@ final class NodeContainer {
     var state = state();
     if (!Boolean.TRUE.equals(
         state.map(InspectContainerResponse.ContainerState::getRunning).orElse(false))) {
-      throw new IllegalStateException(name + " cannot be paused: it does not run; start it first");
+      throw new IllegalStateException(
+          name + " cannot be paused: it is not running; start it first");
     }
     if (!Boolean.TRUE.equals(state.orElseThrow().getPaused())) {
       log.mark("pause " + name);
@@ -239,9 +240,7 @@ final class NodeContainer {
     return container.getContainerId();
   }
 
-  /**
-   * Its processes, as this machine numbers them; none if they are not on it, or not ours to see.
-   */
+  /** Returns the host process ids of the container, or an empty list if they are not visible. */
   List<Long> localPids() {
     return state()
         .filter(state -> Boolean.TRUE.equals(state.getRunning()))
@@ -258,7 +257,7 @@ final class NodeContainer {
     return Stream.concat(Stream.of(pid), children);
   }
 
-  /** What a program says that runs beside the node; empty if it does not run, or not well. */
+  /** Runs a command in the container and returns its output, or empty if it fails. */
   Optional<String> ask(String... command) {
     if (!running()) {
       return Optional.empty();
@@ -278,12 +277,12 @@ final class NodeContainer {
     return inspect().map(InspectContainerResponse::getHostConfig);
   }
 
-  /** Whether its process exists; a paused one does. */
+  /** Returns whether the container is running or paused. */
   boolean running() {
     return state().filter(state -> Boolean.TRUE.equals(state.getRunning())).isPresent();
   }
 
-  /** Its address in the network, which a restart may change; empty while it does not run. */
+  /** Returns the container's IP address, or empty if it is down. A restart may change it. */
   Optional<String> address() {
     return inspect()
         .flatMap(found -> found.getNetworkSettings().getNetworks().values().stream().findFirst())
@@ -291,12 +290,12 @@ final class NodeContainer {
         .filter(address -> !address.isEmpty());
   }
 
-  /** Its namespace; empty while it does not run, or if that is on another machine. */
+  /** Returns the container's network namespace, or empty if it is down or on another machine. */
   Optional<NetworkNamespace> namespace() {
     return state().flatMap(state -> ContainerNamespaces.of(name, id(), state));
   }
 
-  /** How it ended, if it has. */
+  /** Describes how the container exited, or returns empty if it has not. */
   Optional<String> end() {
     return state()
         .filter(state -> !Boolean.TRUE.equals(state.getRunning()))
@@ -312,7 +311,7 @@ final class NodeContainer {
       return Optional.empty();
     }
     return engine.call(
-        "looking at " + name,
+        "inspecting " + name,
         () -> {
           try {
             return Optional.of(engine.client().inspectContainerCmd(id()).exec());
@@ -322,13 +321,15 @@ final class NodeContainer {
         });
   }
 
-  /** What the log says at its end, for a failure. */
+  /** Returns the end of the log, for an error message. */
   String explanation() {
     var lines = log.tail(TAIL_LINES);
-    return lines.isEmpty() ? "its log is empty" : "its log ends:\n  " + String.join("\n  ", lines);
+    return lines.isEmpty()
+        ? "its log is empty"
+        : "its log ends with:\n  " + String.join("\n  ", lines);
   }
 
-  /** After the container is gone. */
+  /** Closes the log. The container must have been removed. */
   synchronized void closeLog() {
     log.finish();
     log.close();

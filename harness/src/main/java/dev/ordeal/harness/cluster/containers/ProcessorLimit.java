@@ -5,9 +5,9 @@ import com.google.gson.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much processor time a container may use, as {@code POST /containers/ID/update} takes it. A
- * limit was set either as a quota of a period, or as a number of processors, and the engine refuses
- * to change the one by the other. The client's word for it is another in each of its versions.
+ * Builds the CPU limits for {@code POST /containers/ID/update}. A container is limited either by a
+ * quota per period or by a number of CPUs, and the engine rejects an update in the other form. The
+ * request is built by hand because the client's API for it differs between versions.
  */
 final class ProcessorLimit {
   private static final String PROCESSORS = "NanoCpus";
@@ -18,12 +18,12 @@ final class ProcessorLimit {
   private static final long BILLION = 1_000_000_000;
   private static final long UNLIMITED = -1;
 
-  /** The engine takes no less than a hundredth of a processor. */
+  /** The smallest limit that the engine accepts: a hundredth of a CPU. */
   private static final double LEAST = 0.01;
 
   private ProcessorLimit() {}
 
-  /** No more than this share of one processor, and no more than there was before. */
+  /** Returns a limit of the given share of one CPU, or the previous limit if that is lower. */
   static JsonObject pressed(HostConfig before, double share) {
     double left = Math.max(LEAST, Math.min(share, processors(before)));
     return isSet(before.getNanoCPUs())
@@ -31,7 +31,7 @@ final class ProcessorLimit {
         : quota(USUAL_PERIOD, (long) (left * USUAL_PERIOD));
   }
 
-  /** What there was before. */
+  /** Returns the update that restores the previous limit. */
   static JsonObject restored(HostConfig before) {
     if (isSet(before.getNanoCPUs())) {
       return processors(orZero(before.getNanoCPUs()));

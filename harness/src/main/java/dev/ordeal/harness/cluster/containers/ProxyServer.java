@@ -3,46 +3,53 @@ package dev.ordeal.harness.cluster.containers;
 import java.util.Objects;
 
 /**
- * Which Toxiproxy server runs the proxies beside the nodes.
+ * Selects the Toxiproxy server that runs the proxies of a {@link ContainerBackend}.
  *
- * @param choice the original or ours
- * @param image the image of the original
+ * @param choice whether to use the original Toxiproxy or Ordeal's implementation
+ * @param image the image of the original Toxiproxy
  */
 public record ProxyServer(Choice choice, String image) {
   private static final String ORIGINAL = "ghcr.io/shopify/toxiproxy:2.12.0";
 
-  /** The original or ours. */
+  /** The Toxiproxy implementations to choose from. */
   public enum Choice {
-    /** The original if its image is on the engine or can be pulled; else ours. */
+    /** The original Toxiproxy if its image is present or can be pulled, and otherwise Ordeal's. */
     ORIGINAL_IF_AVAILABLE,
-    /** The original, or no cluster. */
+    /** The original Toxiproxy. The cluster fails to open if its image is unavailable. */
     ORIGINAL,
-    /** Ours, in an image made on this machine: seeded, and nothing is pulled. */
+    /** Ordeal's implementation. It uses the trial's seed, and its image is built locally. */
     EMBEDDED
   }
 
-  /** Refuses nulls. */
+  /**
+   * Creates a selection.
+   *
+   * @throws NullPointerException if an argument is null
+   */
   public ProxyServer {
     Objects.requireNonNull(choice);
     Objects.requireNonNull(image);
   }
 
-  /** The original if its image is on the engine or can be pulled; else ours. */
+  /**
+   * Returns a selection of the original Toxiproxy if its image is present or can be pulled, and of
+   * Ordeal's implementation otherwise.
+   */
   public static ProxyServer originalIfAvailable() {
     return new ProxyServer(Choice.ORIGINAL_IF_AVAILABLE, ORIGINAL);
   }
 
-  /** The original. */
+  /** Returns a selection of the original Toxiproxy, {@code ghcr.io/shopify/toxiproxy:2.12.0}. */
   public static ProxyServer original() {
     return new ProxyServer(Choice.ORIGINAL, ORIGINAL);
   }
 
-  /** The original of this image, such as one of a mirror. */
+  /** Returns a selection of the original Toxiproxy from the given image, such as a mirror's. */
   public static ProxyServer original(String image) {
     return new ProxyServer(Choice.ORIGINAL, image);
   }
 
-  /** Ours. */
+  /** Returns a selection of Ordeal's Toxiproxy implementation, which is the default. */
   public static ProxyServer embedded() {
     return new ProxyServer(Choice.EMBEDDED, ORIGINAL);
   }

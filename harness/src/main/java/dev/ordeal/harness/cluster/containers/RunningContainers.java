@@ -15,8 +15,9 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.ContainerState;
 
 /**
- * Containers that a project starts by itself with Testcontainers, one by one or by a Compose file:
- * their nodes can be killed, stopped and paused, and cut off from clients.
+ * Creates a {@link RunningBackend} for containers that the test starts itself with Testcontainers,
+ * individually or from a Compose file. The nodes can be killed, stopped, paused, and partitioned
+ * from their clients.
  *
  * <pre>{@code
  * RunningContainers.at(5432, () -> postgres)
@@ -33,10 +34,10 @@ public final class RunningContainers {
   }
 
   /**
-   * Nodes {@code n1}, {@code n2}, ... in these containers.
+   * Returns a backend whose nodes {@code n1}, {@code n2}, ... are the given containers.
    *
-   * @param port where all of them listen, in their containers; it must be exposed
-   * @param containers asked for when the cluster opens; they run then
+   * @param port the container port on which all nodes listen; it must be exposed
+   * @param containers suppliers of the containers, which must be running when the cluster opens
    */
   @SafeVarargs
   @SuppressWarnings("varargs")
@@ -62,19 +63,19 @@ public final class RunningContainers {
     try {
       engine.startContainerCmd(id).exec();
     } catch (NotModifiedException alreadyRunning) {
-      // A restart policy of the container was faster.
+      // The container's restart policy has already restarted it.
     }
   }
 
   /**
-   * The engine accepts connections for a program that does not listen yet. The check bypasses the
-   * clients' proxy, which a fault may have cut.
+   * Checks that the program listens; the engine accepts connections even before it does. The check
+   * bypasses the clients' proxy, which a fault may have cut.
    */
   private boolean isListening(Node node) {
     return Listening.behind(address(container(node)));
   }
 
-  /** A restart maps its ports anew, of which Testcontainers hears nothing. */
+  /** Reads the current port mapping. Testcontainers does not notice that a restart changes it. */
   private HostPort address(ContainerState container) {
     var ports = container.getCurrentContainerInfo().getNetworkSettings().getPorts().getBindings();
     var mapped = ports.get(ExposedPort.tcp(port));

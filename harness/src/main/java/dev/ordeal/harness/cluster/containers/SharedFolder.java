@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * A folder of this machine that a container sees. Unlike a bind in the old style, a mount is
- * refused if its source is not there for the engine, which may run on another machine.
+ * A folder of this machine that is mounted into a container. It uses a mount rather than a legacy
+ * bind, so that an engine on another machine, which lacks the folder, rejects it.
  */
 record SharedFolder(Mount mount) {
   private static final String NOT_THERE = "bind source path does not exist";
@@ -28,7 +28,7 @@ record SharedFolder(Mount mount) {
     return new SharedFolder(writable(folder, target).mount().withReadOnly(true));
   }
 
-  /** Before it is created. */
+  /** Adds this mount to a container that is not yet created. */
   void into(GenericContainer<?> container) {
     container.withCreateContainerCmdModifier(
         command -> {
@@ -39,16 +39,15 @@ record SharedFolder(Mount mount) {
         });
   }
 
-  /** What is wrong if the engine's words are that it does not see such a folder. */
+  /** Returns an explanation if an engine's error says that a mount's source does not exist. */
   static Optional<String> unseen(String words) {
     return words.contains(NOT_THERE)
         ? Optional.of(
-            "the engine does not see this machine's files ("
+            "the engine cannot access this machine's files ("
                 + words
-                + "): faults of disks and clocks need an engine on this machine, or, where a"
-                + " container runs the tests, its folder for temporary files mounted from the"
-                + " engine's machine at the same path; leave out .withDisks() and .withClocks() to"
-                + " do without")
+                + "): disk and clock faults require an engine on this machine. If the tests run in"
+                + " a container, mount its temporary folder from the engine's machine at the same"
+                + " path. Otherwise remove .withDisks() and .withClocks()")
         : Optional.empty();
   }
 }

@@ -4,14 +4,14 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import java.util.Map;
 import org.testcontainers.containers.Network;
 
-/** A network of ours, as Testcontainers wants to be given one; {@link Leftovers} removes it. */
+/** Adapts a network that Ordeal created to Testcontainers. {@link Leftovers} removes it. */
 record SharedNetwork(String id) implements Network {
 
   /**
-   * Creates one.
+   * Creates a network.
    *
-   * @param isWide whether it leads to all machines of a swarm
-   * @throws SetupFailure if the engine makes none, as when it has no addresses left
+   * @param isWide whether it is an overlay network that spans all machines of a swarm
+   * @throws SetupFailure if the engine cannot create it, for example because no subnet is free
    */
   static SharedNetwork create(
       ContainerEngine engine, String name, Map<String, String> labels, boolean isWide) {
@@ -34,8 +34,8 @@ record SharedNetwork(String id) implements Network {
     } catch (IllegalStateException failure) {
       throw new SetupFailure(
           failure.getMessage()
-              + "; networks that nobody uses any more go by docker network prune"
-              + (isWide ? ", and docker node ls says whether the swarm has a leader" : ""),
+              + "; remove unused networks with docker network prune"
+              + (isWide ? ", and check with docker node ls that the swarm has a leader" : ""),
           failure);
     }
   }

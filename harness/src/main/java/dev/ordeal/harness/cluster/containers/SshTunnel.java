@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The socket of an engine on another machine, forwarded to one of this machine by the user's own
- * {@code ssh}, with the keys and settings that it has. It ends with this JVM, whatever ends that:
- * what runs at the other end waits for its input to end.
+ * Forwards the socket of a remote engine to a local socket, using the user's own {@code ssh}
+ * command, keys and settings. The remote command exits when its standard input closes, so the
+ * tunnel does not outlive this JVM, even if the JVM is killed.
  */
 final class SshTunnel implements AutoCloseable {
   private static final String SOCKET = "/var/run/docker.sock";
@@ -29,10 +29,10 @@ final class SshTunnel implements AutoCloseable {
   }
 
   /**
-   * Opens one.
+   * Opens a tunnel.
    *
-   * @param host {@code ssh://user@host:port}, with the path of the socket if it is not the usual
-   * @throws SetupFailure with the words of {@code ssh} if it cannot
+   * @param host {@code ssh://user@host:port}, optionally followed by the path of the remote socket
+   * @throws SetupFailure with the error output of {@code ssh} if the connection fails
    */
   static SshTunnel open(URI host) {
     try {
@@ -47,13 +47,13 @@ final class SshTunnel implements AutoCloseable {
             host
                 + " cannot be reached ("
                 + said.replaceAll("\\s+", " ")
-                + "): see that ssh "
+                + "): check that ssh "
                 + host.getAuthority()
-                + " works without a question, by a key that an agent holds");
+                + " works without a prompt, for example with a key in ssh-agent");
       }
       return tunnel;
     } catch (IOException failure) {
-      throw new SetupFailure(host + " needs the command ssh: " + failure.getMessage(), failure);
+      throw new SetupFailure(host + " requires the ssh command: " + failure.getMessage(), failure);
     }
   }
 
@@ -73,7 +73,7 @@ final class SshTunnel implements AutoCloseable {
     return command;
   }
 
-  /** The engine's address on this machine. */
+  /** Returns the local address of the engine. */
   URI address() {
     return URI.create("unix://" + folder.resolve("sock"));
   }

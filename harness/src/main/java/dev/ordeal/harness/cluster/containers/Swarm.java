@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * ContainerBackend.of(15, "my/server:1.2").on(Swarm.of("rack"))
  * }</pre>
  *
- * <p>Each engine is reached as Docker's own command line reaches it, by a context or an address:
- * {@code ssh://user@host}, {@code tcp://host:2376}, {@code unix:///path}.
+ * <p>As with the Docker CLI, an engine is specified by a context name or by an address such as
+ * {@code ssh://user@host}, {@code tcp://host:2376} or {@code unix:///path}.
  */
 public final class Swarm {
   private static final String ARCHITECTURE = "node.platform.arch";
@@ -36,27 +36,28 @@ public final class Swarm {
   }
 
   /**
-   * The machines of a swarm.
+   * Returns the swarm that the given manager belongs to.
    *
    * @param manager the context or address of a manager; {@code default} is this machine's engine
-   * @param others those of other engines; without any, all machines of the swarm are used, and
-   *     reached as the manager is: with the same user, port and certificates
+   * @param others the contexts or addresses of the other engines to use. If there are none, all
+   *     machines of the swarm are used, with the manager's user, port and certificates
    */
   public static Swarm of(String manager, String... others) {
     return new Swarm(
         Stream.concat(Stream.of(manager), Stream.of(others)).toList(), List.of(), false);
   }
 
-  /** The same, but no machine has two nodes. */
+  /** Returns a copy that places at most one node on each machine. */
   public Swarm apart() {
     return new Swarm(engines, constraints, true);
   }
 
   /**
-   * The same, but nodes run only where this holds, which is said as for Docker's services: {@code
-   * node.labels.rack == a}, {@code node.hostname != box}.
+   * Returns a copy that places nodes only on machines that satisfy a constraint. The syntax is that
+   * of Docker services: {@code node.labels.rack == a} or {@code node.hostname != box}.
    *
-   * @param nodes for whom it is to hold, as {@code n1}; if there are none, for all
+   * @param nodes the names of the constrained nodes, such as {@code n1}; if empty, all nodes
+   * @throws IllegalArgumentException if the constraint is malformed
    */
   public Swarm where(String constraint, String... nodes) {
     var more = new ArrayList<>(constraints);
@@ -64,15 +65,15 @@ public final class Swarm {
     return new Swarm(engines, more, apart);
   }
 
-  /** How its manager and the other engines are reached. */
+  /** Returns the endpoints of the manager and the other engines. */
   List<String> engines() {
     return engines;
   }
 
   /**
-   * Gives each node a machine: of those that it may have, the one with the fewest nodes.
+   * Assigns each node to the eligible machine that has the fewest nodes so far.
    *
-   * @throws SetupFailure if a node may have none
+   * @throws SetupFailure if no machine is eligible for a node
    */
   Map<String, Machine> place(List<String> nodes, List<Machine> machines) {
     var load = new HashMap<Machine, Integer>();
@@ -92,13 +93,13 @@ public final class Swarm {
     return places;
   }
 
-  /** An image that is sent from one to another runs on both. */
+  /** Requires a single architecture, because images are copied between the machines. */
   private static void requireOneKind(Set<Machine> machines) {
     var kinds = new TreeSet<String>();
     machines.forEach(machine -> kinds.add(machine.attributes().getOrDefault(ARCHITECTURE, "")));
     if (kinds.size() > 1) {
       throw new SetupFailure(
-          "the machines of the swarm are of several architectures, %s: choose one, as in"
+          ("the machines of the swarm have different architectures, %s: choose one, as in")
               .concat(" .where(\"%s == %s\")")
               .formatted(kinds, ARCHITECTURE, kinds.last()));
     }
@@ -110,18 +111,19 @@ public final class Swarm {
         .filter(rule -> rule.nodes().isEmpty() || rule.nodes().contains(node))
         .forEach(rule -> rules.add(rule.toString()));
     if (apart) {
-      rules.add("never two nodes on one");
+      rules.add("at most one node per machine");
     }
     if (!machines.stream().allMatch(Machine::takesNodes)) {
       rules.add(Machine.AVAILABILITY + " == " + Machine.ACTIVE);
     }
     return new SetupFailure(
-        "no machine of the swarm is left for %s (%s), of %s: add one, label one (docker node update"
+        ("no machine of the swarm is eligible for %s (%s) among %s: add a machine, label one"
+             + " (docker node update")
                 .formatted(
                     node,
                     String.join(", ", rules),
                     machines.stream().map(Machine::name).collect(Collectors.joining(", ")))
-            + " --label-add), or ask for less");
+            + " --label-add), or relax the constraints");
   }
 
   @Override

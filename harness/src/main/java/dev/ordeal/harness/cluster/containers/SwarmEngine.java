@@ -15,15 +15,15 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.shaded.com.github.dockerjava.core.LocalDirectorySSLConfig;
 
-/** An engine that the user leads to, beside the one that Testcontainers finds. */
+/** A connection to a swarm engine, independent of the engine that Testcontainers finds. */
 record SwarmEngine(
     EngineAccess access, ContainerEngine engine, Info info, Optional<SshTunnel> tunnel)
     implements AutoCloseable {
 
   /**
-   * Connects to it.
+   * Connects to an engine.
    *
-   * @throws SetupFailure if it cannot be used
+   * @throws SetupFailure if the engine is not usable
    */
   static SwarmEngine connect(EngineAccess access) {
     var tunnel =
@@ -53,7 +53,7 @@ record SwarmEngine(
     return new LocalDirectorySSLConfig(folder)::getSSLContext;
   }
 
-  /** What would fail later, and less clearly; and which API it speaks. */
+  /** Fails early with a clear message if the engine is not usable, and selects the API version. */
   private static void diagnose(EngineAccess access, URI address, @Nullable SSLConfig tls) {
     var said = new HashMap<String, String>();
     said.put("DOCKER_HOST", address.toString());
@@ -81,7 +81,7 @@ record SwarmEngine(
       engine.client().close();
     } catch (IOException failure) {
       System.getLogger(SwarmEngine.class.getName())
-          .log(System.Logger.Level.DEBUG, "not closed well", failure);
+          .log(System.Logger.Level.DEBUG, "cannot close the engine's client", failure);
     }
     tunnel.ifPresent(SshTunnel::close);
   }

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The engines of a swarm, connected; the first is that of a manager. */
+/** The connections to the engines of a swarm. The first engine is a manager. */
 final class SwarmEngines implements AutoCloseable {
   private final List<SwarmEngine> open = new ArrayList<>();
   private final List<Machine> machines = new ArrayList<>();
@@ -26,10 +26,10 @@ final class SwarmEngines implements AutoCloseable {
   private SwarmEngines() {}
 
   /**
-   * Connects to them.
+   * Connects to the engines.
    *
-   * @param words how the user says that they are reached, as {@link Swarm#of} has it
-   * @throws SetupFailure if one cannot be used: one sentence with cause and cure
+   * @param words the engines' endpoints, as passed to {@link Swarm#of}
+   * @throws SetupFailure if an engine is not usable; the message gives the cause and a fix
    */
   static SwarmEngines connect(List<String> words) {
     var engines = new SwarmEngines();
@@ -46,12 +46,12 @@ final class SwarmEngines implements AutoCloseable {
     return List.copyOf(machines);
   }
 
-  /** The names of those that the swarm is told not to use now. */
+  /** Returns the names of the machines that are drained or paused. */
   List<String> drained() {
     return List.copyOf(drained);
   }
 
-  /** The names of those that it would use, if they were there. */
+  /** Returns the names of the machines that are active in the swarm but down. */
   List<String> down() {
     return List.copyOf(down);
   }
@@ -63,8 +63,8 @@ final class SwarmEngines implements AutoCloseable {
       throw new SetupFailure(
           "the engine of "
               + manager.access().words()
-              + " is a worker in its swarm, and cannot make networks: name that of a manager"
-              + " first");
+              + " is a swarm worker and cannot create networks: pass a manager as the first"
+              + " argument of Swarm.of");
     }
     var nodes = new HashMap<String, SwarmNode>();
     var listed =
@@ -90,7 +90,7 @@ final class SwarmEngines implements AutoCloseable {
     return engine;
   }
 
-  /** Those that are not named are reached as the manager is. */
+  /** Connects to the other machines with the manager's user, port and certificates. */
   private void connectAlike(SwarmEngine manager, SwarmInfo swarm, List<SwarmNode> nodes) {
     for (SwarmNode node : nodes) {
       boolean isUp =
@@ -107,7 +107,7 @@ final class SwarmEngines implements AutoCloseable {
       }
       if (!manager.access().leadsElsewhere()) {
         throw new SetupFailure(
-            "%s leads to one machine of the swarm, which has %d: name the others too, as in"
+            ("%s reaches only one of the swarm's %d machines: list the others too, as in")
                     .formatted(manager.access().words(), nodes.size())
                 + " Swarm.of(\"%s\", \"ssh://user@%s\")"
                     .formatted(manager.access().words(), node.getStatus().getAddress()));
@@ -124,8 +124,8 @@ final class SwarmEngines implements AutoCloseable {
                 new SetupFailure(
                     "the engine of "
                         + engine.access().words()
-                        + " is in no swarm: begin one with docker swarm init, and have it join with"
-                        + " the command that this prints"));
+                        + " is not in a swarm: create one with docker swarm init, and join it with"
+                        + " the command that is printed"));
   }
 
   private static SwarmNode found(
@@ -134,7 +134,7 @@ final class SwarmEngines implements AutoCloseable {
       throw new SetupFailure(
           "the engine of "
               + engine.access().words()
-              + " is in another swarm than that of "
+              + " is not in the same swarm as "
               + manager.access().words());
     }
     return node;
@@ -151,7 +151,7 @@ final class SwarmEngines implements AutoCloseable {
         attributes);
   }
 
-  /** By the names that Docker's placement constraints have for them. */
+  /** Returns a machine's attributes under the names that Docker's placement constraints use. */
   private static Map<String, String> attributes(SwarmNode node) {
     var attributes = new HashMap<String, String>();
     attributes.put("node.id", String.valueOf(node.getId()));

@@ -1,13 +1,14 @@
 /**
- * The containers backend: each node is a container on a network of its own, started by
- * Testcontainers; the links run through proxies in a container beside them.
+ * The containers backend, which uses Testcontainers to run each node as a container on a private
+ * network. The links between nodes pass through proxies in an additional container.
  *
- * <p>{@link dev.ordeal.harness.cluster.containers.ContainerBackend} is the way in; {@link
- * dev.ordeal.harness.cluster.containers.JavaImage} makes an image of Java classes without pulling
- * anything; {@link dev.ordeal.harness.cluster.containers.ContainerEngine} finds the engine, and
- * {@link dev.ordeal.harness.cluster.containers.EngineDiagnosis} says why there is none. Everything
- * that is started carries labels, by which it is found again and removed: at the end, by the reaper
- * if this JVM is killed, and by the sweep at the next start.
+ * <p>Start with {@link dev.ordeal.harness.cluster.containers.ContainerBackend}. {@link
+ * dev.ordeal.harness.cluster.containers.JavaImage} builds an image from Java classes without
+ * pulling anything. {@link dev.ordeal.harness.cluster.containers.ContainerEngine} finds the engine,
+ * or explains why none is usable.
+ *
+ * <p>All containers and networks are labelled, so that they can be found and removed: when the
+ * cluster closes, by the reaper process if this JVM is killed, and by a sweep at the next start.
  */
 @NullMarked
 package dev.ordeal.harness.cluster.containers;

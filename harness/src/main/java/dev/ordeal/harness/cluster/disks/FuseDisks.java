@@ -13,22 +13,25 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The disks of real nodes: one volume each, in one file system that is mounted for the cluster. */
+/**
+ * The fault-injecting disks of real nodes. Each node has one volume in a FUSE file system that is
+ * mounted for the cluster.
+ */
 public final class FuseDisks implements Disks, AutoCloseable {
-  /** The room on each disk, which is memory once it is used. */
+  /** The capacity of each disk: 256 MiB. Data is held in memory, which is allocated as needed. */
   public static final long CAPACITY_BYTES = 256L << 20;
 
-  /** A process cannot be killed while it waits for a read, so that none may take long. */
+  /** The lowest read speed, because a process cannot be killed while it waits for a read. */
   private static final long LEAST_READ_SPEED = 1_000_000;
 
-  /** ENODEV, and not ENXIO. */
+  /** Matches ENODEV but not ENXIO ("No such device or address"). */
   private static final Pattern NO_DEVICE = Pattern.compile("No such device(?! or)|ENODEV");
 
   private static final String CANNOT_MAP =
-      ", since it maps files into memory, which the faulty disks allow on Linux 6.6 and later, and"
-          + " this is "
+      ", because it memory-maps files, which the fault-injecting disks support only on Linux 6.6"
+          + " and later, and this kernel is "
           + System.getProperty("os.version")
-          + " (leave out withDisks(), or use a newer kernel)";
+          + " (remove withDisks(), or use a newer kernel)";
 
   private final FuseMount mount;
   private final Consumer<? super Collection<Node>> end;
@@ -39,27 +42,27 @@ public final class FuseDisks implements Disks, AutoCloseable {
   }
 
   /**
-   * Mounts them: the data folder of a node is the one of its name below the mount point.
+   * Mounts the disks. A node's data folder is the subfolder of the mount point with its name.
    *
    * @param mountPoint an existing, empty folder
-   * @param end ends nodes whose power is cut, together
-   * @throws SetupFailure if this machine or this user cannot; the message names cause and cure
+   * @param end kills the nodes that lose power, all at the same time
+   * @throws SetupFailure if mounting is not possible; the message gives the cause and a fix
    */
   public static FuseDisks open(
       Path mountPoint, List<String> nodes, Consumer<? super Collection<Node>> end) {
     return new FuseDisks(FuseMount.open(mountPoint, nodes, CAPACITY_BYTES), end);
   }
 
-  /** The process that serves the file system. */
+  /** Returns the process that serves the file system, or null if it was not started. */
   public @Nullable ProcessHandle process() {
     return mount.process();
   }
 
   /**
-   * Why a node may have failed that said this: on an old kernel, a program that maps a file of
-   * these disks hears only that there is no such device.
+   * Returns a hint if a node's output suggests that it failed to memory-map a file. On kernels
+   * before Linux 6.6, mapping a file on these disks fails with only "No such device".
    *
-   * @return a clause to go on with, or nothing
+   * @return a clause to append to the error message, or an empty string
    */
   public String hint(String said) {
     return hint(said, mount.mapsFiles());
@@ -69,7 +72,7 @@ public final class FuseDisks implements Disks, AutoCloseable {
     return mapsFiles || !NO_DEVICE.matcher(said).find() ? "" : CANNOT_MAP;
   }
 
-  /** What that process had to complain of: nothing, if all is well. */
+  /** Returns the error output of the file system's process, which is normally empty. */
   public String printed() {
     return mount.printed();
   }
@@ -86,7 +89,7 @@ public final class FuseDisks implements Disks, AutoCloseable {
     mount.ask("tear " + node.name() + " " + seed);
   }
 
-  /** What is lost is what was not synced when they ended, however much later it is taken. */
+  /** Kills all the nodes first, and then discards the data that was unsynced when they died. */
   @Override
   public void losePowerTogether(Collection<Node> nodes) {
     end.accept(nodes);
@@ -102,7 +105,12 @@ public final class FuseDisks implements Disks, AutoCloseable {
   @Override
   public int flip(Node node, String files, int bytes, long seed) {
     if (bytes < 1 || files.isBlank() || files.contains("\n")) {
-      throw new IllegalArgumentException("flip " + bytes + " bytes in '" + files + "': give both");
+      throw new IllegalArgumentException(
+          "bytes must be at least 1 and files must be one non-blank line, but they were "
+              + bytes
+              + " and '"
+              + files
+              + "'");
     }
     var flipped = mount.ask("flip " + node.name() + " " + bytes + " " + seed + " " + files);
     return Integer.parseInt(flipped);
@@ -121,20 +129,21 @@ public final class FuseDisks implements Disks, AutoCloseable {
   @Override
   public void slowSync(Node node, Duration time) {
     if (time.isNegative()) {
-      throw new IllegalArgumentException("a sync takes " + time + ": give 0 or more");
+      throw new IllegalArgumentException("the sync time must not be negative, but was " + time);
     }
     mount.ask("slow " + node.name() + " " + time.toNanos());
   }
 
   /**
-   * Lets a disk give what is read at this speed, until it is healed.
+   * Limits the read bandwidth of a node's disk until it is healed.
    *
-   * @param bytesEachSecond a million or more
+   * @param bytesEachSecond the limit in bytes per second
+   * @throws IllegalArgumentException if the limit is less than 1,000,000
    */
   public void readSpeed(Node node, long bytesEachSecond) {
     if (bytesEachSecond < LEAST_READ_SPEED) {
       throw new IllegalArgumentException(
-          "a disk reads " + bytesEachSecond + " bytes a second: give a million or more");
+          "bytesEachSecond must be at least 1000000, but was " + bytesEachSecond);
     }
     mount.ask("read " + node.name() + " " + bytesEachSecond);
   }
@@ -160,7 +169,7 @@ public final class FuseDisks implements Disks, AutoCloseable {
         counts[8], counts[9]);
   }
 
-  /** Unmounts them; the nodes have ended before. Idempotent. */
+  /** Unmounts the disks. The nodes must have exited already. Idempotent. */
   @Override
   public void close() {
     mount.close();

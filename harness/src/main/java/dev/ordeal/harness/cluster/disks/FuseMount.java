@@ -21,7 +21,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A mounted file system, the companion process that serves it, and the line on which it obeys. */
+/**
+ * A mounted FUSE file system, the companion process that serves it, and the control connection to
+ * that process.
+ */
 final class FuseMount implements AutoCloseable {
   private static final int START_MILLIS = 30_000;
   private static final int ANSWER_MILLIS = 30_000;
@@ -30,9 +33,7 @@ final class FuseMount implements AutoCloseable {
   private static final int COMPLAINT_MILLIS = 1_000;
   private static final int PRINTED_MAX = 10_000;
 
-  /**
-   * Descriptor 0 is the connection to the kernel: of this shell, of mount, of the JVM it becomes.
-   */
+  /** Opens /dev/fuse as descriptor 0, mounts it, and replaces the shell with the server's JVM. */
   private static final String SCRIPT =
       "exec 0<>/dev/fuse && mount -i -t "
           + Unmount.TYPE
@@ -56,10 +57,10 @@ final class FuseMount implements AutoCloseable {
   }
 
   /**
-   * Mounts, with a folder for each volume.
+   * Mounts a file system with one folder for each volume.
    *
    * @param mountPoint an existing folder
-   * @throws SetupFailure if that cannot be done here
+   * @throws SetupFailure if mounting is not possible on this machine
    */
   static FuseMount open(Path mountPoint, List<String> volumes, long capacityBytes) {
     FuseSupport.problem()
@@ -74,7 +75,7 @@ final class FuseMount implements AutoCloseable {
     } catch (IOException failure) {
       mount.close();
       throw new SetupFailure(
-          "the faulty disks cannot be mounted: " + failure.getMessage() + mount.whatItPrinted(),
+          "cannot mount the fault-injecting disks: " + failure.getMessage() + mount.whatItPrinted(),
           failure);
     }
   }
@@ -94,11 +95,11 @@ final class FuseMount implements AutoCloseable {
       answers =
           new BufferedReader(new InputStreamReader(line.getInputStream(), StandardCharsets.UTF_8));
       if (!token.equals(answers.readLine())) {
-        throw new IOException("somebody else called in place of its server; try again");
+        throw new IOException("another process connected instead of the disk server; try again");
       }
       var said = answers.readLine();
       if (said == null || !said.startsWith(FuseMain.READY)) {
-        throw new IOException("its server ended before the kernel had called");
+        throw new IOException("the disk server exited before the kernel connected to it");
       }
       line.setSoTimeout(ANSWER_MILLIS);
       mapsFiles = !said.equals(FuseMain.READY_UNMAPPED);
@@ -113,7 +114,7 @@ final class FuseMount implements AutoCloseable {
         return server.accept();
       } catch (SocketTimeoutException notYet) {
         if (!companion.isAlive() || System.nanoTime() - deadline > 0) {
-          throw new IOException("its server does not start", notYet);
+          throw new IOException("the disk server did not start", notYet);
         }
       }
     }
@@ -130,7 +131,7 @@ final class FuseMount implements AutoCloseable {
     var environment = builder.environment();
     environment.keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
     environment.put(FuseMain.TOKEN, token);
-    // What it makes of paths and of the system's error messages must not depend on the user.
+    // Its handling of paths and system error messages must not depend on the user's locale.
     environment.put("LC_ALL", "C.UTF-8");
     var process = builder.start();
     process.getOutputStream().close();
@@ -164,24 +165,26 @@ final class FuseMount implements AutoCloseable {
     }
   }
 
-  /** Says an order, and waits until it is carried out. */
+  /** Sends a command to the server, waits until it is executed, and returns the result. */
   synchronized String ask(String order) {
     if (line == null || answers == null) {
-      throw new IllegalStateException("the faulty disks are unmounted: the cluster is closed");
+      throw new IllegalStateException(
+          "the fault-injecting disks are unmounted: the cluster is closed");
     }
     try {
       line.getOutputStream().write((order + "\n").getBytes(StandardCharsets.UTF_8));
       var answer = answers.readLine();
       if (answer == null) {
-        throw new IOException("it hung up");
+        throw new IOException("it closed the connection");
       }
       if (!answer.startsWith("ok")) {
-        throw new IllegalStateException("the disks do not " + order + ": " + answer);
+        throw new IllegalStateException(
+            "the disk server rejected the command '" + order + "': " + answer);
       }
       return answer.substring(2).strip();
     } catch (IOException failure) {
       throw new IllegalStateException(
-          "the server of the faulty disks is gone: " + failure.getMessage() + whatItPrinted(),
+          "lost the connection to the disk server: " + failure.getMessage() + whatItPrinted(),
           failure);
     }
   }
@@ -190,24 +193,24 @@ final class FuseMount implements AutoCloseable {
     try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
       for (String next; (next = lines.readLine()) != null; ) {
         if (ready) {
-          // Before that, the failure itself tells.
-          LOG.log(System.Logger.Level.WARNING, "the server of the faulty disks: " + next);
+          // Earlier output is reported in the setup failure instead.
+          LOG.log(System.Logger.Level.WARNING, "disk server: " + next);
         }
         if (printed.length() < PRINTED_MAX) {
           printed.append(next).append('\n');
         }
       }
     } catch (IOException ended) {
-      // There is no more to come.
+      // The process has exited, so there is no more output.
     }
   }
 
-  /** Whether programs can map its files into memory that they share. */
+  /** Returns whether programs can create shared memory mappings of files on this mount. */
   boolean mapsFiles() {
     return mapsFiles;
   }
 
-  /** What the companion had to complain of. */
+  /** Returns the output of the companion process. */
   String printed() {
     return printed.toString().strip();
   }
@@ -223,7 +226,7 @@ final class FuseMount implements AutoCloseable {
     return printed().isEmpty() ? "" : "; it printed: " + printed();
   }
 
-  /** The process that serves. */
+  /** Returns the companion process, or null if it was not started. */
   synchronized @Nullable ProcessHandle process() {
     return companion == null ? null : companion.toHandle();
   }

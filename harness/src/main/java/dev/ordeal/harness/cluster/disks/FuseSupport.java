@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether this machine lets this process mount a FUSE file system. */
+/** Checks whether this process can mount a FUSE file system, which disk faults require. */
 public final class FuseSupport {
   private static final Path DEVICE = Path.of("/dev/fuse");
   private static final Path STATUS = Path.of("/proc/self/status");
@@ -14,23 +14,26 @@ public final class FuseSupport {
 
   private FuseSupport() {}
 
-  /** The cause and the cure, if it does not; asking mounts nothing. */
+  /**
+   * Returns the reason why this process cannot mount a FUSE file system, together with a fix, or
+   * empty if it can. The check does not mount anything.
+   */
   public static Optional<String> problem() {
     if (!Files.exists(STATUS)) {
-      return Optional.of("faulty disks need Linux, and this is not; use the simulated backend");
+      return Optional.of("disk faults require Linux; on this system, use the simulated backend");
     }
     if (!Files.exists(DEVICE)) {
       return Optional.of(
-          "faulty disks need FUSE, and there is no /dev/fuse; run modprobe fuse, or give the"
-              + " container this runs in --device /dev/fuse --cap-add SYS_ADMIN");
+          "disk faults require FUSE, but /dev/fuse does not exist; run modprobe fuse, or, in a"
+              + " container, add --device /dev/fuse --cap-add SYS_ADMIN");
     }
     if (!mayMount() || !Files.isReadable(DEVICE) || !Files.isWritable(DEVICE)) {
       return Optional.of(
-          "faulty disks need the right to mount (CAP_SYS_ADMIN) and to open /dev/fuse, and this"
-              + " process lacks it; run it as root, or use the simulated backend");
+          "disk faults require permission to mount (CAP_SYS_ADMIN) and to open /dev/fuse; run as"
+              + " root, or use the simulated backend");
     }
     if (!onPath("mount") || !onPath("umount") || !Files.isExecutable(Path.of("/bin/sh"))) {
-      return Optional.of("faulty disks need sh, mount and umount; install util-linux");
+      return Optional.of("disk faults require sh, mount and umount; install util-linux");
     }
     return Optional.empty();
   }

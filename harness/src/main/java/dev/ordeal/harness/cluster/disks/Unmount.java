@@ -8,20 +8,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Takes away a mount of ours, be its server alive or not; the argument is the mount point. */
+/**
+ * Unmounts one of Ordeal's FUSE file systems, whether or not its server is still running. The
+ * clean-up argument is the mount point.
+ */
 public final class Unmount implements Cleanup {
   static final String TYPE = "fuse.ordeal";
   private static final Path MOUNTS = Path.of("/proc/self/mounts");
   private static final int SECONDS = 10;
 
-  /** For the reaper. */
+  /** Creates an instance. The reaper process calls this constructor. */
   public Unmount() {}
 
   @Override
   public void clean(String mountPoint) throws IOException, InterruptedException {
-    // Each mount that lies there hides the one before.
+    // Several mounts may be stacked on the same mount point.
     for (int i = 0; i < 3 && mounted(mountPoint); i++) {
-      // Lazily, since a node that is about to end may still have a file open.
+      // Unmount lazily, because a node that is exiting may still have a file open.
       var said = run(List.of("umount", "-l", mountPoint));
       if (!said.isEmpty() && mounted(mountPoint)) {
         throw new IOException(
@@ -30,7 +33,7 @@ public final class Unmount implements Cleanup {
     }
   }
 
-  /** Whether a file system of ours is mounted there. */
+  /** Returns whether one of Ordeal's file systems is mounted at the given path. */
   static boolean mounted(String mountPoint) throws IOException {
     if (!Files.exists(MOUNTS)) {
       return false;
@@ -42,7 +45,7 @@ public final class Unmount implements Cleanup {
         .anyMatch(mount -> mount[1].equals(escaped) && mount[2].equals(TYPE));
   }
 
-  /** As the kernel writes it: getmntent(3). */
+  /** Escapes a path as the kernel does in the mount table; see getmntent(3). */
   private static String escape(String path) {
     var bytes = new String(path.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     return bytes
@@ -52,13 +55,13 @@ public final class Unmount implements Cleanup {
         .replace("\n", "\\012");
   }
 
-  /** What a command says, after its end. */
+  /** Runs a command. Returns an empty string on success, and otherwise the error output. */
   private static String run(List<String> command) throws IOException, InterruptedException {
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
     process.getOutputStream().close();
     if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
       process.destroyForcibly();
-      return command + " did not end within " + SECONDS + " s";
+      return command + " did not finish within " + SECONDS + " s";
     }
     var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return process.exitValue() == 0 ? "" : said.strip() + " (exit " + process.exitValue() + ")";

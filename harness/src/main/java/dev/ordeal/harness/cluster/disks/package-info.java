@@ -1,11 +1,11 @@
 /**
- * Faulty disks for real processes: a file system that loses what was not synced, tears writes,
- * rots, runs full and syncs slowly or not at all.
+ * Fault-injecting disks for real processes: a file system that can lose unsynced data, tear writes,
+ * flip bits, run out of space, and delay or fail fsync.
  *
- * <p>The nodes of a cluster keep their data below one mount of a FUSE file system that a companion
- * JVM serves ({@link dev.ordeal.harness.cluster.disks.fuse}); each node has a volume of its own
- * there. The companion holds the data in memory, and obeys over a connection on 127.0.0.1. It ends
- * when the test process does, however that ends, and the reaper takes away the mount.
+ * <p>The nodes of a cluster keep their data in one FUSE mount, in which each node has its own
+ * volume. A companion JVM ({@link dev.ordeal.harness.cluster.disks.fuse}) serves the mount, holds
+ * the data in memory, and takes commands over a connection on 127.0.0.1. It exits with the test
+ * JVM, even if that is killed, and the reaper process removes the mount.
  */
 @NullMarked
 package dev.ordeal.harness.cluster.disks;

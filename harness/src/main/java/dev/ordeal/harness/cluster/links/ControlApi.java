@@ -15,11 +15,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Calls to a Toxiproxy server, a few at a time and within a bound: the client library itself has no
- * time-outs, and a server that hangs must not hang the trial.
+ * Makes calls to a Toxiproxy server, a few at a time and with a timeout. The client library has no
+ * timeouts of its own, and a hung server must not hang the trial.
  */
 final class ControlApi implements AutoCloseable {
-  /** The JDK keeps five idle HTTP connections to one server: more callers would reconnect. */
+  /**
+   * The JDK keeps five idle HTTP connections per server, so more threads would have to reconnect.
+   */
   private static final int CALLERS = 4;
 
   private final HostPort address;
@@ -39,22 +41,22 @@ final class ControlApi implements AutoCloseable {
             });
   }
 
-  /** A client; they are not safe for use by many threads, and cheap. */
+  /** Returns a new client. Clients are cheap but not thread-safe. */
   ToxiproxyClient client() {
     return new ToxiproxyClient(address.host(), address.port());
   }
 
-  /** Makes one call, as {@link #all}. */
+  /** Makes a single call; see {@link #all}. */
   <T> T one(String what, Callable<T> call) {
     return all(what, List.of(call)).get(0);
   }
 
   /**
-   * Makes all calls and returns their answers in order, whether or not the thread is interrupted:
-   * faults must be healed after an interrupt, too.
+   * Makes all calls and returns their results in order. Interrupts are ignored, because faults must
+   * still be healed after an interrupt.
    *
-   * @param what what they are for, as in "while <i>cutting links</i>"
-   * @throws IllegalStateException if one failed or the bound passed
+   * @param what a description of the calls, as in "while <i>cutting links</i>"
+   * @throws IllegalStateException if a call fails or the timeout expires
    */
   <T> List<T> all(String what, List<? extends Callable<T>> calls) {
     long deadline = System.nanoTime() + bound.toNanos();
@@ -78,11 +80,11 @@ final class ControlApi implements AutoCloseable {
   private String hangs(String what) {
     return "the Toxiproxy server at "
         + address
-        + " did not answer within "
+        + " did not respond within "
         + bound.toMillis()
         + " ms while "
         + what
-        + ": it hangs or is overloaded, so no link can be changed; end this run and look at the"
+        + ": it is hung or overloaded, so no link can be changed; end this run and check the"
         + " server's log";
   }
 

@@ -8,8 +8,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The bytes that some servers send as soon as a client connects. They arrive even if the link
- * delays or drops everything that the client sends, so they are no response to a probe.
+ * Handles the greeting that some servers send as soon as a client connects. A greeting arrives even
+ * if the link delays or drops everything that the client sends, so it does not count as a response
+ * to a probe.
  */
 final class Greeting {
   private static final int TIMEOUT_MILLIS = 1_000;
@@ -20,8 +21,9 @@ final class Greeting {
   private Greeting() {}
 
   /**
-   * Returns whether the server sends a greeting, and then responds to this question. Once a second
-   * connection has received something, an idle first one has its greeting too, if there is one.
+   * Returns whether the server sends a greeting and then responds to the probe request. If there is
+   * a greeting, an idle connection has received it by the time a newer connection receives any
+   * data.
    */
   static boolean precedesResponse(HostPort server, Question question) {
     try (var idle = connect(server);

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * One change of many proxies that takes effect at once, by {@code POST /ordeal/change} of our
- * server: the original changes one toxic after the other, and has no such path.
+ * Changes several proxies atomically with {@code POST /ordeal/change}. Only Ordeal's server has
+ * this endpoint; the original Toxiproxy changes one toxic at a time.
  */
 final class JointChange {
   private final OrdealApi api;
@@ -17,7 +17,7 @@ final class JointChange {
     this.api = api;
   }
 
-  /** Makes these states be in force, all or none; what others put on the proxies stays. */
+  /** Applies all of the given states or none. Toxics that Ordeal did not add are preserved. */
   void make(Map<LinkProxy, LinkState> wanted) throws IOException {
     var proxies = api.get("/proxies").getAsJsonObject();
     var entries = new JsonArray();

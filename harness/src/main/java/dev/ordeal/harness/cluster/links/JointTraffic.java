@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What is said over the links of several servers. */
+/** The combined traffic over the links of several proxy servers. */
 record JointTraffic(List<Traffic> parts) implements Traffic {
 
   @Override

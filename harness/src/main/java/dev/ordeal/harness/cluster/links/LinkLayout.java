@@ -3,39 +3,44 @@ package dev.ordeal.harness.cluster.links;
 import dev.ordeal.harness.cluster.HostPort;
 import java.util.List;
 
-/** Where the proxies of a {@link LinkMesh} listen and lead, as the proxies' server sees it. */
+/**
+ * Defines the listen and upstream addresses of the proxies of a {@link LinkMesh}, as seen from the
+ * proxy server.
+ */
 public interface LinkLayout {
-  /** What the port is called that has no name. */
+  /** The name of a node's main port, which is the empty string. */
   String FIRST = "";
 
   /**
-   * Where the proxy of a link listens; port 0 lets the server choose. Asked again, it may name
-   * another address: it is when the first one is in use.
+   * Returns the address on which a link's proxy should listen. Port 0 lets the server choose. If
+   * the address is in use, this method is called again and may return a different one.
    *
-   * @param from the node that connects there, or {@link LinkMesh#CLIENTS}
-   * @param to the node that it leads to
+   * @param from the node that connects to the proxy, or {@link LinkMesh#CLIENTS}
+   * @param to the node to which the proxy forwards
    */
   HostPort listen(String from, String to);
 
-  /** Whether there is a link; all but those from nodes to themselves, if nobody says otherwise. */
+  /** Returns whether a link needs a proxy. By default, every link between different nodes does. */
   default boolean isThere(String from, String to) {
     return true;
   }
 
-  /** Where a node itself listens. */
+  /** Returns the address of a node's main port. */
   HostPort upstream(String to);
 
-  /** The names of the ports at which a node listens; the first one has none. */
+  /**
+   * Returns the names of a node's ports, beginning with {@link #FIRST}, the only one by default.
+   */
   default List<String> ports() {
     return List.of(FIRST);
   }
 
-  /** As {@link #listen(String, String)}, for the port of this name. */
+  /** Returns the address on which a link's proxy for the named port should listen. */
   default HostPort listen(String from, String to, String port) {
     return listen(from, to);
   }
 
-  /** As {@link #upstream(String)}, for the port of this name. */
+  /** Returns the address of a node's named port. */
   default HostPort upstream(String to, String port) {
     return upstream(to);
   }

@@ -22,27 +22,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One proxy for every directed link between two nodes, and one for the clients of each node, on a
- * Toxiproxy server that runs anywhere; driven through the Toxiproxy Java client. Where the server
- * is ours, what is done to several links takes effect at once; the original takes one change after
- * the other.
+ * A network made of Toxiproxy proxies: one for each one-way link between two nodes, and one for the
+ * clients of each node. The server may run anywhere and is controlled with the Toxiproxy Java
+ * client. Ordeal's server applies a change to several links atomically, whereas the original
+ * Toxiproxy applies it link by link.
  *
- * <p>The proxy {@code n1->n2} carries the connections that n1 opened to n2. Where nodes only send
- * on the connections they opened, it is the whole link. Where they also answer on them, what n1
- * says to n2 travels twice: up {@code n1->n2}, and back down {@code n2->n1}. The verbs treat both:
+ * <p>The proxy {@code n1->n2} carries the connections that n1 opens to n2. If nodes also respond on
+ * accepted connections, data from n1 to n2 takes two paths: upstream through {@code n1->n2}, and
+ * downstream through {@code n2->n1}. A fault of the link from n1 to n2 affects both paths:
  *
  * <ul>
- *   <li>{@link Network.Cut#BLACKHOLE} of the link n1 to n2 discards the upstream bytes of {@code
- *       n1->n2} and the downstream bytes of {@code n2->n1} ({@code timeout} toxics of 0).
- *   <li>{@link Network.Cut#REFUSE} of it disables {@code n1->n2}: its connections drop, new ones
- *       are refused. On {@code n2->n1}, which n2 may still speak on, the downstream bytes are
- *       discarded: TCP cannot refuse one direction of a connection.
- *   <li>Slowed, narrowed and reset are the same two directions ({@code latency}, {@code bandwidth}
- *       and {@code reset_peer} toxics, in whole milliseconds and kilobytes).
+ *   <li>{@link Network.Cut#BLACKHOLE} discards the upstream bytes of {@code n1->n2} and the
+ *       downstream bytes of {@code n2->n1} ({@code timeout} toxics of 0).
+ *   <li>{@link Network.Cut#REFUSE} disables {@code n1->n2}, which closes its connections and
+ *       refuses new ones. On {@code n2->n1}, where n2 may still send, the downstream bytes are
+ *       discarded, because TCP cannot refuse one direction of a connection.
+ *   <li>Delays, bandwidth limits and resets apply to the same two paths ({@code latency}, {@code
+ *       bandwidth} and {@code reset_peer} toxics, in whole milliseconds and kilobytes).
  * </ul>
  *
- * <p>Healing closes the connections that were cut, as bytes of theirs are missing: nodes must
- * reconnect. The proxy {@code clients->n1} carries what clients and n1 say to each other.
+ * <p>Healing closes the connections that were cut, because they have lost bytes, so nodes must
+ * reconnect. The proxy {@code clients->n1} carries the traffic between the clients and n1.
  */
 public final class LinkMesh implements Network, AutoCloseable {
 
@@ -67,17 +67,17 @@ public final class LinkMesh implements Network, AutoCloseable {
   }
 
   /**
-   * Creates the proxies.
+   * Creates the proxies on a running server.
    *
-   * @param control where the server's HTTP API listens
-   * @param nodes the names of the nodes; no spaces, no slashes
-   * @throws SetupFailure if the server does not answer, or cannot listen
+   * @param control the address of the server's HTTP API
+   * @param nodes the names of the nodes, without spaces or slashes
+   * @throws SetupFailure if the server does not respond or a proxy cannot listen
    */
   public static LinkMesh open(HostPort control, Collection<String> nodes, LinkLayout layout) {
     return open(control, nodes, layout, BOUND, true);
   }
 
-  /** As {@link #open}, within a bound, and with joint changes only if they are wanted. */
+  /** Creates the proxies with the given timeout, and with atomic changes only if requested. */
   static LinkMesh open(
       HostPort control,
       Collection<String> nodes,
@@ -87,7 +87,7 @@ public final class LinkMesh implements Network, AutoCloseable {
     var mesh = new LinkMesh(control, nodes, bound);
     try {
       mesh.proxies.create(mesh.control, layout);
-      mesh.isJoint = jointly && mesh.control.one("asking what the server can", mesh.api::isThere);
+      mesh.isJoint = jointly && mesh.control.one("querying its features", mesh.api::isThere);
       return mesh;
     } catch (IllegalStateException failure) {
       mesh.control.close();
@@ -95,20 +95,21 @@ public final class LinkMesh implements Network, AutoCloseable {
     }
   }
 
-  /** Where the proxy of a link listens, as its server says; {@code from} may be the clients. */
+  /** Returns the address of a link's proxy. {@code from} may be {@link #CLIENTS}. */
   public HostPort listening(String from, String to) {
     return listening(from, to, LinkLayout.FIRST);
   }
 
-  /** The same for a port that has a name. */
+  /** Returns the address of a link's proxy for the named port. */
   public HostPort listening(String from, String to, String port) {
     return proxies.one(new Link(from, to), port).listen();
   }
 
   /**
-   * What the system says over its links, if the server knows: the original does not.
+   * Returns a view of the system's traffic over these links. It is empty with the original
+   * Toxiproxy, which does not report traffic.
    *
-   * @param direct looks which nodes are connected past them
+   * @param direct finds the pairs of nodes whose connections bypass the proxies
    */
   public Optional<Traffic> traffic(Supplier<Set<Link>> direct) {
     return known(direct).map(Traffic.class::cast);
@@ -121,42 +122,43 @@ public final class LinkMesh implements Network, AutoCloseable {
   }
 
   /**
-   * Tells who probes the links, where that can be told apart from the system's own traffic.
+   * Registers the source ports of probes, so that probes are not counted as the system's traffic.
+   * This has no effect with the original Toxiproxy.
    *
-   * @param ports those from which probes will connect; nobody else does
+   * @param ports the local ports from which only probes will connect
    */
   public void probesComeFrom(Collection<Integer> ports) {
     known(Set::of).ifPresent(traffic -> traffic.probesComeFrom(ports));
   }
 
-  /** Leads every link to a node, the clients' too, to another address; connections drop. */
+  /** Redirects all links to a node, including the clients', and closes their connections. */
   public void moveTo(String node, HostPort upstream) {
     moveTo(node, LinkLayout.FIRST, upstream);
   }
 
-  /** The same for a port that has a name. */
+  /** Redirects all links to a node's named port to a new address, and closes their connections. */
   public synchronized void moveTo(String node, String port, HostPort upstream) {
     each(
-        "leading the links of " + node + " to " + upstream,
+        "redirecting the links of " + node + " to " + upstream,
         proxies.links(link -> link.to().equals(node)).stream().map(link -> proxies.one(link, port)),
         proxy -> proxy.moveTo(upstream));
   }
 
   /**
-   * Ends the connections of all nodes to one, as its kernel does when it dies. A container takes
-   * its network along, and what it did not get to say is never said: who sends to it would wait for
-   * minutes.
+   * Closes the connections from all nodes to the given node, as its kernel would when it dies. A
+   * container's network interface disappears with the container, so its peers may never receive a
+   * reset and would wait for minutes.
    */
   public synchronized void drop(String node) {
     var links = proxies.links(link -> link.to().equals(node) && !link.from().equals(CLIENTS));
-    each("ending the connections to " + node, ofAll(links), LinkProxy::drop);
+    each("closing the connections to " + node, ofAll(links), LinkProxy::drop);
   }
 
   private Stream<LinkProxy> ofAll(Collection<Link> links) {
     return links.stream().flatMap(link -> proxies.of(link).stream());
   }
 
-  /** What is done to one proxy. */
+  /** An operation on one proxy. */
   private interface Deed {
     void to(LinkProxy proxy) throws IOException;
   }
@@ -174,9 +176,9 @@ public final class LinkMesh implements Network, AutoCloseable {
   }
 
   /**
-   * Says whether clients reach a node. While they do not, their connections are refused, as those
-   * to a dead process are: a proxy in between would accept them, and turn what never reached the
-   * node into what may have happened.
+   * Sets whether a node's proxy accepts client connections. While a node is down, connections
+   * should be refused, as they would be without a proxy. If the proxy accepted them, requests that
+   * never reached the node would be indeterminate instead of failed.
    */
   public synchronized void serveClients(String node, boolean serve) {
     var link = new Link(CLIENTS, node);
@@ -189,7 +191,7 @@ public final class LinkMesh implements Network, AutoCloseable {
     become((serve ? "opening" : "closing") + " the clients' link to " + node, states(Set.of(link)));
   }
 
-  /** Whether a link, or the way back over it, has a proxy here. */
+  /** Returns whether this mesh has a proxy for a link or for its reverse. */
   boolean concerns(Link link) {
     return proxies.isThere(link) || proxies.isThere(back(link));
   }
@@ -199,7 +201,7 @@ public final class LinkMesh implements Network, AutoCloseable {
     links.stream().filter(link -> !concerns(link)).forEach(proxies::of);
     var imposition = new Imposition(Set.copyOf(links), disturbance);
     impositions.add(imposition);
-    become("disturbing links", states(imposition.touches()));
+    become("injecting a network fault", states(imposition.touches()));
     return () -> lift(imposition);
   }
 
@@ -212,7 +214,7 @@ public final class LinkMesh implements Network, AutoCloseable {
     verify(states);
   }
 
-  /** Something imposed, equal to nothing but itself. */
+  /** An active disturbance of some links. It is compared by identity. */
   private static final class Imposition {
     private final Set<Link> links;
     private final Disturbance disturbance;
@@ -222,7 +224,7 @@ public final class LinkMesh implements Network, AutoCloseable {
       this.disturbance = disturbance;
     }
 
-    /** The links whose proxies it changes, if they have any here. */
+    /** Returns the links whose proxies this disturbance changes: its links and their reverses. */
     Set<Link> touches() {
       return links.stream()
           .flatMap(link -> Stream.of(link, back(link)))
@@ -239,7 +241,7 @@ public final class LinkMesh implements Network, AutoCloseable {
     return new Link(link.to(), link.from());
   }
 
-  /** What is to be in force on these links, by all that is imposed. */
+  /** Computes the desired state of each link from all active disturbances. */
   private Map<Link, LinkState> states(Set<Link> links) {
     var states = new LinkedHashMap<Link, LinkState>();
     for (Link link : links.stream().filter(proxies::isThere).toList()) {
@@ -297,7 +299,7 @@ public final class LinkMesh implements Network, AutoCloseable {
     }
   }
 
-  /** Asks the server whether what is to be free is free. */
+  /** Checks with the server that the healed links are enabled and have no toxics left. */
   private void verify(Map<Link, LinkState> states) {
     var free = new LinkedHashMap<String, LinkProxy>();
     ofAll(states.keySet().stream().filter(link -> FREE.equals(states.get(link))).toList())
@@ -305,7 +307,8 @@ public final class LinkMesh implements Network, AutoCloseable {
     var calls = new ArrayList<Callable<List<String>>>();
     calls.add(() -> disabled(free.keySet()));
     free.values().forEach(proxy -> calls.add(proxy::remaining));
-    var left = control.all("reading the links back", calls).stream().flatMap(List::stream).toList();
+    var left =
+        control.all("verifying the healed links", calls).stream().flatMap(List::stream).toList();
     if (!left.isEmpty()) {
       throw new IllegalStateException(
           "the links are not healed: the Toxiproxy server still lists " + left);
@@ -319,7 +322,7 @@ public final class LinkMesh implements Network, AutoCloseable {
         .toList();
   }
 
-  /** Deletes the proxies; a server that is gone already is no matter. Idempotent. */
+  /** Deletes the proxies. It is not an error if the server is already gone. Idempotent. */
   @Override
   public synchronized void close() {
     if (closed) {

@@ -15,14 +15,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The links of nodes that run in several places, each with a server of proxies: there are those of
- * the links that begin at its nodes, and of the clients of these. What is done to links takes
- * effect everywhere side by side, and not at one moment as on a single server.
+ * A network made of several {@link LinkMesh} instances, one for each machine. A machine's mesh has
+ * the proxies for the links that start at its nodes, and for the clients of those nodes. A fault is
+ * applied to all meshes in parallel, but not atomically as on a single server.
  */
 public final class LinkMeshes implements Network, AutoCloseable {
   private final List<LinkMesh> meshes;
 
-  /** All of these, which have no link in common. */
+  /** Combines the given meshes, which must not have any link in common. */
   public LinkMeshes(Collection<LinkMesh> meshes) {
     this.meshes = List.copyOf(meshes);
   }
@@ -31,7 +31,7 @@ public final class LinkMeshes implements Network, AutoCloseable {
     each(what, meshes, work);
   }
 
-  /** A single server needs no further thread. */
+  /** Runs the work in parallel, or in the calling thread if there is only one item. */
   private static <T> void each(String what, Collection<T> all, Consumer<T> work) {
     if (all.size() == 1) {
       all.forEach(work);
@@ -40,23 +40,23 @@ public final class LinkMeshes implements Network, AutoCloseable {
     }
   }
 
-  /** As {@link LinkMesh#traffic}: what is said over any of them; of none if one does not know. */
+  /** Returns the combined {@linkplain LinkMesh#traffic traffic}, if every mesh reports it. */
   public Optional<Traffic> traffic(Supplier<Set<Link>> direct) {
     var known = meshes.stream().flatMap(mesh -> mesh.traffic(direct).stream()).toList();
     return known.size() < meshes.size() ? Optional.empty() : Optional.of(new JointTraffic(known));
   }
 
-  /** As {@link LinkMesh#probesComeFrom}. */
+  /** Calls {@link LinkMesh#probesComeFrom} on every mesh. */
   public void probesComeFrom(Collection<Integer> ports) {
     each("announcing probes", mesh -> mesh.probesComeFrom(ports));
   }
 
-  /** As {@link LinkMesh#drop}. */
+  /** Closes the connections from all nodes to the given node; see {@link LinkMesh#drop}. */
   public void drop(String node) {
-    each("ending connections", mesh -> mesh.drop(node));
+    each("closing connections", mesh -> mesh.drop(node));
   }
 
-  /** As {@link LinkMesh#serveClients}. */
+  /** Sets whether a node accepts client connections; see {@link LinkMesh#serveClients}. */
   public void serveClients(String node, boolean serve) {
     var link = new Link(CLIENTS, node);
     meshes.stream()
@@ -64,7 +64,7 @@ public final class LinkMeshes implements Network, AutoCloseable {
         .forEach(mesh -> mesh.serveClients(node, serve));
   }
 
-  /** All of it or nothing: a mesh that fails has the others take it back. */
+  /** Disturbs the links on all meshes. If one mesh fails, the others are rolled back. */
   @Override
   public Imposed impose(Set<Link> links, Disturbance disturbance) {
     requireProxies(links);
@@ -72,7 +72,7 @@ public final class LinkMeshes implements Network, AutoCloseable {
     Imposed all = () -> each("healing links", imposed, Imposed::lift);
     try {
       each(
-          "disturbing links",
+          "injecting a network fault",
           mesh -> imposed.add(mesh.impose(concerning(mesh, links), disturbance)));
       return all;
     } catch (RuntimeException failure) {

@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The proxies of all links: one for each port to which a link leads. */
+/** The proxies of all links. A link has one proxy for each port of its destination node. */
 final class LinkProxies {
   private static final int ADDRESSES_TRIED = 5;
 
@@ -23,14 +23,14 @@ final class LinkProxies {
     this.nodes = nodes;
   }
 
-  /** One that is to be created. */
+  /** A proxy that is to be created. */
   private record Plan(Link link, String port) {
     String name() {
       return link.from() + "->" + link.to() + (port.isEmpty() ? "" : ":" + port);
     }
   }
 
-  /** Creates them. */
+  /** Creates the proxies for all links of the layout. */
   void create(ControlApi control, LinkLayout layout) {
     var plans = new ArrayList<Plan>();
     for (String to : nodes) {
@@ -42,7 +42,7 @@ final class LinkProxies {
     }
     var calls = new ArrayList<Callable<LinkProxy>>();
     plans.forEach(plan -> calls.add(() -> create(control, plan, layout)));
-    var created = control.all("creating the proxies of the links", calls);
+    var created = control.all("creating the link proxies", calls);
     for (int i = 0; i < plans.size(); i++) {
       var plan = plans.get(i);
       byLink
@@ -69,12 +69,12 @@ final class LinkProxies {
     }
   }
 
-  /** That of a link to a port. */
+  /** Returns the proxy of a link for one port. */
   LinkProxy one(Link link, String port) {
     var proxy = ports(link).get(port);
     if (proxy == null) {
       throw new IllegalArgumentException(
-          link.to() + " has no port called " + port + "; its ports are " + ports(link).keySet());
+          link.to() + " has no port named " + port + "; its ports are " + ports(link).keySet());
     }
     return proxy;
   }
@@ -88,22 +88,22 @@ final class LinkProxies {
     return proxies;
   }
 
-  /** Whether a link has proxies here. */
+  /** Returns whether a link has proxies on this server. */
   boolean isThere(Link link) {
     return byLink.containsKey(link);
   }
 
-  /** Those of a link. */
+  /** Returns the proxies of a link, one per port. */
   List<LinkProxy> of(Link link) {
     return List.copyOf(ports(link).values());
   }
 
-  /** The links of which this holds. */
+  /** Returns the links that match a predicate. */
   List<Link> links(Predicate<Link> which) {
     return byLink.keySet().stream().filter(which).toList();
   }
 
-  /** The links by the names of their proxies. */
+  /** Returns a map from each proxy's name to its link. */
   Map<String, Link> byName() {
     var links = new LinkedHashMap<String, Link>();
     byLink.forEach(

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One proxy and the toxics that we put on it. Brings itself from whatever is in force to what is
- * wanted, so that a call that failed half-way can be made again.
+ * One proxy and the toxics that Ordeal added to it. Updates move the proxy from its current state
+ * to a desired state, so an update that failed halfway can be retried.
  */
 final class LinkProxy {
   private final Proxy proxy;
@@ -32,14 +32,14 @@ final class LinkProxy {
     return proxy.getName();
   }
 
-  /** Where it listens, as the server says. */
+  /** Returns the listen address that the server reports for this proxy. */
   HostPort listen() {
     var text = proxy.getListen();
     int colon = text.lastIndexOf(':');
     return new HostPort(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
   }
 
-  /** Whether anything of ours is in force on it, or may be. */
+  /** Returns whether Ordeal has, or may have, disabled this proxy or added toxics to it. */
   boolean touched() {
     return unsure || !enabled || !inForce.isEmpty() || !jointly.equals(LinkState.UNTOUCHED);
   }
@@ -48,7 +48,7 @@ final class LinkProxy {
     proxy.setUpstream(upstream.toString());
   }
 
-  /** Ends all connections; one that is refused has none. */
+  /** Closes all connections. A disabled proxy has none. */
   void drop() throws IOException {
     if (enabled) {
       proxy.disable();
@@ -60,19 +60,19 @@ final class LinkProxy {
     proxy.delete();
   }
 
-  /** A {@link JointChange} is under way; whether it takes effect is told when it has. */
+  /** Records that a {@link JointChange} is in flight, so that the proxy's state is unknown. */
   void changing() {
     unsure = true;
   }
 
-  /** A {@link JointChange} has made this state be in force. */
+  /** Records that a {@link JointChange} has applied the given state. */
   void changed(LinkState state) {
     unsure = false;
     jointly = state;
     enabled = !state.refused();
   }
 
-  /** Makes a state be in force. */
+  /** Brings the proxy into the given state. */
   void become(LinkState wanted) throws IOException {
     if (wanted.refused() && enabled) {
       proxy.disable();
@@ -107,11 +107,11 @@ final class LinkProxy {
         yield created(name, Bandwidth.class, () -> toxics.bandwidth(name, direction, rate));
       }
       case "latency" -> slow(wanted);
-      default -> throw new IllegalArgumentException("no link has a toxic " + wanted.type());
+      default -> throw new IllegalArgumentException("unsupported toxic type " + wanted.type());
     };
   }
 
-  /** Without its jitter it is another one, lest what failed half-way be taken for the whole. */
+  /** Adds a latency toxic. It is tracked without jitter until that is set too, to allow a retry. */
   private Toxic slow(LinkToxic wanted) throws IOException {
     var name = wanted.name();
     long latency = wanted.attribute("latency");
@@ -133,8 +133,8 @@ final class LinkProxy {
   }
 
   /**
-   * The JDK may silently send a POST again when a kept-alive connection drops; the second one is
-   * refused because the first has worked.
+   * Creates a toxic, or returns it if it exists. The JDK may silently repeat a POST when a
+   * keep-alive connection drops, and the server then rejects the duplicate.
    */
   private <T extends Toxic> T created(String name, Class<T> type, Creation<T> creation)
       throws IOException {
@@ -152,12 +152,12 @@ final class LinkProxy {
     try {
       placed.remove();
     } catch (FileNotFoundException gone) {
-      // Somebody else removed it, or the same request was sent twice by the JDK.
+      // Already removed, either by another client or because the JDK repeated the request.
     }
     inForce.remove(toxic);
   }
 
-  /** The names of the toxics of ours that the server still lists. */
+  /** Returns the names of Ordeal's toxics that the server still lists. */
   List<String> remaining() throws IOException {
     return proxy.toxics().getAll().stream().map(Toxic::getName).filter(LinkToxic::isOurs).toList();
   }

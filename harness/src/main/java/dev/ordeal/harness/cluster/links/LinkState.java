@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What is done to one proxy.
+ * The faults that are applied to one proxy.
  *
- * @param refused whether its connections drop and new ones are refused
- * @param up what is done to the bytes towards its upstream
- * @param down what is done to the bytes coming back from its upstream
+ * @param refused whether existing connections are closed and new ones refused
+ * @param up the faults for data that flows to the upstream server
+ * @param down the faults for data that flows back from the upstream server
  */
 record LinkState(boolean refused, Flow up, Flow down) {
 
@@ -29,13 +29,13 @@ record LinkState(boolean refused, Flow up, Flow down) {
   static final LinkState UNTOUCHED = new LinkState(false, Flow.FREE, Flow.FREE);
 
   /**
-   * What is done to the bytes of one direction.
+   * The faults that are applied to one direction of a proxy.
    *
-   * @param isCut whether they vanish
-   * @param isReset whether their connection is reset
-   * @param latencyMillis how late they come
-   * @param jitterMillis by how much more or less
-   * @param bytesPerSecond how many get through, at most
+   * @param isCut whether data is discarded
+   * @param isReset whether connections are reset
+   * @param latencyMillis the added latency
+   * @param jitterMillis the maximum random deviation from that latency
+   * @param bytesPerSecond the bandwidth limit
    */
   record Flow(
       boolean isCut, boolean isReset, long latencyMillis, long jitterMillis, long bytesPerSecond) {
@@ -54,10 +54,12 @@ record LinkState(boolean refused, Flow up, Flow down) {
       } else if (more instanceof Severed) {
         return new Flow(true, isReset, latencyMillis, jitterMillis, bytesPerSecond);
       }
-      throw new IllegalArgumentException("no link knows how to be " + more);
+      throw new IllegalArgumentException("proxies do not support the disturbance " + more);
     }
 
-    /** A width in whole kilobytes is all that Toxiproxy knows; less would let nothing by. */
+    /**
+     * Toxiproxy takes whole kilobytes per second, so the limit is at least one rather than zero.
+     */
     private List<LinkToxic> toxics(ToxicDirection direction) {
       var toxics = new ArrayList<LinkToxic>();
       if (isCut) {
@@ -78,21 +80,23 @@ record LinkState(boolean refused, Flow up, Flow down) {
     }
   }
 
-  /** The toxics that make it so; none on a refused link, which has no connection for them. */
+  /** Returns the toxics for this state. A refusing proxy has no connections and needs none. */
   List<LinkToxic> toxics() {
     return refused
         ? List.of()
         : Stream.of(up.toxics(UPSTREAM), down.toxics(DOWNSTREAM)).flatMap(List::stream).toList();
   }
 
-  /** This, and what the link says on its own connections disturbed. */
+  /** Returns this state with a disturbance added to the upstream direction. */
   LinkState upstream(Disturbance more) {
     return more instanceof Severed cut && cut.style() == Cut.REFUSE
         ? new LinkState(true, up, down)
         : new LinkState(refused, up.with(more), down);
   }
 
-  /** This, and what comes back on its connections disturbed: TCP cannot refuse one direction. */
+  /**
+   * Returns this state with a disturbance added downstream, where a refusal can only discard data.
+   */
   LinkState downstream(Disturbance more) {
     return new LinkState(refused, up, down.with(more));
   }

@@ -5,26 +5,26 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A toxic that a link is to have.
+ * A toxic that a proxy should have.
  *
- * @param type as Toxiproxy calls it
- * @param direction whose bytes it works on
- * @param attributes in Toxiproxy's units
+ * @param type the toxic's type in Toxiproxy
+ * @param direction the direction of the data that it affects
+ * @param attributes its attributes, in Toxiproxy's units
  */
 record LinkToxic(String type, ToxicDirection direction, Map<String, Long> attributes) {
   private static final String OURS = "ordeal_";
 
-  /** One of a type, with an attribute. */
+  /** Returns a toxic with a single attribute. */
   static LinkToxic of(String type, ToxicDirection direction, String attribute, long value) {
     return new LinkToxic(type, direction, Map.of(attribute, value));
   }
 
-  /** Its name: a link has no two of a type and a direction. */
+  /** Returns the toxic's name. A proxy has at most one toxic per type and direction. */
   String name() {
     return OURS + type + "_" + stream();
   }
 
-  /** Its direction, as Toxiproxy calls it. */
+  /** Returns Toxiproxy's name for the direction. */
   String stream() {
     return direction.name().toLowerCase(Locale.ROOT);
   }
@@ -33,7 +33,7 @@ record LinkToxic(String type, ToxicDirection direction, Map<String, Long> attrib
     return attributes.getOrDefault(name, 0L);
   }
 
-  /** Whether a toxic of this name is one of ours. */
+  /** Returns whether a toxic with this name was added by Ordeal. */
   static boolean isOurs(String name) {
     return name.startsWith(OURS);
   }

@@ -11,7 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * Calls to what our Toxiproxy server can and the original cannot, for which no client has words.
+ * An HTTP client for Ordeal's extensions to the Toxiproxy API, which the Toxiproxy client library
+ * does not support.
  */
 final class OrdealApi {
   private final HostPort address;
@@ -22,7 +23,7 @@ final class OrdealApi {
     this.bound = bound;
   }
 
-  /** Whether the server is ours. */
+  /** Returns whether the server supports Ordeal's extensions. */
   boolean isThere() throws IOException {
     return call("/ordeal/proxies").getResponseCode() == HttpURLConnection.HTTP_OK;
   }
@@ -55,7 +56,8 @@ final class OrdealApi {
     try (var body = isRefused ? call.getErrorStream() : call.getInputStream()) {
       var text = body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
       if (isRefused) {
-        throw new IOException(call.getURL() + " answered " + call.getResponseCode() + ": " + text);
+        throw new IOException(
+            call.getURL() + " responded with status " + call.getResponseCode() + ": " + text);
       }
       return text.isEmpty() ? JsonNull.INSTANCE : JsonParser.parseString(text);
     }

@@ -14,11 +14,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What crosses the proxies of the links, as our server knows it. What a node says to another goes
- * up the proxy that it dialled, or comes down the one on which it was dialled.
+ * The traffic over the links' proxies, as reported by Ordeal's Toxiproxy server. Data from one node
+ * to another flows upstream on connections that the sender opened, and downstream on connections
+ * that the receiver opened.
  */
 final class ProxyTraffic implements Traffic {
-  private static final String WHAT = "asking what crossed the links";
+  private static final String WHAT = "querying the traffic on the links";
 
   private final ControlApi control;
   private final OrdealApi api;
@@ -26,10 +27,10 @@ final class ProxyTraffic implements Traffic {
   private final Supplier<Set<Link>> direct;
 
   /**
-   * Traffic over these links.
+   * Creates a view of the traffic over the given links.
    *
-   * @param links by the names of their proxies
-   * @param direct looks who is connected past them
+   * @param links the links, by the names of their proxies
+   * @param direct finds the pairs of nodes whose connections bypass the proxies
    */
   ProxyTraffic(
       ControlApi control, OrdealApi api, Map<String, Link> links, Supplier<Set<Link>> direct) {
@@ -89,7 +90,7 @@ final class ProxyTraffic implements Traffic {
         : Instant.MIN;
   }
 
-  /** Whoever connects from these ports only probes, from now on, and nobody else does. */
+  /** Tells the server that connections from exactly these source ports are probes. */
   void probesComeFrom(Collection<Integer> ports) {
     var array = new JsonArray();
     ports.forEach(array::add);

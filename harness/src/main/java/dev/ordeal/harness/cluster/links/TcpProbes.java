@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Probes with TCP connections: asks a question, and waits for its answer. A node that is stopped,
- * or that the probe does not reach, gives none.
+ * Probes links and nodes by opening a TCP connection, sending a request and waiting for the
+ * response. A node that is paused or unreachable does not respond.
  */
 public final class TcpProbes implements Probes {
   private final Question question;
@@ -40,15 +40,15 @@ public final class TcpProbes implements Probes {
   /** The ports of all link probes in flight; several faults may probe at the same time. */
   private final List<Integer> announced = new ArrayList<>();
 
-  /** By node, whether it sends a greeting before it responds. */
+  /** Whether each node sends a greeting before its response, by node name. */
   private final Map<String, Boolean> greets = new ConcurrentHashMap<>();
 
   /**
-   * Probes from here.
+   * Creates probes that connect from this JVM.
    *
-   * @param question what is asked
-   * @param links where the proxy of a link listens, as seen from here, if it can be
-   * @param nodes where a node itself listens, as seen from here
+   * @param question the request to send and the response to expect
+   * @param links returns the address of a link's proxy, or empty if this JVM cannot reach it
+   * @param nodes returns the address at which this JVM reaches a node directly
    */
   public TcpProbes(
       Question question, Function<Link, Optional<HostPort>> links, Function<Node, HostPort> nodes) {
@@ -56,10 +56,10 @@ public final class TcpProbes implements Probes {
   }
 
   /**
-   * Probes from here, and says so.
+   * Creates probes that connect from this JVM and announce their source ports, so that they are not
+   * mistaken for the system's own traffic.
    *
-   * @param announcement is told from which ports links will be probed, and of none when that is
-   *     over, so that nobody takes it for the system's own traffic
+   * @param announcement receives the source ports of all link probes in flight whenever they change
    */
   public TcpProbes(
       Question question,
@@ -121,7 +121,7 @@ public final class TcpProbes implements Probes {
       socket.bind(new InetSocketAddress(0));
       return socket;
     } catch (IOException failure) {
-      throw new UncheckedIOException("no port is left to probe a link from", failure);
+      throw new UncheckedIOException("cannot bind a local port to probe a link", failure);
     }
   }
 
@@ -142,7 +142,7 @@ public final class TcpProbes implements Probes {
     return Map.copyOf(replies);
   }
 
-  /** Each ends by itself within its patience. */
+  /** Waits without a limit, because each probe has its own timeout. */
   private static void join(Thread thread) {
     boolean interrupted = false;
     while (thread.isAlive()) {
@@ -196,8 +196,8 @@ public final class TcpProbes implements Probes {
   }
 
   /**
-   * Our line takes any space before it. Of others nothing is known but that they are answered: they
-   * are said as often as it takes, and as many answers awaited.
+   * Returns a request of about the given size. Ordeal's JSON request is padded with spaces. Any
+   * other request is repeated, and the same number of responses is then expected.
    */
   private String said(int bytes) {
     var line = question.says();
@@ -211,7 +211,7 @@ public final class TcpProbes implements Probes {
     return question.answer().isPresent() ? Math.max(1, (bytes + length - 1) / length) : 1;
   }
 
-  /** Whether the answers came, and not the end of the connection before them. */
+  /** Returns whether all expected responses arrived before the connection was closed. */
   private boolean heard(Socket socket, int bytes, long deadline) throws IOException {
     var answer = question.answer();
     int missing = times(bytes);
@@ -236,7 +236,7 @@ public final class TcpProbes implements Probes {
   private static int millisUntil(long deadline) throws SocketTimeoutException {
     long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
     if (left <= 0) {
-      throw new SocketTimeoutException("no answer in time");
+      throw new SocketTimeoutException("no response within the timeout");
     }
     return (int) left;
   }

@@ -1,5 +1,6 @@
 /**
- * The links between nodes: one Toxiproxy proxy for each direction, cut and slowed through its API.
+ * The network between real nodes. Each one-way link is a Toxiproxy proxy, and network faults are
+ * injected through the Toxiproxy API.
  */
 @NullMarked
 package dev.ordeal.harness.cluster.links;

@@ -20,21 +20,24 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The folders of class archives, which all JVMs of a user share: {@code PROGRAM-CONTENT}. A few of
- * each program are kept, and none that nobody has used for two weeks.
+ * The on-disk cache of class archives, shared by all JVMs of a user. Each archive has a folder
+ * named {@code PROGRAM-CONTENT}. The three most recently used folders of each program are kept,
+ * unless they have been unused for two weeks.
  *
- * <p>Each folder has two locks: who fills it holds the first one alone, who uses it holds the
- * second one with others until its JVM ends, however that ends; who deletes it needs both. They are
- * bytes of one file that stays empty. A lock file for each folder would have to go with it, and two
- * JVMs could then hold what they take for the same one.
+ * <p>Each folder has two locks. A JVM holds the first exclusively while it fills the folder. Every
+ * JVM that uses the folder holds the second as a shared lock until it exits. Deleting the folder
+ * requires both. All locks are byte ranges of one empty file: a lock file per folder would be
+ * deleted with its folder, and two JVMs could then lock different files of the same name.
  */
 final class ArchiveCache {
-  /** So that going back to the last version, or to another branch, costs nothing. */
+  /** Keeps several archives, so that switching back to an earlier version or branch is fast. */
   private static final int KEPT_OF_A_PROGRAM = 3;
 
   private static final Duration KEPT = Duration.ofDays(14);
 
-  /** One for each place: the system drops a process's locks on a file when it closes it once. */
+  /**
+   * One instance per path: closing any channel on a file releases all of a process's locks on it.
+   */
   private static final Map<Path, ArchiveCache> OPEN = new ConcurrentHashMap<>();
 
   private final Path root;
@@ -49,7 +52,7 @@ final class ArchiveCache {
     }
   }
 
-  /** The one that is set. */
+  /** Returns the cache in the currently configured cache folder. */
   static ArchiveCache current() {
     return OPEN.computeIfAbsent(CacheFolder.path(), ArchiveCache::new);
   }
@@ -58,12 +61,12 @@ final class ArchiveCache {
     return root.resolve(name);
   }
 
-  /** Work that fills a folder, unless that is full. */
+  /** An action that fills a cache folder if it is not complete yet. */
   interface Filling {
     void run() throws IOException;
   }
 
-  /** Uses a folder until this JVM ends, and has it filled before, which one JVM at a time does. */
+  /** Fills a folder under its exclusive lock, and marks it as in use until this JVM exits. */
   void use(String name, Filling filling) throws IOException {
     var file = locks();
     var alone = file.lock(place(name), 1, false);
@@ -81,7 +84,7 @@ final class ArchiveCache {
     try {
       file.lock(place(name) + 1, 1, true);
     } catch (OverlappingFileLockException already) {
-      // Then this JVM uses it, and goes on to.
+      // This JVM already holds the shared lock.
     }
   }
 
@@ -93,7 +96,7 @@ final class ArchiveCache {
         StandardOpenOption.WRITE);
   }
 
-  /** An interrupt of somebody who waited for a lock has closed it. */
+  /** Reopens the channel if it was closed by an interrupt of a thread that waited for a lock. */
   private synchronized FileChannel locks() throws IOException {
     if (!locks.isOpen()) {
       locks = openLocks();
@@ -109,7 +112,7 @@ final class ArchiveCache {
     return (hash & Long.MAX_VALUE >> 2) << 1;
   }
 
-  /** Deletes what is too old or too much, unless somebody uses it. */
+  /** Deletes expired and surplus folders that no JVM is using. */
   void tidy(String justMade) throws IOException {
     var program = justMade.substring(0, justMade.indexOf('-') + 1);
     var limit = Instant.now().minus(KEPT);
@@ -141,7 +144,7 @@ final class ArchiveCache {
         Folders.delete(folder);
       }
     } catch (OverlappingFileLockException usedByThisOne) {
-      // It stays.
+      // This JVM uses the folder, so it is kept.
     }
   }
 }

@@ -12,21 +12,20 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * An archive of the parsed classes of a node's program (JEP 350), which a JVM maps instead of
- * parsing them again: made once for each content of a class path, and kept in the {@link
- * ArchiveCache}.
+ * A class data sharing archive (JEP 350) of a node's program, which speeds up the start of its JVM.
+ * One archive is created for each distinct class path content and kept in the {@link ArchiveCache}.
  *
- * <p>The JVM archives no classes from folders, so these are packed into jars beside the archive.
- * Whatever goes wrong, the node starts without one: it only takes longer.
+ * <p>The JVM does not archive classes from directories, so directories are packed into jars next to
+ * the archive. If anything fails, the node starts without an archive, which is only slower.
  *
- * @param classPath the class path to which the archive belongs
- * @param file the archive
+ * @param classPath the class path for which the archive is valid
+ * @param file the archive file
  */
 record ClassArchive(String classPath, Path file) {
   private static final System.Logger LOG = System.getLogger(ClassArchive.class.getName());
   private static final Map<Key, Optional<ClassArchive>> KNOWN = new ConcurrentHashMap<>();
 
-  /** What an archive depends on; the classes are the same whatever the program's properties say. */
+  /** The inputs of an archive. System properties are excluded: they do not change the classes. */
   private record Key(String mainClass, String classPath, List<String> flags) {
 
     static Key of(JavaCommand command) {
@@ -36,9 +35,9 @@ record ClassArchive(String classPath, Path file) {
   }
 
   /**
-   * The archive for a command, made now if need be; none if it cannot be had.
+   * Returns the archive for a command, creating it if necessary, or empty if that fails.
    *
-   * @param like the place of a node that it is for
+   * @param like the place of one of the nodes, used as a template for the training run
    */
   static Optional<ClassArchive> of(JavaCommand command, NodePlace like) {
     return KNOWN
@@ -46,7 +45,7 @@ record ClassArchive(String classPath, Path file) {
         .filter(ClassArchive::complete);
   }
 
-  /** Somebody may have cleared the cache since. */
+  /** Returns whether all files still exist; the cache may have been cleared in the meantime. */
   private boolean complete() {
     return Files.exists(file)
         && ClassPathEntries.of(classPath).stream()
@@ -67,12 +66,12 @@ record ClassArchive(String classPath, Path file) {
       }
       return Optional.of(found);
     } catch (IOException | RuntimeException failure) {
-      LOG.log(System.Logger.Level.INFO, "nodes start without a class archive: " + failure);
+      LOG.log(System.Logger.Level.INFO, "starting nodes without a class archive: " + failure);
       return Optional.empty();
     }
   }
 
-  /** The class path with the jar of each folder in the folder's place. */
+  /** Returns the class path with each directory replaced by the jar that it is packed into. */
   private static String packed(JavaCommand command, Path folder) {
     var entries = new ArrayList<Path>();
     for (Path entry : ClassPathEntries.of(command.classPath())) {
@@ -88,7 +87,8 @@ record ClassArchive(String classPath, Path file) {
     }
     var failed = folder.resolve("failed");
     if (Files.exists(failed)) {
-      throw new IOException("making it failed before; delete " + folder + " to try again");
+      throw new IOException(
+          "an earlier attempt to create the archive failed; delete " + folder + " to try again");
     }
     ClassPath.pack(ClassPathEntries.of(training.command().classPath()), folder);
     try {

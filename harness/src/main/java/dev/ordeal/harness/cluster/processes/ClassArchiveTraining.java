@@ -24,10 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Makes a {@link ClassArchive}: runs the node's program alone until it answers, and asks it to end,
- * upon which its JVM writes down the classes it has used.
+ * The training run that creates a {@link ClassArchive}. It runs the node's program alone until the
+ * program accepts a connection, and then terminates it, so that its JVM writes the loaded classes
+ * to the archive.
  *
- * @param like a place with all the ports and other nodes that the program may look for in its own
+ * @param like a template that names all ports and peers that the program may look up
  */
 record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace like) {
   private static final long BOUND_SECONDS = 20;
@@ -40,7 +41,7 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace 
     try (var free = new LoopbackPorts()) {
       train(place(free, folder), written);
       if (!Files.exists(written)) {
-        throw new IOException("its JVM ended without writing one");
+        throw new IOException("the training JVM exited without writing an archive");
       }
       Files.move(
           written,
@@ -60,7 +61,7 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace 
     return new NodePlace(like.name(), free.take(), others(free), folder.toString(), more);
   }
 
-  /** Nobody listens there. */
+  /** Returns peer addresses on which nothing listens. */
   private SortedMap<String, HostPort> others(LoopbackPorts free) {
     var others = new TreeMap<String, HostPort>();
     like.peers().keySet().forEach(other -> others.put(other, free.take()));
@@ -87,7 +88,7 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace 
       ping(place);
       process.destroy();
       if (!Waiting.uninterruptibly(TimeUnit.SECONDS.toNanos(BOUND_SECONDS), process::waitFor)) {
-        throw new IOException("its JVM does not end when asked to");
+        throw new IOException("the training JVM did not exit on SIGTERM");
       }
     } finally {
       process.destroyForcibly();
@@ -103,7 +104,7 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace 
         return;
       } catch (IOException notYet) {
         if (System.nanoTime() - deadline > 0 || ends(process)) {
-          throw new IOException("the program ends, or does not listen on " + listen, notYet);
+          throw new IOException("the program exited or did not listen on " + listen, notYet);
         }
       }
     }
@@ -113,7 +114,7 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace 
     return Waiting.uninterruptibly(TimeUnit.MILLISECONDS.toNanos(10), process::waitFor);
   }
 
-  /** So that the classes of a request are used, too; whoever does not speak JSON need not. */
+  /** Sends a JSON ping, so that request-handling classes are loaded. No response is required. */
   private static void ping(NodePlace place) {
     var address = new InetSocketAddress(place.listen().host(), place.listen().port());
     try (var rpc = new TcpRpc(place.name(), address)) {

@@ -13,16 +13,16 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The classes of a program: told apart by what is in them, and packed into jars. */
+/** Computes fingerprints of class paths and packs their directories into jars. */
 final class ClassPath {
-  /** All jars of all JVMs carry this time: a JVM refuses an archive whose jars have another. */
+  /** The fixed modification time of all jars. A JVM rejects an archive if a jar's time changed. */
   private static final FileTime EPOCH = FileTime.fromMillis(1_000_000_000_000L);
 
   private ClassPath() {}
 
   /**
-   * A name for all that an archive depends on: {@code PROGRAM-CONTENT}. The first part stays the
-   * same when the program is compiled anew, or gets other versions of its libraries.
+   * Returns a fingerprint of all inputs of an archive, in the form {@code PROGRAM-CONTENT}. The
+   * first part does not change when the program is recompiled or its libraries are upgraded.
    */
   static String fingerprint(String mainClass, List<String> flags, String classPath)
       throws IOException {
@@ -51,7 +51,7 @@ final class ClassPath {
     return HexFormat.of().formatHex(digest.digest(), 0, bytes);
   }
 
-  /** A folder is known by its files' content, a jar by its size and time, as the JVM knows it. */
+  /** Hashes a directory by its files' contents, and a jar by its size and time, as the JVM does. */
   private static void addEntry(MessageDigest digest, Path entry) throws IOException {
     add(digest, entry.toString());
     if (Files.isDirectory(entry)) {
@@ -74,9 +74,7 @@ final class ClassPath {
     }
   }
 
-  /**
-   * Packs the i-th entry, if it is a folder, into {@code <i>.jar}; the same input, byte for byte.
-   */
+  /** Packs each directory entry at index i into {@code <i>.jar}. The output is reproducible. */
   static void pack(List<Path> entries, Path into) throws IOException {
     for (int i = 0; i < entries.size(); i++) {
       if (Files.isDirectory(entries.get(i))) {

@@ -6,9 +6,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a node run for a share of every tenth of a second, and stand for the rest of it, as
- * cpulimit(1) does: it needs no privilege, and no cgroup of either version. A node that is paused
- * beside that stays so; one that is started again is starved from its first moment.
+ * Limits the CPU time of a node as cpulimit(1) does: in every 100 ms period, the node runs for a
+ * given share and is stopped for the rest. This needs neither privileges nor cgroups. A node that
+ * another fault has paused stays paused, and a restarted node is limited from its start.
  */
 final class DutyCycle implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(100);
@@ -20,9 +20,9 @@ final class DutyCycle implements AutoCloseable {
   private final Thread thread;
 
   /**
-   * Begins.
+   * Starts the duty cycle.
    *
-   * @param share of the time, in which it may run; more than 0 and less than 1
+   * @param share the fraction of time in which the node may run, between 0 and 1 exclusive
    */
   DutyCycle(NodeProcess process, String name, double share) {
     this.process = process;
@@ -42,12 +42,12 @@ final class DutyCycle implements AutoCloseable {
         process.beat(shell, true);
       } while (!ended.await(runNanos, TimeUnit.NANOSECONDS));
     } catch (InterruptedException | RuntimeException end) {
-      // Who starves it lets it run when it closes this, and tells if that fails.
+      // The owner resumes the node after closing this cycle, and reports any failure then.
       return;
     }
   }
 
-  /** Ends it; the node may stand still, and is for the caller to let run. Idempotent. */
+  /** Ends the cycle. The node may be left stopped, so the caller must resume it. Idempotent. */
   @Override
   public void close() {
     ended.countDown();

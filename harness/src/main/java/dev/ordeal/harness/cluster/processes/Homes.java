@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Where child processes listen, at each of their ports; and where the proxies to them do. */
+/** Assigns the addresses on which child processes, and the proxies in front of them, listen. */
 final class Homes implements LinkLayout, AutoCloseable {
   private static final HostPort NOWHERE = new HostPort(LoopbackPorts.HOST, 0);
 
@@ -23,42 +23,42 @@ final class Homes implements LinkLayout, AutoCloseable {
   private final Map<String, Map<String, HostPort>> byNode = new ConcurrentHashMap<>();
   private volatile Optional<NodeNetwork> network = Optional.empty();
 
-  /** None yet, for nodes with these ports beside the first. */
+  /** Creates an empty assignment for nodes that have these named ports besides the main port. */
   Homes(List<String> more) {
     ports = new ArrayList<>(List.of(FIRST));
     ports.addAll(more);
   }
 
-  /** From now on, nodes have addresses of their own, and only clients need proxies. */
+  /** Gives each node its own IP address. After that, only clients connect through proxies. */
   void spreadOver(List<String> nodes) {
     network = Optional.of(NodeNetwork.open(nodes));
   }
 
-  /** The network in which they have addresses, if they do. */
+  /** Returns the network of the nodes, if they have their own IP addresses. */
   Optional<NodeNetwork> network() {
     return network;
   }
 
-  /** Gives a node ports that are free, in place of those that it had. */
+  /** Assigns free ports to a node, replacing any that it had. */
   void give(String node) {
     var given = new LinkedHashMap<String, HostPort>();
     ports.forEach(port -> given.put(port, home(node, port)));
     byNode.put(node, given);
   }
 
-  /** Where a node is alone, every port is free. */
+  /** A node with its own IP address can use fixed port numbers. */
   private HostPort home(String node, String port) {
     return network
         .map(own -> new HostPort(own.address(node), FIRST_PORT + ports.indexOf(port)))
         .orElseGet(free::take);
   }
 
-  /** Where a node listens at its first port. */
+  /** Returns the address of a node's main port. */
   HostPort of(String node) {
     return upstream(node);
   }
 
-  /** Where it listens at all of them. */
+  /** Returns the addresses of all ports of a node. */
   Collection<HostPort> allOf(String node) {
     return byNode.getOrDefault(node, Map.of()).values();
   }

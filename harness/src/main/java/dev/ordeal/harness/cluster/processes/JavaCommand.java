@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command of a node that runs on the JVM: this JVM's own {@code java} with flags for a quick
- * start and a small heap.
+ * The command line of a node that is a Java program. It uses the {@code java} executable of the
+ * current JVM, with flags for a fast start and a 64 MiB heap.
  *
  * <pre>{@code
  * ProcessBackend.of(5, JavaCommand.of(MyServer.class)
@@ -22,12 +22,11 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * @param mainClass the name of the class with the {@code main} method
- * @param classPath where its classes are, as {@code java -cp} takes it
- * @param flags of the JVM; later ones win
- * @param arguments of the program, for a node's place
- * @param archived whether an archive of its classes, made at its first start ever, speeds it up;
- *     when it is made, the program runs once by itself, as a node of a cluster whose others are
- *     away
+ * @param classPath the class path, in the format of {@code java -cp}
+ * @param flags the JVM flags; later flags override earlier ones
+ * @param arguments computes the program arguments from a node's place
+ * @param archived whether to speed up starts with a class data sharing archive. To create the
+ *     archive, the program is run once on its own, as a node whose peers are all down
  */
 public record JavaCommand(
     String mainClass,
@@ -45,20 +44,20 @@ public record JavaCommand(
           "-Xshare:auto",
           "-XX:-UsePerfData");
 
-  /** Copies the flags. */
+  /** Creates a command with an immutable copy of the flags. */
   public JavaCommand {
     flags = List.copyOf(flags);
   }
 
   /**
-   * Runs a main class from the class path of this JVM, as it would be deployed: without the classes
-   * and resources of tests, unless it is one of them.
+   * Returns a command that runs a main class from the class path of this JVM. As in a deployment,
+   * test classes and test resources are left out, unless the main class is itself a test class.
    */
   public static JavaCommand of(Class<?> mainClass) {
     return of(mainClass.getName(), mainClass.getClassLoader());
   }
 
-  /** Runs a main class that is named, as {@link #of(Class)} does. */
+  /** Returns a command that runs the main class with the given name; see {@link #of(Class)}. */
   public static JavaCommand of(String mainClass) {
     return of(mainClass, Thread.currentThread().getContextClassLoader());
   }
@@ -68,18 +67,21 @@ public record JavaCommand(
     return new JavaCommand(mainClass, classPath, QUICK, place -> List.of(), true);
   }
 
-  /** The same, but it sees all that the tests see, their classes and resources first. */
+  /**
+   * Returns a copy whose class path is that of the tests, with test classes and test resources
+   * first.
+   */
   public JavaCommand withTests() {
     var loader = Thread.currentThread().getContextClassLoader();
     return classPath(ProgramClassPath.withTests(mainClass, loader));
   }
 
   /**
-   * The same without some libraries that only tests have: nothing in a running test tells these
-   * from those of the program.
+   * Returns a copy without the given libraries on its class path. Use this to remove test-only
+   * libraries, which Ordeal cannot distinguish from the program's own at run time.
    *
-   * @param libraries the names of their jars up to the version, such as {@code h2}
-   * @throws IllegalArgumentException if one is not there
+   * @param libraries the jar names without their versions, such as {@code h2}
+   * @throws IllegalArgumentException if a library is not on the class path
    */
   public JavaCommand without(String... libraries) {
     var left = classPath;
@@ -89,29 +91,38 @@ public record JavaCommand(
     return classPath(left);
   }
 
-  /** The same, with its classes from elsewhere. */
+  /** Returns a copy that uses the given class path, in the format of {@code java -cp}. */
   public JavaCommand classPath(String classPath) {
     return new JavaCommand(mainClass, classPath, flags, arguments, archived);
   }
 
-  /** The same, with more JVM flags: they win over the ones it has. */
+  /** Returns a copy with additional JVM flags, which override the existing ones. */
   public JavaCommand flags(String... more) {
     var all = new ArrayList<>(flags);
     all.addAll(List.of(more));
     return new JavaCommand(mainClass, classPath, all, arguments, archived);
   }
 
-  /** The same, with the arguments of its main method. */
+  /**
+   * Returns a copy that computes the arguments of {@code main} from the node's place. By default
+   * there are no arguments.
+   */
   public JavaCommand arguments(Function<? super NodePlace, ? extends List<String>> arguments) {
     return new JavaCommand(mainClass, classPath, flags, arguments, archived);
   }
 
-  /** The same, whose arguments {@linkplain NodePlace#fill leave open} what differs. */
+  /**
+   * Returns a copy with the given arguments of {@code main}, which may contain {@linkplain
+   * NodePlace#fill placeholders} for per-node values.
+   */
   public JavaCommand arguments(String... arguments) {
     return arguments(place -> Stream.of(arguments).map(place::fill).toList());
   }
 
-  /** The same, with or without an archive of its classes; else with one. */
+  /**
+   * Returns a copy that does or does not use a class data sharing archive to start faster. The
+   * default is {@code true}.
+   */
   public JavaCommand archived(boolean wanted) {
     return new JavaCommand(mainClass, classPath, flags, arguments, wanted);
   }
@@ -130,7 +141,7 @@ public record JavaCommand(
     return command;
   }
 
-  /** The node runs in its data folder, where a relative path leads nowhere. */
+  /** Returns the class path with absolute entries, because a node runs in its data folder. */
   private String absolute() {
     return ClassPathEntries.join(ClassPathEntries.of(classPath));
   }

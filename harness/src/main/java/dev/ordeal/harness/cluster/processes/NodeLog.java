@@ -12,8 +12,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * The log of one node over all its starts: what its processes print, and marks of what was done to
- * them, in the order of time.
+ * The log file of one node across all its incarnations. It interleaves the output of the node's
+ * processes with markers for what Ordeal did to them.
  */
 final class NodeLog {
   private static final int TAIL_BYTES = 16 * 1024;
@@ -28,7 +28,7 @@ final class NodeLog {
     return file;
   }
 
-  /** Appends a line of ours: {@code --- 2026-11-21T10:22:31.123Z started ...}. */
+  /** Appends a marker line such as {@code --- 2026-11-21T10:22:31.123Z started ...}. */
   void mark(String what) {
     var line = "--- " + Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + what + "\n";
     try {
@@ -46,7 +46,7 @@ final class NodeLog {
     }
   }
 
-  /** The last lines from a position on; none if there are none or it cannot be read. */
+  /** Returns the last lines after a file offset, or an empty list if the log cannot be read. */
   List<String> tail(long from, int lines) {
     try (var log = new RandomAccessFile(file.toFile(), "r")) {
       long start = Math.max(from, log.length() - TAIL_BYTES);

@@ -10,15 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A network of the run's own, in which each node has an address: a namespace for each, and a bridge
- * between them in one more. This machine reaches them over a link into that, and they reach nothing
- * but it and each other.
+ * A private network in which each node has its own IP address. Each node has a network namespace,
+ * and one more namespace holds the bridge that connects them. The host is attached to the bridge by
+ * a veth pair. The nodes can reach only the host and each other.
  *
- * <p>The kernel takes a namespace down, with all that is in it, when its last process ends. Each is
- * kept by one that ends with its standard input, so with this JVM, whatever ends that.
+ * <p>The kernel destroys a namespace and its interfaces when its last process exits. Each namespace
+ * is kept alive by a process that exits when its standard input closes, so the network disappears
+ * with this JVM, even if the JVM is killed.
  */
 final class NodeNetwork implements AutoCloseable {
-  /** Of the block for tests of networks (RFC 2544), which nobody routes: one network a run. */
+  /** Part of the unrouted range for network benchmarks (RFC 2544). Each run gets one /24 subnet. */
   private static final String RANGE = "198.19.";
 
   private static final int NETWORKS = 256;
@@ -34,9 +35,9 @@ final class NodeNetwork implements AutoCloseable {
   }
 
   /**
-   * Makes it.
+   * Creates the network.
    *
-   * @throws SetupFailure if that is not possible here, with what is missing
+   * @throws SetupFailure if a prerequisite is missing on this machine
    */
   static NodeNetwork open(List<String> nodes) {
     var network = new NodeNetwork(nodes);
@@ -46,15 +47,15 @@ final class NodeNetwork implements AutoCloseable {
     } catch (IOException | IllegalStateException failure) {
       network.close();
       throw new SetupFailure(
-          "nodes cannot have addresses of their own here ("
+          "cannot give the nodes their own IP addresses ("
               + failure.getMessage()
-              + "): that needs Linux, root, and the commands unshare, nsenter, ip and iptables;"
-              + " leave out .packets() to cut links by proxies",
+              + "): this requires Linux, root, and the commands unshare, nsenter, ip and iptables;"
+              + " remove .packets() to cut links with proxies instead",
           failure);
     }
   }
 
-  /** Why there can be none here; empty if there can. */
+  /** Returns the reason why no such network can be created on this machine, or empty if it can. */
   static Optional<String> problem() {
     try {
       open(List.of("n1")).close();
@@ -92,7 +93,7 @@ final class NodeNetwork implements AutoCloseable {
     }
   }
 
-  /** Its first word says that the namespace is there. */
+  /** Starts the process that keeps a namespace alive, and waits until the namespace exists. */
   private void keep(String name) throws IOException {
     var builder =
         new ProcessBuilder("unshare", "--net", "sh", "-c", "echo ready; exec cat")
@@ -102,11 +103,11 @@ final class NodeNetwork implements AutoCloseable {
     keepers.put(name, keeper);
     var said = keeper.inputReader().readLine();
     if (!"ready".equals(said)) {
-      throw new IOException(said == null ? "unshare ended" : said);
+      throw new IOException(said == null ? "unshare exited without output" : said);
     }
   }
 
-  /** The name of the link is taken by one run only, and with it the number of its network. */
+  /** Attaches the host. Interface names are unique, so creating one also reserves the subnet. */
   private void linkThisMachine() {
     var here = new NetworkNamespace("this machine", ProcessHandle.current().pid());
     int from = (int) (ProcessHandle.current().pid() % NETWORKS);
@@ -143,22 +144,22 @@ final class NodeNetwork implements AutoCloseable {
     return Optional.ofNullable(keepers.get(name)).orElseThrow();
   }
 
-  /** The address of a node, over all its starts. */
+  /** Returns the IP address of a node, which does not change across restarts. */
   String address(String node) {
     return prefix() + (FIRST_NODE + nodes.indexOf(node));
   }
 
-  /** Where a node lives. */
+  /** Returns the network namespace of a node. */
   NetworkNamespace namespace(String name) {
     return new NetworkNamespace(name, keeper(name).pid());
   }
 
-  /** The words before a command that runs it there; they become the command. */
+  /** Returns a command prefix that runs a program in a node's namespace without forking. */
   List<String> enter(String node) {
     return List.of("nsenter", "--net=/proc/" + keeper(node).pid() + "/ns/net", "--");
   }
 
-  /** Ends it; the nodes have ended before. */
+  /** Destroys the network. The nodes must have exited already. */
   @Override
   public void close() {
     keepers.values().forEach(Process::destroyForcibly);

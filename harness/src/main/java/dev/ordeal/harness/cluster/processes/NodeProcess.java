@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The child process of one node, over all its starts. */
+/** The child process of one node, across all its incarnations. */
 final class NodeProcess {
   private static final long END_SECONDS = 10;
   private static final int TAIL_LINES = 12;
@@ -58,7 +58,7 @@ final class NodeProcess {
     this.log = new NodeLog(logFile);
   }
 
-  /** Starts its process; returns before it is ready. */
+  /** Starts the process, without waiting until it is ready. */
   synchronized void spawn(NodePlace place, List<String> command, Map<String, String> environment) {
     noteDeath(place.name());
     this.command = List.copyOf(command);
@@ -89,7 +89,7 @@ final class NodeProcess {
           place.name()
               + " cannot be started: "
               + failure.getMessage()
-              + "; correct the command "
+              + "; check the command "
               + commandText(),
           failure);
     }
@@ -103,7 +103,7 @@ final class NodeProcess {
     return paused && alive();
   }
 
-  /** Waits for its end; whether it came. */
+  /** Waits for the process to exit, and returns whether it did within the given time. */
   boolean ended(long time, TimeUnit unit) {
     Process current;
     synchronized (this) {
@@ -114,7 +114,7 @@ final class NodeProcess {
             unit.toNanos(time), (left, nanos) -> current.waitFor(left, nanos));
   }
 
-  /** Ends it and its descendants as SIGKILL does, also when it is paused. Idempotent. */
+  /** Kills the process and its descendants with SIGKILL, even if they are paused. Idempotent. */
   synchronized void kill() {
     var current = process;
     if (current == null || !current.isAlive()) {
@@ -125,14 +125,13 @@ final class NodeProcess {
       throw new IllegalStateException(
           "process "
               + current.pid()
-              + " did not end within "
+              + " did not exit within "
               + END_SECONDS
-              + " s of SIGKILL: it"
-              + " hangs in the kernel");
+              + " s of SIGKILL: it is blocked in the kernel");
     }
   }
 
-  /** Sends what {@link #kill} waits for. */
+  /** Sends SIGKILL like {@link #kill}, but does not wait for the process to exit. */
   synchronized void signalKill() {
     if (alive() && process != null) {
       var family = process.descendants().toList();
@@ -146,7 +145,7 @@ final class NodeProcess {
     }
   }
 
-  /** Asks it and its descendants to end, as SIGTERM does, and kills what is left after a time. */
+  /** Sends SIGTERM to the process and its descendants, and kills those that outlive the timeout. */
   Ending stop(String name, Duration patience) {
     List<ProcessHandle> family;
     synchronized (this) {
@@ -154,11 +153,11 @@ final class NodeProcess {
       if (current == null || !current.isAlive()) {
         return Ending.BY_ITSELF;
       }
-      log.mark("asked to end");
+      log.mark("sent SIGTERM");
       endWanted = true;
       family = Stream.concat(Stream.of(current.toHandle()), current.descendants()).toList();
       family.forEach(ProcessHandle::destroy);
-      // One that is stopped hears it only now.
+      // A paused process handles the signal only after it is resumed.
       resume(name);
     }
     var ended = family.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
@@ -181,7 +180,7 @@ final class NodeProcess {
     };
   }
 
-  /** Stops its threads, and sees that they stand. */
+  /** Sends SIGSTOP, and waits until all threads are stopped. */
   synchronized void pause(String name) {
     if (paused()) {
       return;
@@ -189,21 +188,22 @@ final class NodeProcess {
     var pids = pids(name, "paused");
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_SECONDS);
     do {
-      // From here on it may stand: what is not seen to stand must be resumed as well.
+      // Set first: the process must be resumed even if the stop cannot be confirmed.
       paused = true;
       PosixSignals.send("STOP", pids);
       while (!pids.stream().allMatch(PosixSignals::stopped)) {
         if (ended(1, TimeUnit.MILLISECONDS) || System.nanoTime() - deadline > 0) {
-          throw new IllegalStateException(name + " did not stop: it ended, or hangs in the kernel");
+          throw new IllegalStateException(
+              name + " could not be paused: it exited or is blocked in the kernel");
         }
       }
-      // It may have started others before it stood.
+      // The process may have started children before it stopped.
       pids = pids(name, "paused");
     } while (!pids.stream().allMatch(PosixSignals::stopped));
     log.mark("paused");
   }
 
-  /** Lets its threads go on. */
+  /** Sends SIGCONT if the process is paused. */
   synchronized void resume(String name) {
     if (!paused()) {
       return;
@@ -215,7 +215,7 @@ final class NodeProcess {
 
   private List<Long> pids(String name, String what) {
     if (process == null || !process.isAlive()) {
-      throw new IllegalStateException(name + " cannot be " + what + ": its process has ended");
+      throw new IllegalStateException(name + " cannot be " + what + ": its process has exited");
     }
     var pids = new ArrayList<Long>();
     pids.add(process.pid());
@@ -223,10 +223,10 @@ final class NodeProcess {
     return pids;
   }
 
-  /** Lets it run for a share of the time only, over all its starts, until that is lifted. */
+  /** Limits the node to a share of CPU time, across restarts, until the limit is lifted. */
   Pressed starve(String name, double share) {
     if (!alive()) {
-      throw new IllegalStateException(name + " does not run; start it first");
+      throw new IllegalStateException(name + " is not running; start it first");
     }
     var cycle = new DutyCycle(this, name, share);
     starving.add(cycle);
@@ -238,7 +238,7 @@ final class NodeProcess {
     };
   }
 
-  /** Lets it stand or run, unless it is paused or gone. */
+  /** Stops or continues the process for a {@link DutyCycle}, unless it is paused or has exited. */
   synchronized void beat(SignalShell shell, boolean runs) {
     if (alive() && !paused) {
       shell.send(runs ? "CONT" : "STOP", pids());
@@ -251,18 +251,18 @@ final class NodeProcess {
     }
   }
 
-  /** Its process and what that started; none if it does not run. */
+  /** Returns the ids of the process and its descendants, or an empty list if it is not running. */
   synchronized List<Long> pids() {
     return process == null || !process.isAlive() ? List.of() : pids("it", "seen");
   }
 
-  /** It has got ready: if it ends now, and nobody killed it, that is a death to tell. */
+  /** Marks the node as ready. From now on, an exit that Ordeal did not request is reported. */
   synchronized void ready() {
     wasReady = true;
     surveySharedMemory();
   }
 
-  /** Notes the shared memory that it has created, which is unknown once it has been killed. */
+  /** Records the node's shared memory, which cannot be determined after the node is killed. */
   synchronized void surveySharedMemory() {
     var current = process;
     if (current != null && current.isAlive()) {
@@ -275,7 +275,7 @@ final class NodeProcess {
     sharedMemory.remove();
   }
 
-  /** Returns each of its ends, after it was ready, that nothing had requested. */
+  /** Returns the unrequested exits of the node that occurred after it had become ready. */
   synchronized List<Death> unaskedDeaths(String name) {
     noteDeath(name);
     return List.copyOf(unaskedDeaths);
@@ -294,7 +294,7 @@ final class NodeProcess {
             });
   }
 
-  /** How its process ended, if it has. */
+  /** Describes how the process exited, or returns empty if it has not. */
   synchronized Optional<String> end() {
     return exitCode().map(code -> "ended with exit code " + code);
   }
@@ -305,17 +305,17 @@ final class NodeProcess {
         : Optional.of((long) process.exitValue());
   }
 
-  /** Returns the last lines that it printed since its start. */
+  /** Returns the last lines that the current incarnation printed. */
   synchronized List<String> lastLines() {
     return LastWords.last(TAIL_LINES, log.tail(startedAt, Integer.MAX_VALUE));
   }
 
-  /** Whether what it printed since its start says that its port is taken. */
+  /** Returns whether the output of the current incarnation reports a port that is in use. */
   synchronized boolean portTaken() {
     return log.tail(startedAt, 200).stream().anyMatch(line -> PORT_TAKEN.matcher(line).find());
   }
 
-  /** The last lines since its start, and the command: what explains a failure. */
+  /** Returns the command and the last log lines of this incarnation, for an error message. */
   synchronized String explanation() {
     var lines = log.tail(startedAt, TAIL_LINES);
     var text = new StringBuilder();

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The links of nodes that have addresses of their own; those of clients go through proxies. */
+/**
+ * The network of nodes that have their own IP addresses. Links between nodes are cut by dropping
+ * packets, while clients still connect through proxies.
+ */
 final class PacketLinks {
   private final NodeNetwork own;
   private final PacketNetwork network;

@@ -11,21 +11,23 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** SIGSTOP and SIGCONT, and whether they are in force: what the JDK cannot say to a process. */
+/**
+ * Sends SIGSTOP and SIGCONT, which the JDK cannot send, and checks whether a process is stopped.
+ */
 final class PosixSignals {
   private static final String SHELL = "/bin/sh";
   private static final long BOUND_SECONDS = 10;
 
-  /** Stopped, traced; ended, but not yet seen by its parent, which may be stopped itself. */
+  /** The states of a thread that is not running: stopped, traced, zombie and dead. */
   private static final String STANDING = "TtZX";
 
   private PosixSignals() {}
 
   /**
-   * Sends a signal: STOP or CONT. A process that has ended meanwhile needs none: a server that
-   * forks has such at any time.
+   * Sends the signal STOP or CONT. Processes that have exited in the meantime are skipped; this is
+   * common with a server that forks.
    *
-   * @throws UnsupportedOperationException where there is no POSIX shell to send it
+   * @throws UnsupportedOperationException if there is no POSIX shell to send the signal
    */
   static void send(String signal, List<Long> pids) {
     var kill = new StringBuilder("kill -").append(signal);
@@ -42,14 +44,14 @@ final class PosixSignals {
     }
   }
 
-  /** Why signals cannot be sent here, in words; empty if they can. */
+  /** Returns the reason why signals cannot be sent on this machine, or empty if they can. */
   static Optional<String> obstacle() {
     return Files.isExecutable(Path.of(SHELL))
         ? Optional.empty()
-        : Optional.of("this needs signals and a POSIX shell");
+        : Optional.of("this requires signals and a POSIX shell");
   }
 
-  /** Whether no thread of a process runs: each is stopped, or has ended. */
+  /** Returns whether every thread of a process is stopped or has exited. */
   static boolean stopped(long pid) {
     if (ProcessHandle.of(pid).isEmpty()) {
       return true;
@@ -65,7 +67,7 @@ final class PosixSignals {
     }
   }
 
-  /** The state is the letter behind the name, which stands in brackets and may hold any others. */
+  /** The state letter follows the thread's name, which is in parentheses and may contain more. */
   private static boolean stopped(Path task) {
     try {
       var stat = Files.readString(task.resolve("stat"), StandardCharsets.ISO_8859_1);
@@ -78,7 +80,7 @@ final class PosixSignals {
     }
   }
 
-  /** What a helper command said. */
+  /** The exit code and output of a helper command. */
   private record Said(int exitCode, String text) {}
 
   private static Said run(List<String> command) {
@@ -88,14 +90,14 @@ final class PosixSignals {
       var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (!Waiting.uninterruptibly(TimeUnit.SECONDS.toNanos(BOUND_SECONDS), process::waitFor)) {
         process.destroyForcibly();
-        throw new IllegalStateException(command + " did not end within " + BOUND_SECONDS + " s");
+        throw new IllegalStateException(command + " did not finish within " + BOUND_SECONDS + " s");
       }
       return new Said(process.exitValue(), text.strip());
     } catch (IOException missing) {
       throw new UnsupportedOperationException(
-          "pausing a process needs a POSIX shell and ps, and this machine has no "
+          "pausing a process requires a POSIX shell and ps, but this machine has no "
               + command.get(0)
-              + "; leave pauses out of the fault plan, or use the simulated or containers backend",
+              + "; remove pauses from the fault plan, or use the simulated or containers backend",
           missing);
     }
   }

@@ -23,17 +23,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A cluster of child processes on 127.0.0.1: kill is SIGKILL, pause is SIGSTOP, and every directed
- * link between two nodes runs through a proxy of its own in this JVM.
+ * A backend that runs each node as a child process on 127.0.0.1. A kill is SIGKILL and a pause is
+ * SIGSTOP. Each one-way link between two nodes passes through its own proxy in this JVM.
  *
  * <pre>{@code
  * ProcessBackend.of(5, place -> List.of("my-server",
  *     "--listen", place.listen().toString(), "--peers", place.peersText(), "--data", place.data()))
  * }</pre>
  *
- * <p>A command must become the node, not fork it ({@code exec} in a shell script). It runs in its
- * data folder; what it prints is its log; its standard input ends when this JVM ends. Whatever way
- * this JVM ends, its nodes end too.
+ * <p>The command must run the node in the foreground; use {@code exec} in a shell script. Its
+ * working directory is the node's data folder, and its output becomes the node's log. When this JVM
+ * exits, even if it is killed, the nodes' standard input is closed and the nodes are ended.
  */
 public final class ProcessBackend implements Backend {
   private final ProcessSettings settings;
@@ -43,21 +43,25 @@ public final class ProcessBackend implements Backend {
   }
 
   /**
-   * A cluster of nodes {@code n1} to {@code n<nodes>}.
+   * Returns a backend with the nodes {@code n1} to {@code n<nodes>}.
    *
-   * @param command the program and its arguments, for a node's place; asked again at each start
+   * @param command computes the program and its arguments from a node's place; it is called again
+   *     at each start
+   * @throws IllegalArgumentException if {@code nodes} is less than 1
    */
   public static ProcessBackend of(
       int nodes, Function<? super NodePlace, ? extends List<String>> command) {
     if (nodes < 1) {
-      throw new IllegalArgumentException("a cluster of " + nodes + " nodes: give it at least one");
+      throw new IllegalArgumentException("nodes must be at least 1, but was " + nodes);
     }
     return new ProcessBackend(ProcessSettings.of(nodes, command));
   }
 
   /**
-   * The same, for a command whose words {@linkplain NodePlace#fill leave open} what differs from
-   * node to node: {@code of(3, "my-server", "--listen=${address}", "--data=${data}")}.
+   * Returns a backend whose nodes run a command line with {@linkplain NodePlace#fill placeholders}
+   * for per-node values: {@code of(3, "my-server", "--listen=${address}", "--data=${data}")}.
+   *
+   * @throws IllegalArgumentException if {@code nodes} is less than 1
    */
   public static ProcessBackend of(int nodes, String program, String... arguments) {
     return of(nodes, filled(program, arguments));
@@ -68,121 +72,144 @@ public final class ProcessBackend implements Backend {
         Stream.concat(Stream.of(program), Stream.of(arguments)).map(place::fill).toList();
   }
 
-  /** The same, but these nodes run another program, such as a {@link JavaCommand}. */
+  /**
+   * Returns a copy in which the named nodes run a different command, such as a {@link JavaCommand}.
+   */
   public ProcessBackend program(
       Function<? super NodePlace, ? extends List<String>> command, String... nodes) {
     return new ProcessBackend(settings.withProgram(command, Set.of(nodes)));
   }
 
-  /** The same, with environment variables beside those of this JVM. */
+  /**
+   * Returns a copy whose nodes get these environment variables in addition to those of this JVM.
+   */
   public ProcessBackend environment(
       Function<? super NodePlace, ? extends Map<String, String>> environment) {
     return new ProcessBackend(settings.withEnvironment(environment));
   }
 
   /**
-   * The same, with these texts in the data folder of a node, by file name: the configuration of
-   * programs that take it from a file. Written before each start: {@code files(place ->
-   * Map.of("my.properties", "port=" + place.listen().port()))}.
+   * Returns a copy that writes configuration files into a node's data folder before each start. The
+   * function maps file names to contents: {@code files(place -> Map.of("my.properties", "port=" +
+   * place.listen().port()))}. It replaces any files that were configured earlier.
    */
   public ProcessBackend files(Function<? super NodePlace, ? extends Map<String, String>> files) {
     return new ProcessBackend(settings.withFiles(files));
   }
 
   /**
-   * The same, with one such file more, whose text {@linkplain NodePlace#fill leaves open} what
-   * differs from node to node.
+   * Returns a copy that writes one more file into each node's data folder before each start. The
+   * text may contain {@linkplain NodePlace#fill placeholders} for per-node values.
    */
   public ProcessBackend file(String name, String text) {
     return new ProcessBackend(settings.withFile(name, text));
   }
 
-  /** The same, but a node has this long to get ready; else 30 s. */
+  /**
+   * Returns a copy with the given time limit for a node to become ready. The default is 30 seconds.
+   */
   public ProcessBackend startTimeout(Duration timeout) {
     return with(settings.nodes().withStartTimeout(timeout));
   }
 
   /**
-   * The same, but a node is ready only when this says so too; else, when its port accepts a
-   * connection. Asked again until it does; an exception means not yet.
+   * Returns a copy in which a node is ready only when the predicate also returns true. By default,
+   * a node is ready as soon as its port accepts a connection. The predicate is polled, and an
+   * exception counts as "not ready yet".
    */
   public ProcessBackend readyWhen(Predicate<? super Node> ready) {
     return with(settings.nodes().withReadyWhen(ready));
   }
 
   /**
-   * The same, but a node is ready only when it answers a GET of this path, such as {@code /health},
-   * with a status from 200 to 399: a server that listens may not serve yet, or nothing at all. What
-   * it answers instead is told if it does not get ready.
+   * Returns a copy in which a node is ready only when an HTTP GET of the given path, such as {@code
+   * /health}, returns a status from 200 to 399. Use this for a server that listens before it can
+   * serve requests. If a node does not become ready, the failure shows its response.
+   *
+   * @throws IllegalArgumentException if the path does not begin with a slash
    */
   public ProcessBackend readyAt(String path) {
     return readyWhen(new HttpQuestion(path));
   }
 
   /**
-   * The same, but a node is ready only when it has printed a line since its start in which this is
-   * found: {@code readyWhenLogged("started in \\d+ ms")}.
+   * Returns a copy in which a node is ready only when, since its latest start, it has printed a
+   * line that contains a match of the regular expression: {@code readyWhenLogged("started in \\d+
+   * ms")}.
    */
   public ProcessBackend readyWhenLogged(String regex) {
     return with(settings.nodes().withReadyLine(regex));
   }
 
   /**
-   * The same, with further ports, each with links of its own through proxies, which are cut along
-   * with the others: {@code ports("peer", "admin")}. A node finds them in {@link
-   * NodePlace#listen(String)} and {@link NodePlace#peers(String)}, a client in {@link
-   * Node#address(String)}.
+   * Returns a copy whose nodes have additional named ports: {@code ports("peer", "admin")}. Each
+   * port has its own proxies, and a network fault affects all ports of a link. A node gets the
+   * addresses from {@link NodePlace#listen(String)} and {@link NodePlace#peers(String)}, and a
+   * client from {@link Node#address(String)}.
+   *
+   * @throws IllegalArgumentException if a name is repeated or is not a word of letters and digits
    */
   public ProcessBackend ports(String... names) {
     return new ProcessBackend(settings.withPorts(PortNames.of(names)));
   }
 
-  /** The same, with the capability {@link Leadership}. */
+  /**
+   * Returns a copy that finds the current leader with the given function. This provides the {@link
+   * Leadership} capability, which faults that target the leader require.
+   */
   public ProcessBackend leader(Function<? super List<Node>, Optional<Node>> leader) {
     return with(settings.nodes().withLeader(leader));
   }
 
   /**
-   * The same, with the capability {@link Leadership}: the leader is who was the last to print a
-   * line in which this is found, as long as it runs. That also finds a leader whom nobody can ask.
+   * Returns a copy that finds the current leader in the logs, and so provides the {@link
+   * Leadership} capability. The leader is the node that most recently printed a line with a match
+   * of the regular expression, as long as that node is running. This also works for a leader that
+   * cannot be queried.
    */
   public ProcessBackend leaderWhenLogged(String regex) {
     return with(settings.nodes().withLeaderLine(regex));
   }
 
   /**
-   * The same, but this is what probes ask its nodes, to see whether faults bite; else {@link
-   * Question#ours}, of which servers that do not speak our JSON complain in their logs.
+   * Returns a copy whose probes send the given request to confirm that a fault took effect. The
+   * default is {@link Question#ours}, a line of JSON that servers with another protocol may log as
+   * an error.
    */
   public ProcessBackend probe(Question question) {
     return with(settings.nodes().withProbe(question));
   }
 
   /**
-   * The same, but each node has an address of its own, at which others reach it directly, and links
-   * between them are cut by dropping packets: for a system whose nodes tell each other where they
-   * are. Such links can only be cut. Needs Linux, root, and the commands {@code unshare}, {@code
-   * nsenter}, {@code ip} and {@code iptables}; where one is missing, the cluster does not open and
-   * says so. The nodes reach each other and this machine, and nothing else.
+   * Returns a copy that gives each node its own IP address and partitions the network by dropping
+   * packets. Use this for a system whose nodes advertise their own addresses and would therefore
+   * bypass the proxies. Links between nodes can then only be cut, and nodes can reach only each
+   * other and this machine.
+   *
+   * <p>This requires Linux, root, and the commands {@code unshare}, {@code nsenter}, {@code ip} and
+   * {@code iptables}. If one is missing, opening the cluster fails with a message that explains it.
    */
   public ProcessBackend packets() {
     return with(settings.nodes().with(Option.PACKETS));
   }
 
   /**
-   * The same, with the capability {@link Disks}: the nodes' data folders lie on a file system of
-   * ours. Needs Linux, FUSE and the right to mount; where one is missing, the cluster does not open
-   * and says which. The data are held in memory: 256 MiB for each node at most.
+   * Returns a copy that supports disk faults (the {@link Disks} capability) by putting the nodes'
+   * data folders on Ordeal's fault-injecting file system. The data is held in memory, up to 256 MiB
+   * per node.
+   *
+   * <p>This requires Linux, FUSE and permission to mount. If one is missing, opening the cluster
+   * fails with a message that names it.
    */
   public ProcessBackend withDisks() {
     return with(settings.nodes().with(Option.DISKS));
   }
 
   /**
-   * The same, with the capability {@link dev.ordeal.harness.cluster.Clocks}: nodes run under
-   * libfaketime, which must be on this machine (the package {@code libfaketime}, or {@code
-   * -Dordeal.faketime=PATH}). It makes wall clocks wrong and leaves monotonic ones alone, in
-   * programs that use glibc.
+   * Returns a copy that supports clock skew (the {@link dev.ordeal.harness.cluster.Clocks}
+   * capability) by running the nodes under libfaketime. Install the package {@code libfaketime}, or
+   * set {@code -Dordeal.faketime=PATH}. Only programs that use glibc are affected, and only their
+   * wall clocks; monotonic clocks stay correct.
    */
   public ProcessBackend withClocks() {
     return with(settings.nodes().with(Option.CLOCKS));
@@ -197,10 +224,10 @@ public final class ProcessBackend implements Backend {
   public String describe() {
     return settings.nodes().count()
         + (settings.nodes().has(Option.PACKETS)
-            ? " child processes with addresses of their own, links cut by dropping packets"
+            ? " child processes with their own IP addresses, links cut by dropping packets"
             : " child processes on 127.0.0.1, each directed link through an embedded Toxiproxy"
                 + " proxy")
-        + (settings.nodes().has(Option.DISKS) ? ", data on faulty disks" : "");
+        + (settings.nodes().has(Option.DISKS) ? ", data on fault-injecting disks" : "");
   }
 
   @Override

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The clocks of child processes, under libfaketime of this machine. */
+/** Controls the wall clocks of child processes with the libfaketime installed on this machine. */
 final class ProcessClocks extends FileClocks {
   private final Function<Node, NodeProcess> processes;
   private final String label;
@@ -49,7 +49,7 @@ final class ProcessClocks extends FileClocks {
     ReaperHandle.shared().entrust(AbandonedClocks.class, label);
   }
 
-  /** What the user's environment says, and what makes the clock wrong. */
+  /** Returns the user's environment variables merged with those that enable libfaketime. */
   Map<String, String> environment(String name, Map<String, String> users) {
     var environment = new HashMap<>(users);
     var ours = ours(name);
@@ -101,7 +101,7 @@ final class ProcessClocks extends FileClocks {
         .flatMap(pid -> NodeClockReader.ofHelper(ours(node.name()), pid));
   }
 
-  /** Removes what the library keeps for processes, all of which have ended. */
+  /** Removes libfaketime's shared state. All node processes must have exited. */
   void close() {
     shared.ifPresent(SharedState::delete);
     Faketime.sweep();

@@ -41,7 +41,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Child processes, and the proxies between them. */
+/** A cluster of child processes and the proxies between them. */
 final class ProcessCluster extends RealCluster {
   static final String BACKEND = "processes";
 
@@ -75,7 +75,7 @@ final class ProcessCluster extends RealCluster {
             () -> new DataFolders(node -> Path.of(place(node.name()).data()), this::alive));
   }
 
-  /** Starts everything; what it has started when it fails is for {@link #close} to end. */
+  /** Starts the proxies and nodes. After a failure, {@link #close} cleans up what was started. */
   void open() {
     Runtime.getRuntime().addShutdownHook(atExit);
     OrphanSweep.sweepOnce();
@@ -116,7 +116,7 @@ final class ProcessCluster extends RealCluster {
     try {
       return ToxiproxyServer.builder().seed(site().seed()).start();
     } catch (IOException failure) {
-      throw new SetupFailure("the proxies' server: " + failure.getMessage(), failure);
+      throw new SetupFailure("cannot start the proxy server: " + failure.getMessage(), failure);
     }
   }
 
@@ -135,7 +135,8 @@ final class ProcessCluster extends RealCluster {
   NodeProcess process(Node node) {
     var process = processes.get(node.name());
     if (process == null) {
-      throw new IllegalArgumentException(node.name() + " is no node of this cluster: " + names());
+      throw new IllegalArgumentException(
+          node.name() + " is not a node of this cluster, whose nodes are " + names());
     }
     return process;
   }
@@ -161,7 +162,7 @@ final class ProcessCluster extends RealCluster {
     try {
       Files.writeString(Path.of(place.data(), name), text);
     } catch (IOException failure) {
-      throw new SetupFailure(place.name() + " cannot have its file " + name, failure);
+      throw new SetupFailure(place.name() + ": cannot write the file " + name, failure);
     }
   }
 
@@ -201,7 +202,7 @@ final class ProcessCluster extends RealCluster {
             : peer -> mesh().listening(name, peer, port));
   }
 
-  /** Clients are refused from the signal on, not only when the end of the process was seen. */
+  /** Kills a node. Clients are refused as soon as the signal is sent, before the process exits. */
   @Override
   public void kill(Node node) {
     killTogether(List.of(node));
@@ -287,7 +288,7 @@ final class ProcessCluster extends RealCluster {
     }
   }
 
-  /** In two passes, so that they end side by side. */
+  /** Signals all processes before waiting for any, so that they exit in parallel. */
   private void killAll() {
     processes.values().forEach(NodeProcess::surveySharedMemory);
     processes.values().forEach(NodeProcess::signalKill);
@@ -318,7 +319,7 @@ final class ProcessCluster extends RealCluster {
     try {
       Runtime.getRuntime().removeShutdownHook(atExit);
     } catch (IllegalStateException inIt) {
-      // The JVM is ending: the hook is what runs this.
+      // The JVM is shutting down, and this code is running in the hook.
     }
   }
 }

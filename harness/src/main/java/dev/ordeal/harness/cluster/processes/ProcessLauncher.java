@@ -20,13 +20,13 @@ final class ProcessLauncher extends NodeLauncher {
     this.clocks = clocks;
   }
 
-  /** Another program on a dead node's port would pass for the node. */
+  /** Checks the ports: another program on a dead node's port would be mistaken for the node. */
   @Override
   public Optional<String> obstacle(Node node) {
     return homes.allOf(node.name()).stream()
         .filter(Listening::at)
         .findFirst()
-        .map(port -> "another program listens on its port " + port);
+        .map(port -> "another program is listening on its port " + port);
   }
 
   @Override
@@ -83,7 +83,7 @@ final class ProcessLauncher extends NodeLauncher {
         && !homes.allOf(node.name()).stream().allMatch(Listening::isFree);
   }
 
-  /** A node that runs holds its ports itself. Its log alone never decides. */
+  /** Checks the ports of a node that is down. Its log alone is not enough to blame the harness. */
   @Override
   public Optional<String> harnessTrouble(Node node) {
     boolean isBlocked = !alive(node) && (obstacle(node).isPresent() || isHeldUp(node));

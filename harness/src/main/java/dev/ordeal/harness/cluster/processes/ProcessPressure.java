@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Starves child processes: of processor time by a duty cycle, of the rest by their limits. */
+/**
+ * Limits the resources of child processes: CPU time with a {@link DutyCycle}, and memory and file
+ * descriptors with process resource limits.
+ */
 final class ProcessPressure implements Pressure {
   private final Function<Node, NodeProcess> processes;
 
@@ -32,7 +35,7 @@ final class ProcessPressure implements Pressure {
   private static List<Long> pids(Node node, NodeProcess process) {
     var pids = process.pids();
     if (pids.isEmpty()) {
-      throw new IllegalStateException(node.name() + " does not run; start it first");
+      throw new IllegalStateException(node.name() + " is not running; start it first");
     }
     return pids;
   }

@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What a {@link ProcessBackend} was told.
+ * The configuration of a {@link ProcessBackend}.
  *
  * @param command the program of a node and its arguments
- * @param environment variables beside those of this JVM
- * @param files texts in the data folder, by name
- * @param ports names of those beside the first
+ * @param environment variables in addition to those of this JVM
+ * @param files the contents of files in the data folder, by file name
+ * @param ports the names of the ports other than the main port
  */
 record ProcessSettings(
     NodeSettings nodes,
@@ -47,7 +47,7 @@ record ProcessSettings(
     return new ProcessSettings(nodes, command, environment, files, ports);
   }
 
-  /** With one more file. */
+  /** Returns a copy with one more file. */
   ProcessSettings withFile(String name, String text) {
     return withFiles(
         place -> {
@@ -57,7 +57,7 @@ record ProcessSettings(
         });
   }
 
-  /** With another program for these nodes. */
+  /** Returns a copy in which the given nodes run a different program. */
   ProcessSettings withProgram(
       Function<? super NodePlace, ? extends List<String>> program, Set<String> there) {
     return new ProcessSettings(

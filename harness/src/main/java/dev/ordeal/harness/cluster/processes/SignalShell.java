@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A shell that sends signals many times a second, without a process for each. It ends with its
- * input, and so with this process.
+ * A long-lived shell that sends signals many times a second without starting a process for each. It
+ * exits when its standard input closes, so it does not outlive this JVM.
  */
 final class SignalShell implements AutoCloseable {
   private static final long END_SECONDS = 5;
@@ -27,11 +27,11 @@ final class SignalShell implements AutoCloseable {
               .start();
       orders = shell.getOutputStream();
     } catch (IOException missing) {
-      throw new UncheckedIOException("signals need a POSIX shell: " + missing, missing);
+      throw new UncheckedIOException("sending signals requires a POSIX shell: " + missing, missing);
     }
   }
 
-  /** Sends a signal; processes that are gone are passed over. */
+  /** Sends a signal, ignoring processes that have exited. */
   void send(String signal, List<Long> pids) {
     var order = new StringBuilder("kill -").append(signal);
     pids.forEach(pid -> order.append(' ').append(pid));
@@ -39,17 +39,17 @@ final class SignalShell implements AutoCloseable {
       orders.write(order.append('\n').toString().getBytes(StandardCharsets.US_ASCII));
       orders.flush();
     } catch (IOException ended) {
-      throw new UncheckedIOException("the shell that sends signals has ended", ended);
+      throw new UncheckedIOException("the shell that sends signals has exited", ended);
     }
   }
 
-  /** Returns when every signal has been sent. */
+  /** Waits until all signals have been sent, and ends the shell. */
   @Override
   public void close() {
     try {
       orders.close();
     } catch (IOException ended) {
-      // Then there is nothing left to send.
+      // The shell has already exited, so nothing is left to send.
     }
     if (!Waiting.uninterruptibly(TimeUnit.SECONDS.toNanos(END_SECONDS), shell::waitFor)) {
       shell.destroyForcibly();

@@ -28,7 +28,7 @@ final class TempFolders {
           .toAbsolutePath();
   private boolean exists;
 
-  /** Returns the command, with the node's directory if it starts a JVM. Later flags win. */
+  /** Returns the command, with {@code java.io.tmpdir} set if it is {@code java}. User flags win. */
   List<String> command(String node, List<String> command) {
     var words = new ArrayList<>(command);
     if (isJava(command)) {

@@ -1,4 +1,8 @@
-/** The processes backend: each node is a child process on loopback. Needs no container engine. */
+/**
+ * The processes backend, which runs each node as a child process on the loopback interface. It
+ * needs no container engine. Start with {@link
+ * dev.ordeal.harness.cluster.processes.ProcessBackend}.
+ */
 @NullMarked
 package dev.ordeal.harness.cluster.processes;
 

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Where nodes are, as the user says when asked. */
+/** Gets the addresses of the nodes from the user's suppliers and parses them. */
 final class Addresses {
-  /** Perhaps a scheme and a user, then a host and a port, then perhaps a path. */
+  /** An optional scheme and user, then a host and a port, then an optional path. */
   private static final Pattern ADDRESS =
       Pattern.compile(
           "(?:[A-Za-z][\\w+.:-]*://)?(?:[^@/]*@)?"
@@ -23,9 +23,9 @@ final class Addresses {
   }
 
   /**
-   * Asks for the address of a node.
+   * Returns the current address of a node.
    *
-   * @throws SetupFailure if it cannot be known now, or is none
+   * @throws SetupFailure if the supplier throws or returns an invalid address
    */
   HostPort of(int index, String name) {
     String text;
@@ -37,7 +37,7 @@ final class Addresses {
               + name
               + " is not known yet: "
               + failure
-              + "; start it before the trial",
+              + "; start the node before the trial",
           failure);
     }
     return parse(name, String.valueOf(text));
@@ -47,15 +47,19 @@ final class Addresses {
     var found = ADDRESS.matcher(text.strip());
     if (!found.matches() || Integer.parseInt(found.group(2)) > LAST_PORT) {
       throw new SetupFailure(
-          "'" + text + "' is no address for " + name + ": it is HOST:PORT, as in 127.0.0.1:5432");
+          "'"
+              + text
+              + "' is not a valid address for "
+              + name
+              + ": expected HOST:PORT, as in 127.0.0.1:5432");
     }
     int port = Integer.parseInt(found.group(2));
     if (port == 0) {
       throw new SetupFailure(
           "the port of "
               + name
-              + " is 0, so it does not run yet; if it gets its port later, give a function that is"
-              + " asked then: RunningBackend.at(() -> \"127.0.0.1:\" + port)");
+              + " is 0, so the node is not running yet; if its port is assigned later, pass a"
+              + " supplier: RunningBackend.at(() -> \"127.0.0.1:\" + port)");
     }
     return new HostPort(found.group(1), port);
   }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The proxies between clients and nodes. What nodes say to each other passes none of them. */
+/** The proxies between clients and nodes. Traffic between the nodes does not pass through them. */
 final class ClientLinks implements Network, AutoCloseable {
   private final Map<String, HostPort> homes = new ConcurrentHashMap<>();
   private final LoopbackPorts ports = new LoopbackPorts();
@@ -27,16 +27,16 @@ final class ClientLinks implements Network, AutoCloseable {
   private final LinkMesh mesh;
 
   /**
-   * Opens them.
+   * Starts the proxies.
    *
-   * @param homes where the nodes are, by name
+   * @param homes the addresses of the nodes, by name
    */
   ClientLinks(Map<String, HostPort> homes, long seed) {
     this.homes.putAll(homes);
     try {
       server = ToxiproxyServer.builder().seed(seed).start();
     } catch (IOException failure) {
-      throw new SetupFailure("the proxies' server: " + failure.getMessage(), failure);
+      throw new SetupFailure("cannot start the proxy server: " + failure.getMessage(), failure);
     }
     try {
       var control = new HostPort(LoopbackPorts.HOST, server.port());
@@ -67,18 +67,18 @@ final class ClientLinks implements Network, AutoCloseable {
     };
   }
 
-  /** Where a node is. */
+  /** Returns a node's own address. */
   HostPort home(String name) {
     return Optional.ofNullable(homes.get(name)).orElseThrow();
   }
 
-  /** Where clients reach it. */
+  /** Returns the address of the proxy through which clients reach a node. */
   InetSocketAddress proxy(String name) {
     var proxy = mesh.listening(CLIENTS, name);
     return new InetSocketAddress(proxy.host(), proxy.port());
   }
 
-  /** A node has ended: clients are refused, as they would be without a proxy. */
+  /** Refuses client connections to a node that is down, as would happen without a proxy. */
   void ended(String name) {
     mesh.serveClients(name, false);
   }
@@ -119,9 +119,9 @@ final class ClientLinks implements Network, AutoCloseable {
     return isOfClients
         ? mesh.objection(links, disturbance)
         : Optional.of(
-            "it did not start the nodes, and only clients reach them through its proxies; disturb"
-                + " the links of clients, Shape.CLIENTS, or have a ProcessBackend or a"
-                + " ContainerBackend start the nodes");
+            "it did not start the nodes, so only client traffic passes through its proxies; target"
+                + " the clients' links with Shape.CLIENTS, or start the nodes with a ProcessBackend"
+                + " or a ContainerBackend");
   }
 
   @Override

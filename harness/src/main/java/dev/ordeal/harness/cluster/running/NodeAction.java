@@ -2,10 +2,14 @@ package dev.ordeal.harness.cluster.running;
 
 import dev.ordeal.harness.cluster.Node;
 
-/** Does one thing to a node, and returns when it is done. */
+/** A synchronous action on a node, such as killing or starting it, for a {@link RunningBackend}. */
 @FunctionalInterface
 public interface NodeAction {
 
-  /** Does it; what it throws is told as the reason why it failed. */
+  /**
+   * Performs the action on the given node, and returns when it is complete.
+   *
+   * @throws Exception if the action fails; the exception is reported as the reason
+   */
   void to(Node node) throws Exception;
 }

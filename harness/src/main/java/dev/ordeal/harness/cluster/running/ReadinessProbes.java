@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Probes a library in this JVM, which has no port and no links, by the user's readiness check. */
+/** Probes a library in this JVM, which has no port or links, with the user's readiness check. */
 record ReadinessProbes(Predicate<? super Node> readyWhen) implements Probes {
 
   @Override

@@ -19,9 +19,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A system that is there already, so that nothing has to be started: a server that runs, the
- * application of a {@code @SpringBootTest}, containers that the project starts itself, or a library
- * in the JVM of the test.
+ * A backend for a system that Ordeal does not start: a running server, the application of a
+ * {@code @SpringBootTest}, containers that the test starts itself, or a library in the test's JVM.
  *
  * <pre>{@code
  * RunningBackend.at("127.0.0.1:5432")
@@ -29,9 +28,10 @@ import java.util.function.Supplier;
  * RunningBackend.inThisJvm()
  * }</pre>
  *
- * <p>Clients reach each node through a proxy: their links can be cut, slowed, narrowed and reset.
- * What else is done to nodes needs to be told how, as by {@link #kills}; a trial with a fault that
- * is not possible does not start, and says what would make it so.
+ * <p>Clients reach each node through a proxy, so their links can be cut, delayed, limited in
+ * bandwidth and reset. To kill, stop or pause nodes, supply the actions with {@link #kills}, {@link
+ * #stops} or {@link #pauses}. A trial with an unsupported fault fails before it starts, and its
+ * message explains what is missing.
  */
 public final class RunningBackend implements Backend {
   private final RunningSettings settings;
@@ -41,16 +41,20 @@ public final class RunningBackend implements Backend {
   }
 
   /**
-   * Nodes {@code n1}, {@code n2}, ... at these addresses, such as {@code 127.0.0.1:5432} or a URL
-   * with a port.
+   * Returns a backend whose nodes {@code n1}, {@code n2}, ... listen at the given addresses. An
+   * address is a host and port, such as {@code 127.0.0.1:5432}, or a URL with a port.
+   *
+   * @throws IllegalArgumentException if there are no addresses
    */
   public static RunningBackend at(String... addresses) {
     return at(Arrays.stream(addresses).<Supplier<String>>map(address -> () -> address).toList());
   }
 
   /**
-   * Nodes whose addresses are known only when the trial runs, as random ports are: each is asked
-   * for when the cluster opens, and again after its node was started anew.
+   * Returns a backend for nodes whose addresses are known only when the trial runs, as with random
+   * ports. Each supplier is called when the cluster opens, and again after its node is restarted.
+   *
+   * @throws IllegalArgumentException if there are no suppliers
    */
   @SafeVarargs
   @SuppressWarnings("varargs")
@@ -58,77 +62,113 @@ public final class RunningBackend implements Backend {
     return at(List.of(addresses));
   }
 
-  /** The same, for as many nodes as there are functions. */
+  /**
+   * Returns a backend with one node for each address supplier. Each supplier is called when the
+   * cluster opens, and again after its node is restarted.
+   *
+   * @throws IllegalArgumentException if the list is empty
+   */
   public static RunningBackend at(List<Supplier<String>> addresses) {
     if (addresses.isEmpty()) {
       throw new IllegalArgumentException(
-          "no address is given; a library without one is RunningBackend.inThisJvm()");
+          "addresses must not be empty; for a library without an address, use"
+              + " RunningBackend.inThisJvm()");
     }
     return new RunningBackend(RunningSettings.of(addresses.size(), addresses));
   }
 
-  /** One node without an address: a library, which clients call as any other code does. */
+  /**
+   * Returns a backend for a library in this JVM. Its single node has no address, and clients call
+   * the library directly.
+   */
   public static RunningBackend inThisJvm() {
     return inThisJvm(1);
   }
 
-  /** The same, with so many members, which clients tell apart by {@link Node#name}. */
+  /**
+   * Returns a backend for several instances of a library in this JVM. The nodes have no addresses,
+   * and clients distinguish them by {@link Node#name}.
+   *
+   * @throws IllegalArgumentException if {@code nodes} is less than 1
+   */
   public static RunningBackend inThisJvm(int nodes) {
     if (nodes < 1) {
-      throw new IllegalArgumentException("a cluster of " + nodes + " nodes: give it at least one");
+      throw new IllegalArgumentException("nodes must be at least 1, but was " + nodes);
     }
     return new RunningBackend(RunningSettings.of(nodes, List.of()));
   }
 
-  /** The same, but its nodes can be killed in this way, and started again in that. */
+  /**
+   * Returns a copy that supports kill faults, using the given actions to kill a node and to start
+   * it again.
+   */
   public RunningBackend kills(NodeAction kill, NodeAction start) {
     return new RunningBackend(settings.with(Deed.KILL, kill, start));
   }
 
-  /** The same, but its nodes can be asked to end in this way, and started again in that. */
+  /**
+   * Returns a copy that supports stop faults, using the given actions to shut a node down
+   * gracefully and to start it again.
+   */
   public RunningBackend stops(NodeAction stop, NodeAction start) {
     return new RunningBackend(settings.with(Deed.STOP, stop, start));
   }
 
-  /** The same, but its nodes can be paused in this way, and resumed in that. */
+  /**
+   * Returns a copy that supports pause faults, using the given actions to pause a node and to
+   * resume it.
+   *
+   * @throws IllegalArgumentException if this backend is for a library in this JVM
+   */
   public RunningBackend pauses(NodeAction pause, NodeAction resume) {
     if (settings.isInThisJvm()) {
       throw new IllegalArgumentException(
-          "nobody outside would see that a library in this JVM stands still: kill it instead, with"
-              + " .kills(...)");
+          "pauses are not supported for a library in this JVM, because no probe could confirm them;"
+              + " use .kills(...) instead");
     }
     return new RunningBackend(settings.with(Deed.PAUSE, pause, resume));
   }
 
-  /** The same, but a node has this long to answer, at first and after a start; else 10 s. */
+  /**
+   * Returns a copy with the given time limit for a node to become ready, both initially and after a
+   * restart. The default is 10 seconds.
+   */
   public RunningBackend startTimeout(Duration timeout) {
     return with(settings.nodes().withStartTimeout(timeout));
   }
 
   /**
-   * The same, but a node is ready only when this says so too; else, when its port accepts a
-   * connection. Asked again until it does; an exception means not yet.
+   * Returns a copy in which a node is ready only when the predicate also returns true. By default,
+   * a node is ready as soon as its port accepts a connection. The predicate is polled, and an
+   * exception counts as "not ready yet". For a library in this JVM, it also serves as the probe
+   * that confirms faults.
    */
   public RunningBackend readyWhen(Predicate<? super Node> ready) {
     return with(settings.nodes().withReadyWhen(ready));
   }
 
   /**
-   * The same, but a node is ready only when it answers a GET of this path, such as {@code /health},
-   * with a status from 200 to 399.
+   * Returns a copy in which a node is ready only when an HTTP GET of the given path, such as {@code
+   * /health}, returns a status from 200 to 399.
+   *
+   * @throws IllegalArgumentException if the path does not begin with a slash
    */
   public RunningBackend readyAt(String path) {
     return readyWhen(new HttpQuestion(path));
   }
 
-  /** The same, with the capability {@link Leadership}. */
+  /**
+   * Returns a copy that finds the current leader with the given function. This provides the {@link
+   * Leadership} capability, which faults that target the leader require.
+   */
   public RunningBackend leader(Function<? super List<Node>, Optional<Node>> leader) {
     return with(settings.nodes().withLeader(leader));
   }
 
   /**
-   * The same, but this is what probes ask its nodes, to see whether faults bite; else {@link
-   * Question#ours}, of which servers that do not speak our JSON complain in their logs.
+   * Returns a copy whose probes send the given request to confirm that a fault took effect. The
+   * default is {@link Question#ours}, a line of JSON that servers with another protocol may log as
+   * an error.
    */
   public RunningBackend probe(Question question) {
     return with(settings.nodes().withProbe(question));
@@ -142,8 +182,11 @@ public final class RunningBackend implements Backend {
   @Override
   public String describe() {
     return settings.isInThisJvm()
-        ? "a library in the JVM of the test, " + settings.nodes().count() + " of it"
-        : settings.nodes().count() + " servers that ran already, clients through a proxy to each";
+        ? "a library in the test's JVM, "
+            + settings.nodes().count()
+            + (settings.nodes().count() == 1 ? " instance" : " instances")
+        : settings.nodes().count()
+            + " servers that were already running, each behind a proxy for clients";
   }
 
   @Override

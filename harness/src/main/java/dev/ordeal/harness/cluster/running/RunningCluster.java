@@ -33,7 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes that were there before, and stay when it closes. */
+/** A cluster of nodes that were running before it opened and keep running after it closes. */
 final class RunningCluster implements Cluster {
   static final String BACKEND = "running";
 
@@ -68,7 +68,7 @@ final class RunningCluster implements Cluster {
             Leadership.class, () -> settings.nodes().leader().map(ask -> () -> ask.apply(nodes())));
   }
 
-  /** Finds the nodes; what it has opened when it fails is for {@link #close} to close. */
+  /** Opens the proxies and waits for the nodes. After a failure, {@link #close} cleans up. */
   void open() {
     if (!settings.isInThisJvm()) {
       var homes = new LinkedHashMap<String, HostPort>();
@@ -105,7 +105,7 @@ final class RunningCluster implements Cluster {
   private final class RunningLauncher implements Launcher {
     private final Set<String> launched = ConcurrentHashMap.newKeySet();
 
-    /** Why the start action of a node failed, if its last one did. */
+    /** The error of each node whose latest start action failed. */
     private final Map<String, String> failures = new ConcurrentHashMap<>();
 
     /** A start action that throws is retried, like a process that exits. */
@@ -168,7 +168,7 @@ final class RunningCluster implements Cluster {
     @Override
     public String explanation(Node node) {
       return links().filter(there -> !Listening.at(there.home(node.name()))).isPresent()
-          ? "; start it before the trial, or correct its address"
+          ? "; start the node before the trial, or correct its address"
           : "";
     }
   }
@@ -192,15 +192,16 @@ final class RunningCluster implements Cluster {
   public Optional<String> whyNot(Class<?> kind) {
     if (kind == Network.class) {
       return Optional.of(
-          "its nodes live in the JVM of the test, where clients call them and cross no link");
+          "its nodes are in the test's JVM, so clients call them directly and there are no network"
+              + " links");
     }
     return NEED_A_START.contains(kind)
         ? Optional.of(
-            "it did not start the nodes; have a ProcessBackend or a ContainerBackend start them")
+            "it did not start the nodes; start them with a ProcessBackend or a ContainerBackend")
         : Optional.empty();
   }
 
-  /** The folder for data was for nodes that need one. */
+  /** Closes the proxies and deletes the run's data folder, which these nodes do not use. */
   @Override
   public void close() {
     supervisor.close();

@@ -6,9 +6,7 @@ import dev.ordeal.harness.cluster.Node;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 
-/**
- * A node that nobody of ours started; clients reach it through their own proxy, if by a network.
- */
+/** A node that Ordeal did not start. If it has an address, clients reach it through a proxy. */
 record RunningNode(String name, Optional<InetSocketAddress> proxy) implements Node {
 
   @Override
@@ -17,8 +15,8 @@ record RunningNode(String name, Optional<InetSocketAddress> proxy) implements No
         () ->
             new UnsupportedOperationException(
                 name
-                    + " lives in the JVM of the test and has no address: have the client call the"
-                    + " library itself"));
+                    + " is in the test's JVM and has no address: call the library directly from the"
+                    + " client"));
   }
 
   @Override

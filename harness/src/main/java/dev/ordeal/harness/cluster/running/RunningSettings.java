@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What a {@link RunningBackend} was told.
+ * The configuration of a {@link RunningBackend}.
  *
- * @param addresses of each node; of none if they live in this JVM
- * @param ways how what can be done to nodes is done, and undone
+ * @param addresses the address of each node; empty if the nodes are in this JVM
+ * @param ways the user's actions for each supported kind of fault
  */
 record RunningSettings(NodeSettings nodes, List<Supplier<String>> addresses, Map<Deed, Way> ways) {
 
-  /** How something is done to a node, and undone. */
+  /** The action that injects a fault into a node, and the action that heals it. */
   record Way(NodeAction there, NodeAction back) {}
 
   RunningSettings {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Does to nodes what the user has told how to do. */
+/** Kills, stops, pauses and restarts nodes with the actions that the user supplied. */
 final class ToldProcesses implements Processes {
   private final Map<Deed, Way> ways;
   private final Consumer<Node> ended;
@@ -20,10 +20,10 @@ final class ToldProcesses implements Processes {
   private final Map<String, Way> paused = new ConcurrentHashMap<>();
 
   /**
-   * Knows these ways.
+   * Creates an instance that uses the given actions.
    *
-   * @param ended is told of a node that has ended
-   * @param supervisor starts nodes by {@link #launch}, and waits for them
+   * @param ended is called after a node has been killed or stopped
+   * @param supervisor starts nodes with {@link #launch} and waits until they are ready
    */
   ToldProcesses(Map<Deed, Way> ways, Consumer<Node> ended, Supervisor supervisor) {
     this.ways = ways;
@@ -38,11 +38,11 @@ final class ToldProcesses implements Processes {
     }
     var cure =
         switch (deed) {
-          case KILL -> ".kills(node -> ..., node -> ...), which kill one and start it again";
-          case STOP -> ".stops(node -> ..., node -> ...), which end one and start it again";
-          case PAUSE -> ".pauses(node -> ..., node -> ...), which pause one and resume it";
+          case KILL -> ".kills(node -> ..., node -> ...) to kill and restart a node";
+          case STOP -> ".stops(node -> ..., node -> ...) to stop and restart a node";
+          case PAUSE -> ".pauses(node -> ..., node -> ...) to pause and resume a node";
         };
-    return Optional.of("it did not start them, and nobody told it how; add " + cure);
+    return Optional.of("it did not start them and has no action for this fault; add " + cure);
   }
 
   private Way way(Deed deed) {
@@ -67,7 +67,7 @@ final class ToldProcesses implements Processes {
   private synchronized void end(String what, Deed deed, Node node) {
     var way = way(deed);
     if (alive(node)) {
-      // What failed half-way must be undone as well.
+      // Record it first: an action that fails halfway must be undone too.
       down.put(node.name(), way);
       act(what, way.there(), node);
       paused.remove(node.name());
@@ -112,7 +112,7 @@ final class ToldProcesses implements Processes {
   public synchronized void pause(Node node) {
     var way = way(Deed.PAUSE);
     if (!alive(node)) {
-      throw new IllegalStateException(node.name() + " cannot be paused: it does not run");
+      throw new IllegalStateException(node.name() + " cannot be paused: it is not running");
     }
     if (paused.putIfAbsent(node.name(), way) == null) {
       act("pausing", way.there(), node);

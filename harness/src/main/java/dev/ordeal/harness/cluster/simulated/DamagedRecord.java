@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A record in which one byte is flipped: one of its values is another of the same type. */
+/**
+ * A simulated disk record with a flipped byte, modelled by replacing one of its values with another
+ * value of the same type.
+ */
 final class DamagedRecord {
   private final PlainMap whole;
   private final PlainMap damaged;
@@ -19,7 +22,7 @@ final class DamagedRecord {
     this.damaged = damaged;
   }
 
-  /** Damages one value of a record; null if it holds none that could be. */
+  /** Corrupts one value of a record. Returns null if no value can be corrupted. */
   static @Nullable DamagedRecord of(PlainMap whole, SeededRandom draws) {
     var keys = new ArrayList<String>();
     for (Map.Entry<String, @Nullable Object> entry : whole.entrySet()) {
@@ -35,7 +38,7 @@ final class DamagedRecord {
     return damaged == null ? null : new DamagedRecord(whole, whole.with(key, damaged));
   }
 
-  /** Another value of the same type; null if there is none. */
+  /** Returns a different value of the same type, or null if there is none. */
   private static @Nullable Object damage(@Nullable Object value, int draw) {
     if (value instanceof Long number) {
       return number ^ (1L << (draw % 8));
@@ -68,7 +71,7 @@ final class DamagedRecord {
     return null;
   }
 
-  /** The keys that a glob matches, in order. */
+  /** Returns the keys that match a glob, sorted. */
   static List<String> matching(String glob, Collection<String> keys) {
     var matcher = FileSystems.getDefault().getPathMatcher("glob:" + glob);
     return keys.stream().filter(key -> matcher.matches(Path.of(key))).sorted().toList();
@@ -82,7 +85,7 @@ final class DamagedRecord {
     return now == damaged ? whole : now;
   }
 
-  /** Notes a read; whether it is the first. */
+  /** Records a read, and returns whether it is the first. */
   boolean firstRead() {
     boolean first = !read;
     read = true;

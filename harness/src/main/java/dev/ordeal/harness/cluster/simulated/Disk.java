@@ -14,7 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk of one node, over all its lives: what is durable, what a crash may forget, its faults.
+ * The simulated disk of one node, across all its incarnations. It holds the durable records, the
+ * unsynced writes that a crash may lose, and the active disk faults.
  */
 final class Disk {
   private final SeededRandom random;
@@ -29,7 +30,7 @@ final class Disk {
   private long written;
 
   private record Write(long number, String key, PlainMap value) {
-    /** As a file would have it. */
+    /** Returns the approximate size that this write would have in a file. */
     long bytes() {
       return key.length() + value.toString().length();
     }
@@ -49,7 +50,7 @@ final class Disk {
   }
 
   /**
-   * Writes, if there is room.
+   * Writes a record without syncing it.
    *
    * @throws UncheckedIOException if the disk is full
    */
@@ -62,15 +63,15 @@ final class Disk {
     unsynced.add(new Write(++written, key, value));
   }
 
-  /** How many writes there have been. */
+  /** Returns the number of writes so far. */
   long written() {
     return written;
   }
 
   /**
-   * The writes up to that number are durable now.
+   * Makes the writes up to the given number durable.
    *
-   * @throws UncheckedIOException if syncs fail; then they never will be
+   * @throws UncheckedIOException if syncs are failing; those writes then never become durable
    */
   void commit(long upTo) {
     for (Write write; (write = unsynced.peek()) != null && write.number() <= upTo; ) {
@@ -86,8 +87,8 @@ final class Disk {
   }
 
   /**
-   * All writes are durable now, as they are some time after a process has ended by itself; on a
-   * disk whose syncs fail, they are lost then.
+   * Makes all writes durable, as the kernel eventually does after a process exits. If syncs are
+   * failing, the unsynced writes are lost instead.
    */
   void settle() {
     if (failing) {
@@ -97,12 +98,12 @@ final class Disk {
     }
   }
 
-  /** Whether something would be there after a crash. */
+  /** Returns whether the disk has any durable record. */
   boolean hasData() {
     return !durable.isEmpty();
   }
 
-  /** Is as new. */
+  /** Deletes all data. */
   void erase() {
     durable.clear();
     unsynced.clear();
@@ -110,7 +111,7 @@ final class Disk {
     visible = new HashMap<>();
   }
 
-  /** Each unsynced write reached the platter or not, whatever became of those around it. */
+  /** Simulates a crash: each unsynced write survives or is lost at random, independently. */
   void crash() {
     for (Write write : unsynced) {
       if (random.nextBoolean()) {
@@ -125,13 +126,13 @@ final class Disk {
     visible = new HashMap<>(durable);
   }
 
-  /** No unsynced write reached the platter. */
+  /** Simulates a power loss: all unsynced writes are lost. */
   void losePower() {
     countLost(unsynced);
     revert();
   }
 
-  /** Some did, in their order; the next was torn, which its checksum tells. */
+  /** Simulates a torn write: a prefix of the unsynced writes survives, and the rest is lost. */
   void tear(long seed) {
     if (unsynced.isEmpty()) {
       losePower();
@@ -158,7 +159,7 @@ final class Disk {
     counts.lost(writes, bytes);
   }
 
-  /** Damages that many durable records, or as many as there are; how many it were. */
+  /** Corrupts up to the given number of durable records, and returns how many it corrupted. */
   int flip(String glob, int wanted, long seed) {
     var draws = SeededRandom.of(seed);
     var keys = new ArrayList<>(DamagedRecord.matching(glob, durable.keySet()));
@@ -179,7 +180,7 @@ final class Disk {
     return flipped;
   }
 
-  /** Repairs what is still damaged; how many records. */
+  /** Repairs the records that are still corrupt, and returns their number. */
   int mend() {
     int mended = 0;
     for (var entry : List.copyOf(rotten.entrySet())) {
@@ -205,7 +206,7 @@ final class Disk {
     slowness = time;
   }
 
-  /** How much longer a sync takes that begins now. */
+  /** Returns the extra delay of a sync that begins now. */
   long delayNanos() {
     if (!slowness.isZero()) {
       counts.slowed();

@@ -1,18 +1,18 @@
 package dev.ordeal.harness.cluster.simulated;
 
-/** Something that happens at one instant of virtual time. */
+/** An event that occurs at one instant of virtual time. */
 abstract class Event {
   private boolean cancelled;
 
-  /** Happens. */
+  /** Runs the event. */
   abstract void fire();
 
-  /** Whether it shall not happen any more. */
+  /** Returns whether the event was cancelled. */
   final boolean cancelled() {
     return cancelled;
   }
 
-  /** It shall not happen any more; see {@link EventQueue#cancel}. */
+  /** Marks the event as cancelled; see {@link EventQueue#cancel}. */
   final void markCancelled() {
     cancelled = true;
   }

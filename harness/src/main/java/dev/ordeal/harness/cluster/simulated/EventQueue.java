@@ -4,11 +4,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events in the order of their time, and of their arrival where times are equal.
+ * A priority queue of events, ordered by time and then by insertion.
  *
- * <p>A 4-ary heap in parallel arrays: half the depth of a binary one, and comparing touches no
- * event. A cancelled event stays until it is due, or until the cancelled are the majority and all
- * are swept out, so that time-outs that never fire cannot pile up.
+ * <p>It is a 4-ary heap in parallel arrays, so it is half as deep as a binary heap and comparisons
+ * do not dereference events. A cancelled event stays in the heap until it is due or until most
+ * events are cancelled. They are then all removed, so that unused timeouts do not accumulate.
  */
 final class EventQueue {
   private static final int SWEEP_FROM = 64;
@@ -31,7 +31,7 @@ final class EventQueue {
     up(size++, time, nextSequence++, event);
   }
 
-  /** Takes an event out, if it has not happened yet. */
+  /** Cancels an event that has not occurred yet. */
   void cancel(Event event) {
     if (!event.cancelled()) {
       event.markCancelled();
@@ -41,7 +41,7 @@ final class EventQueue {
     }
   }
 
-  /** The next event that is due no later than {@code limit}; null if there is none. */
+  /** Removes and returns the next event that is due by {@code limit}, or null if there is none. */
   @Nullable Event poll(long limit) {
     while (size > 0 && times[0] <= limit) {
       var first = removeFirst();
@@ -53,7 +53,7 @@ final class EventQueue {
     return null;
   }
 
-  /** When the last polled event was due. */
+  /** Returns the time of the most recently polled event. */
   long polledTime() {
     return polledTime;
   }

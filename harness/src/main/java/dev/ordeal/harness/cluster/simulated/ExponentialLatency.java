@@ -3,13 +3,16 @@ package dev.ordeal.harness.cluster.simulated;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** A floor with an exponential tail, drawn by inversion from a table with linear steps between. */
+/**
+ * A minimum latency plus an exponentially distributed delay. Samples are computed by inverse
+ * transform from a table of quantiles, with linear interpolation.
+ */
 final class ExponentialLatency implements LatencyDistribution {
   private static final int BITS = 12;
   private static final int CELLS = 1 << BITS;
   private static final int FRACTION_BITS = 20;
 
-  /** Quantiles of the exponential distribution of mean 1, in 2^-20ths; the last one is a cap. */
+  /** Quantiles of the exponential distribution with mean 1, scaled by 2^20. The last is a cap. */
   private static final long[] QUANTILES = quantiles();
 
   private final long least;
@@ -19,7 +22,8 @@ final class ExponentialLatency implements LatencyDistribution {
   ExponentialLatency(Duration least, Duration tail) {
     if (least.isNegative() || tail.isNegative() || tail.toHours() > 1) {
       throw new IllegalArgumentException(
-          "a latency of %s with a tail of %s: give 0 <= least, 0 <= tail <= 1 hour"
+          ("least must not be negative and tail must be between 0 and 1 hour, but they were %s and"
+               + " %s")
               .formatted(least, tail));
     }
     this.least = least.toNanos();

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A node from one start to the crash that ends it: its program, and all that is volatile. */
+/**
+ * One incarnation of a simulated node, from a start to the crash that ends it. It holds the node's
+ * program and all volatile state.
+ */
 final class Life implements SimulatedHost, SimulatedDisk {
   private final Member member;
   private final SimulatedCluster cluster;
@@ -36,7 +39,7 @@ final class Life implements SimulatedHost, SimulatedDisk {
     program.start(this);
   }
 
-  /** Forgets everything; what is still to come for this life will not happen. */
+  /** Ends this incarnation and discards its pending events. */
   void end() {
     ended = true;
     held.clear();
@@ -58,7 +61,7 @@ final class Life implements SimulatedHost, SimulatedDisk {
     return member;
   }
 
-  /** Whether nothing happens to its program just now, for whatever reason. */
+  /** Returns whether the program is paused or stalled. */
   boolean stands() {
     return paused || stalls > 0;
   }
@@ -72,7 +75,7 @@ final class Life implements SimulatedHost, SimulatedDisk {
     goOn();
   }
 
-  /** Stands, until the answer is run; whether it is paused is another matter. */
+  /** Stalls the program, independently of pauses, until the returned action is run. */
   Runnable stall() {
     stalls++;
     return () -> {
@@ -87,7 +90,7 @@ final class Life implements SimulatedHost, SimulatedDisk {
     }
   }
 
-  /** Lets an event happen now, or behind those that are held. */
+  /** Handles an event now, or queues it behind the events that are being held. */
   void take(NodeEvent event) {
     if (ended) {
       return;
@@ -102,7 +105,7 @@ final class Life implements SimulatedHost, SimulatedDisk {
     }
   }
 
-  /** How long something that arrives now waits until it has been handled. */
+  /** Returns how long an event that arrives now will take until it has been handled. */
   long backlogNanos() {
     return (held.size() + 1) * member.eventNanos();
   }
@@ -119,7 +122,7 @@ final class Life implements SimulatedHost, SimulatedDisk {
     }
   }
 
-  /** The log tells who led when, as the logs of real nodes do. */
+  /** Logs changes of leadership, as a real node would. */
   private void noteRole() {
     if (!ended && program.leads() != led) {
       led = !led;
@@ -199,7 +202,7 @@ final class Life implements SimulatedHost, SimulatedDisk {
     cluster.schedule(cluster.syncNanos() + member.disk().delayNanos(), sync);
   }
 
-  /** The disk is slow no longer: what it has begun takes the usual time from now on. */
+  /** Reschedules the syncs in flight at normal speed, after a slow disk has been healed. */
   void hurrySyncs() {
     for (Sync slow : List.copyOf(syncs)) {
       cluster.cancel(slow);
@@ -210,7 +213,7 @@ final class Life implements SimulatedHost, SimulatedDisk {
     }
   }
 
-  /** Lets the held events happen in their order, each as an event of its own. */
+  /** Handles the held events in order, one per firing. */
   private final class Release extends Event {
     @Override
     void fire() {
@@ -224,7 +227,7 @@ final class Life implements SimulatedHost, SimulatedDisk {
     }
   }
 
-  /** A timer; running it, as its owner may, cancels it. */
+  /** A timer. Calling {@code run} cancels it. */
   private static final class Timer extends NodeEvent implements Runnable {
     private final Life life;
     private final Runnable task;
@@ -254,7 +257,7 @@ final class Life implements SimulatedHost, SimulatedDisk {
     }
   }
 
-  /** A finished sync: the disk has done its part even while the program is paused. */
+  /** The completion of a sync. The data becomes durable even if the program is paused. */
   private static final class Sync extends NodeEvent {
     private final Life life;
     private final long upTo;

@@ -16,8 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directed links between the nodes, and between clients and nodes, in arrays by {@code from *
- * ends + to}; all clients together are the end after the last node.
+ * The simulated network: the one-way links between nodes, and between clients and nodes. The state
+ * of a link is kept in arrays at index {@code from * ends + to}. All clients share one endpoint,
+ * which comes after the last node.
  */
 final class Links implements Network, Traffic {
   private static final long NEVER = Long.MIN_VALUE;
@@ -53,7 +54,7 @@ final class Links implements Network, Traffic {
     Arrays.fill(lastUsed, NEVER);
   }
 
-  /** Something imposed, equal to nothing but itself. */
+  /** An active disturbance of some links. It is compared by identity. */
   private static final class Imposition {
     private final int[] links;
     private final Disturbance disturbance;
@@ -64,7 +65,7 @@ final class Links implements Network, Traffic {
     }
   }
 
-  /** What is cut by refusal, and what is reset, loses all that is on its way as well. */
+  /** Disturbs links. A refusing cut or a reset also discards the messages in flight. */
   @Override
   public Imposed impose(Set<Link> links, Disturbance disturbance) {
     int[] indices = links.stream().mapToInt(this::index).toArray();
@@ -112,7 +113,7 @@ final class Links implements Network, Traffic {
     }
   }
 
-  /** Refusing wins over vanishing. A link that resets takes nothing as long as it does. */
+  /** Adds a disturbance. A refusal overrides a black hole, and a resetting link refuses. */
   private void add(int link, Disturbance disturbance) {
     if (disturbance instanceof Slowed slowed) {
       latencies[link] += slowed.latency().toNanos();
@@ -126,7 +127,8 @@ final class Links implements Network, Traffic {
     } else if (disturbance instanceof Resetting) {
       cuts[link] = Cut.REFUSE;
     } else {
-      throw new IllegalArgumentException("no link knows how to be " + disturbance);
+      throw new IllegalArgumentException(
+          "simulated links do not support the disturbance " + disturbance);
     }
   }
 
@@ -138,22 +140,22 @@ final class Links implements Network, Traffic {
     return name.equals(CLIENTS) ? ends - 1 : cluster.member(name).index();
   }
 
-  /** How a link is cut; null if it is not. */
+  /** Returns how a link is cut, or null if it is not. */
   @Nullable Cut cut(Link link) {
     return cuts[index(link)];
   }
 
-  /** How a client's link to a node is cut, or the one back; null if it is not. */
+  /** Returns how the clients' link to a node, or its reverse, is cut, or null if it is not. */
   @Nullable Cut clientsCut(Member node, boolean back) {
     return cuts[clients(node, back)];
   }
 
-  /** How much longer than usual what a client and a node say to each other takes. */
+  /** Returns the extra delay of a message between a client and a node. */
   long clientsDelay(Member node, boolean back, PlainMap body) {
     return slowness(clients(node, back), body);
   }
 
-  /** A client says something to a node, or a node to a client. */
+  /** Records traffic from a client to a node, or in the reverse direction. */
   void clientsSpeak(Member node, boolean back) {
     lastUsed[clients(node, back)] = cluster.now();
   }
@@ -193,7 +195,7 @@ final class Links implements Network, Traffic {
     return back ? node.index() * ends + clients : clients * ends + node.index();
   }
 
-  /** What a link adds to the usual latency for so many bytes, on average. */
+  /** Returns the mean extra delay of a message of the given size on a link. */
   long meanDelay(Link link, int bytes) {
     int at = index(link);
     return latencies[at] + passage(at, bytes);
@@ -203,7 +205,7 @@ final class Links implements Network, Traffic {
     return bytesPerSecond[link] == 0 ? 0 : bytes * SECOND / bytesPerSecond[link];
   }
 
-  /** Sends; a message to oneself is only late. */
+  /** Sends a message. A node's message to itself is never randomly lost or duplicated. */
   void send(Member from, Member to, PlainMap body) {
     int link = from.index() * ends + to.index();
     lastUsed[link] = cluster.now();
@@ -216,7 +218,7 @@ final class Links implements Network, Traffic {
     }
   }
 
-  /** A copy that is late has left the line, and holds up nobody. */
+  /** Delivers a duplicate. A late duplicate is out of order and delays no other message. */
   private void repeat(long arrival, int link, String src, Member to, PlainMap body) {
     long lateness = options.lateness().toNanos();
     if (lateness == 0) {
@@ -227,7 +229,7 @@ final class Links implements Network, Traffic {
     cluster.schedule(late, new Delivery(link, connections[link], src, to, body));
   }
 
-  /** Has a message arrive, and answers when. */
+  /** Schedules the delivery of a message, and returns its arrival time. */
   private long deliver(int link, String src, Member to, PlainMap body) {
     long now = cluster.now();
     long arrival = now + options.latency().sample(random) + slowness(link, body);
@@ -247,7 +249,7 @@ final class Links implements Network, Traffic {
     return Math.max(0, latencies[link] + wobble) + queueing(link, body);
   }
 
-  /** A narrow link lets one message after the other through. */
+  /** Returns the queueing delay on a bandwidth-limited link, which sends one message at a time. */
   private long queueing(int link, PlainMap body) {
     if (bytesPerSecond[link] == 0) {
       return 0;

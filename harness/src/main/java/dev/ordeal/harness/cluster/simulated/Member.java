@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A node over all its lives: what it is called, its disk, its log, its clients' connections. */
+/**
+ * A simulated node across all its incarnations, with its name, disk, log and client connections.
+ */
 final class Member implements Node {
   /** A crash within this time after a restart counts as a failure of that restart. */
   static final long START_NANOS = 1_000_000_000L;
@@ -73,7 +75,8 @@ final class Member implements Node {
   @Override
   public InetSocketAddress address() {
     throw new UnsupportedOperationException(
-        name + " is simulated and has no address; use Node.rpc(), or a backend of real processes");
+        name
+            + " is simulated and has no address; use Node.rpc(), or a backend with real processes");
   }
 
   @Override
@@ -101,7 +104,7 @@ final class Member implements Node {
     return connections;
   }
 
-  /** Writes what the program says, and tells it to those who follow. */
+  /** Logs a line of the program, and passes it to the log's listeners. */
   void log(String text) {
     mark(text);
     if (!followers.isEmpty()) {
@@ -109,14 +112,14 @@ final class Member implements Node {
     }
   }
 
-  /** Writes what the node sees of its world, if it lives to see it. */
+  /** Logs a change that the node observes, if the node is running. */
   private void seen(String what) {
     if (life != null) {
       log(what);
     }
   }
 
-  /** Writes what was done to it. */
+  /** Logs a line, such as a marker for a fault, without notifying the listeners. */
   void mark(String what) {
     log.write(cluster.now(), what);
     if (tail.size() == TAIL_LINES) {
@@ -147,7 +150,7 @@ final class Member implements Node {
   }
 
   Logs.Following follow(Consumer<String> line) {
-    // One who follows twice is two who follow.
+    // A new object, so that the same listener can be registered twice.
     Consumer<String> told = line::accept;
     followers.add(told);
     return () -> followers.remove(told);
@@ -166,21 +169,21 @@ final class Member implements Node {
     } catch (RuntimeException | AssertionError | StackOverflowError crash) {
       crash(crash);
       throw new CrashAtStart(
-          name + " crashed while it started: " + crash + "; its log has the stack trace", crash);
+          name + " crashed during startup: " + crash + "; its log has the stack trace", crash);
     }
   }
 
-  /** The program threw: the node is dead until someone starts it. */
+  /** Handles an exception from the program. The node stays down until it is started again. */
   void crash(Throwable cause) {
     if (life != null && lives > 1 && cluster.now() - startedAt <= START_NANOS) {
-      restartCrash = "crashed while it started: " + cause;
+      restartCrash = "crashed during startup: " + cause;
     } else if (life != null) {
       crashes.add(new Thrown(cluster.now(), cause.toString(), tail()));
     }
     end("crash: " + trace(cause));
   }
 
-  /** The program's frames only: what lies below them is not the same in every JVM. */
+  /** Returns a stack trace with only the program's frames; the others differ between JVMs. */
   private static String trace(Throwable cause) {
     var whole = new StringWriter();
     cause.printStackTrace(new PrintWriter(whole));
@@ -196,7 +199,7 @@ final class Member implements Node {
     return text.toString();
   }
 
-  /** Ends this life in order: what it has written reaches the disk, synced or not. */
+  /** Shuts the node down cleanly. All its writes become durable, whether synced or not. */
   void stop() {
     if (life != null) {
       disk.settle();
@@ -204,14 +207,14 @@ final class Member implements Node {
     }
   }
 
-  /** Ends this life, if there is one; what was not synced may be lost. */
+  /** Ends the current incarnation, if there is one. Unsynced writes may be lost. */
   void end(String why) {
     if (life != null) {
       end(why, Disk::crash);
     }
   }
 
-  /** Ends this life, if there is one, with what its end does to the disk. */
+  /** Ends the current incarnation, if there is one, and applies the given effect to the disk. */
   void end(String why, Consumer<Disk> harm) {
     var ending = life;
     if (ending != null) {
@@ -225,7 +228,7 @@ final class Member implements Node {
     }
   }
 
-  /** How long each event of its program takes: nothing, unless it is starved. */
+  /** Returns the time that the program needs per event, which is zero unless its CPU is limited. */
   long eventNanos() {
     return eventNanos;
   }
@@ -234,10 +237,10 @@ final class Member implements Node {
     eventNanos = nanos;
   }
 
-  /** Its disk is as new. */
+  /** Erases the node's disk. */
   void erase() {
     if (life != null) {
-      throw new IllegalStateException(name + " runs: kill it before its data is erased");
+      throw new IllegalStateException(name + " is running: kill it before erasing its data");
     }
     mark("-- erase");
     disk.erase();

@@ -3,14 +3,14 @@ package dev.ordeal.harness.cluster.simulated;
 import java.time.Duration;
 
 /**
- * How the links between nodes behave when nobody has cut them.
+ * The behaviour of the links between simulated nodes when no fault is active.
  *
- * @param latency how long a message takes
- * @param reordering how likely a message leaves the line and may be overtaken
- * @param loss how likely a message is lost
- * @param duplication how likely a message arrives twice
- * @param lateness how much later than the message its copy comes at most; zero if the copy is one
- *     more message that keeps to the line
+ * @param latency the distribution of message latencies
+ * @param reordering the probability that a message is delayed and may be overtaken
+ * @param loss the probability that a message is lost
+ * @param duplication the probability that a message is delivered twice
+ * @param lateness the maximum delay of a duplicate after the original; if zero, the duplicate is
+ *     delivered in order like any other message
  */
 record NetworkOptions(
     LatencyDistribution latency,
@@ -24,15 +24,14 @@ record NetworkOptions(
     check("loss", loss);
     check("duplication", duplication);
     if (lateness.isNegative()) {
-      throw new IllegalArgumentException(
-          "a copy that comes " + lateness + " after its message: give 0 or more");
+      throw new IllegalArgumentException("late must not be negative, but was " + lateness);
     }
   }
 
   private static void check(String what, double probability) {
     if (!(probability >= 0 && probability <= 1)) {
       throw new IllegalArgumentException(
-          "%s of %s: give a probability from 0 to 1".formatted(what, probability));
+          "%s must be a probability between 0 and 1, but was %s".formatted(what, probability));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cluster.simulated;
 
-/** Something that happens to the program of a node: held while the node is paused. */
+/** An event for a node's program. It is held back while the node is paused. */
 abstract class NodeEvent extends Event {
 
   /** Calls the program. */

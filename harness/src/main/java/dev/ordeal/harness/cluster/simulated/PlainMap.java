@@ -12,10 +12,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map of plain data, sorted by key, in two arrays.
+ * An immutable map of plain data, stored in two arrays and sorted by key.
  *
- * <p>A body has a handful of keys: scanning them is faster than hashing, copying them is two small
- * arrays, and their order is the same in every JVM, which that of {@link Map#of} is not.
+ * <p>A message has few keys, so scanning is faster than hashing and copying is cheap. Unlike that
+ * of {@link Map#of}, the iteration order is the same in every JVM.
  */
 final class PlainMap extends AbstractMap<String, @Nullable Object> {
   private static final int SCAN_UP_TO = 8;
@@ -40,7 +40,7 @@ final class PlainMap extends AbstractMap<String, @Nullable Object> {
     return new PlainMap(keys, values);
   }
 
-  /** Inserting one by one is quadratic unless the keys come in order. */
+  /** Sorts a large map first, because insertion sort is quadratic on unsorted keys. */
   private static Map<?, ?> sorted(Map<?, ?> source) {
     var sorted = new TreeMap<String, @Nullable Object>();
     source.forEach((key, value) -> sorted.put(text(key), value));
@@ -51,10 +51,11 @@ final class PlainMap extends AbstractMap<String, @Nullable Object> {
     if (key instanceof String text) {
       return text;
     }
-    throw new IllegalArgumentException("the key " + key + " cannot travel: keys are strings");
+    throw new IllegalArgumentException(
+        "map keys in a message or record must be strings, but one was " + key);
   }
 
-  /** This map with one key more, or with another value for it. */
+  /** Returns a copy of this map with the key added or its value replaced. */
   PlainMap with(String key, Object value) {
     int found = find(key);
     if (found >= 0) {

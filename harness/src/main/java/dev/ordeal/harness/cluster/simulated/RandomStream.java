@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cluster.simulated;
 
-/** What draws random numbers: each has its own stream, so that one does not disturb another. */
+/** The consumers of random numbers. Each has its own stream, so that they are independent. */
 enum RandomStream {
   NETWORK,
   CLIENTS,

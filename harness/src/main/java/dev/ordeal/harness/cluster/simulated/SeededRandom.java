@@ -5,9 +5,10 @@ import java.util.random.RandomGenerator;
 /**
  * SplitMix64 (Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators, OOPSLA 2014).
  *
- * <p>Our own, with its own bounded draws, because the JDK changes the default methods of {@link
- * RandomGenerator} between releases, and a seed must mean the same run on each of them. The bias of
- * a bounded draw (below 2^-20 for bounds below 2^11) does not matter to a simulation.
+ * <p>The generator and its bounded methods are implemented here because the JDK changes the default
+ * methods of {@link RandomGenerator} between releases, and a seed must reproduce the same run on
+ * all of them. The bias of the bounded methods (below 2^-20 for bounds below 2^11) is irrelevant to
+ * a simulation.
  */
 final class SeededRandom implements RandomGenerator {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
@@ -19,7 +20,7 @@ final class SeededRandom implements RandomGenerator {
     this.state = state;
   }
 
-  /** The generator of one stream of a trial, told apart from all others by its path. */
+  /** Returns the generator for one random stream of a trial, identified by its path. */
   static SeededRandom of(long seed, long... path) {
     long state = mix(seed + GOLDEN_GAMMA);
     for (long step : path) {
@@ -56,7 +57,7 @@ final class SeededRandom implements RandomGenerator {
     return (nextLong() >>> 11) * 0x1.0p-53;
   }
 
-  /** True with that probability; draws nothing where there is no choice. */
+  /** Returns true with the given probability. A probability of zero consumes no random number. */
   boolean chance(double probability) {
     return probability > 0 && nextDouble() < probability;
   }
@@ -74,7 +75,7 @@ final class SeededRandom implements RandomGenerator {
   @Override
   public long nextLong(long bound) {
     if (bound <= 0) {
-      throw new IllegalArgumentException("bound must be positive, not " + bound);
+      throw new IllegalArgumentException("bound must be positive, but was " + bound);
     }
     if (bound <= 1L << 31) {
       return ((nextLong() >>> 33) * bound) >>> 31;
@@ -85,13 +86,14 @@ final class SeededRandom implements RandomGenerator {
   @Override
   public long nextLong(long origin, long bound) {
     if (origin >= bound) {
-      throw new IllegalArgumentException("nothing between " + origin + " and " + bound);
+      throw new IllegalArgumentException(
+          "origin must be less than bound, but they were " + origin + " and " + bound);
     }
     long range = bound - origin;
     return range > 0 ? origin + nextLong(range) : wide(origin, bound);
   }
 
-  /** A range of more than half of all longs: most draws hit it. */
+  /** Uses rejection sampling for a range that covers more than half of all longs. */
   private long wide(long origin, long bound) {
     long drawn = nextLong();
     while (drawn < origin || drawn >= bound) {

@@ -6,11 +6,13 @@ import dev.ordeal.harness.cluster.Site;
 import java.time.Duration;
 
 /**
- * Nodes as objects in one thread and virtual time: the same seed gives the same run.
+ * A deterministic simulation backend. The nodes are objects that run in one thread and in virtual
+ * time, so the same seed reproduces the same run.
  *
- * <p>Immutable; each option answers a changed copy. Unless told otherwise, a message between nodes
- * takes 200 µs and an exponential tail of 300 µs, one between a client and a node 100 µs and a tail
- * of 100 µs, a sync 500 µs, and no message is lost, doubled or overtaken.
+ * <p>Instances are immutable, and each option returns a modified copy. By default, a message
+ * between nodes takes 200 µs plus an exponential delay with a mean of 300 µs. A message between a
+ * client and a node takes 100 µs plus an exponential delay with a mean of 100 µs. A sync takes 500
+ * µs, and no message is lost, duplicated or reordered.
  */
 public final class SimulatedBackend implements Backend {
   private final int nodes;
@@ -32,10 +34,14 @@ public final class SimulatedBackend implements Backend {
     this.syncTime = syncTime;
   }
 
-  /** That many nodes, {@code n1} and so on, each running what the factory makes. */
+  /**
+   * Returns a backend whose nodes {@code n1} to {@code n<nodes>} run programs from the factory.
+   *
+   * @throws IllegalArgumentException if {@code nodes} is less than 1
+   */
   public static SimulatedBackend of(int nodes, SimulatedNode.Factory factory) {
     if (nodes < 1) {
-      throw new IllegalArgumentException("a cluster of " + nodes + " nodes: give at least 1");
+      throw new IllegalArgumentException("nodes must be at least 1, but was " + nodes);
     }
     return new SimulatedBackend(
         nodes,
@@ -50,7 +56,10 @@ public final class SimulatedBackend implements Backend {
     return Duration.ofNanos(micros * 1_000);
   }
 
-  /** How long a message takes from node to node. */
+  /**
+   * Returns a copy with the given latency for messages between nodes. The default is 200 µs plus an
+   * exponential delay with a mean of 300 µs.
+   */
   public SimulatedBackend latency(LatencyDistribution latency) {
     return network(
         new NetworkOptions(
@@ -62,8 +71,11 @@ public final class SimulatedBackend implements Backend {
   }
 
   /**
-   * How likely a message between nodes leaves the line: it takes a second latency on top, and those
-   * sent after it may overtake it.
+   * Returns a copy that reorders messages between nodes with the given probability. A reordered
+   * message is delayed by a second latency sample, and later messages may overtake it. The default
+   * is 0.
+   *
+   * @throws IllegalArgumentException if the probability is not between 0 and 1
    */
   public SimulatedBackend reordering(double probability) {
     return network(
@@ -75,7 +87,11 @@ public final class SimulatedBackend implements Backend {
             network.lateness()));
   }
 
-  /** How likely a message between nodes is lost. */
+  /**
+   * Returns a copy that drops messages between nodes with the given probability. The default is 0.
+   *
+   * @throws IllegalArgumentException if the probability is not between 0 and 1
+   */
   public SimulatedBackend loss(double probability) {
     return network(
         new NetworkOptions(
@@ -86,15 +102,23 @@ public final class SimulatedBackend implements Backend {
             network.lateness()));
   }
 
-  /** How likely a message between nodes arrives twice. */
+  /**
+   * Returns a copy that delivers messages between nodes twice with the given probability. The
+   * default is 0.
+   *
+   * @throws IllegalArgumentException if the probability is not between 0 and 1
+   */
   public SimulatedBackend duplication(double probability) {
     return duplication(probability, Duration.ZERO);
   }
 
   /**
-   * How likely a message between nodes arrives twice, and how much later than the message its copy
-   * comes at most: what it asked for may be over by then. A copy outlives a restart of its receiver
-   * that takes less time.
+   * Returns a copy that delivers messages between nodes twice with the given probability, and
+   * delays each duplicate by a random time of up to {@code late}. A duplicate can therefore arrive
+   * after its request has been completed, or after the receiver has restarted.
+   *
+   * @throws IllegalArgumentException if the probability is not between 0 and 1, or {@code late} is
+   *     negative
    */
   public SimulatedBackend duplication(double probability, Duration late) {
     return network(
@@ -102,15 +126,22 @@ public final class SimulatedBackend implements Backend {
             network.latency(), network.reordering(), network.loss(), probability, late));
   }
 
-  /** How long a message takes between a client and a node, each way. */
+  /**
+   * Returns a copy with the given one-way latency between a client and a node. The default is 100
+   * µs plus an exponential delay with a mean of 100 µs.
+   */
   public SimulatedBackend clientLatency(LatencyDistribution latency) {
     return new SimulatedBackend(nodes, factory, network, latency, syncTime);
   }
 
-  /** How long a disk takes to make what was written durable. */
+  /**
+   * Returns a copy in which a disk sync (fsync) takes the given time. The default is 500 µs.
+   *
+   * @throws IllegalArgumentException if the time is negative
+   */
   public SimulatedBackend syncTime(Duration time) {
     if (time.isNegative()) {
-      throw new IllegalArgumentException("a sync takes " + time + ": give 0 or more");
+      throw new IllegalArgumentException("the sync time must not be negative, but was " + time);
     }
     return new SimulatedBackend(nodes, factory, network, clientLatency, time);
   }

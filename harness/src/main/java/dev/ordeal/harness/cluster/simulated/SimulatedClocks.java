@@ -5,9 +5,11 @@ import dev.ordeal.harness.cluster.Node;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Skews the wall clocks of simulated nodes; they are read where their programs read them. */
+/**
+ * Skews the wall clocks of simulated nodes, and reads them in the same way as their programs do.
+ */
 final class SimulatedClocks implements Clocks {
-  private static final String READER = "its program's clock port";
+  private static final String READER = "the simulated host's clock";
 
   private final SimulatedCluster cluster;
 
@@ -42,7 +44,7 @@ final class SimulatedClocks implements Clocks {
             });
   }
 
-  /** As it will be seen to run if nothing changes, for a probe must not let time pass. */
+  /** Predicts the clock's rate instead of measuring it, because a probe must not advance time. */
   @Override
   public Optional<Pace> pace(Node node, Duration apart) {
     var member = cluster.member(node);

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The whole cluster: its members, its links, its clients, and the events that move them. */
+/** A simulated cluster: its nodes, links, clients and event queue. */
 final class SimulatedCluster implements Cluster {
   private final SimulatedBackend backend;
   private final Site site;
@@ -61,7 +61,8 @@ final class SimulatedCluster implements Cluster {
     } catch (IOException failure) {
       close();
       throw new SetupFailure(
-          "cannot write a node's log: " + failure + "; is " + site.logs() + " a folder?", failure);
+          "cannot write a node's log: " + failure + "; check that " + site.logs() + " is a folder",
+          failure);
     }
     this.names = members.stream().map(Member::name).toList();
   }
@@ -124,7 +125,7 @@ final class SimulatedCluster implements Cluster {
     closeLogs();
   }
 
-  /** All of them, and the data go too, even if the disk has no room for what they still hold. */
+  /** Closes all logs and deletes the data folder, even if a log cannot be flushed. */
   private void closeLogs() {
     UncheckedIOException first = null;
     for (var member : members) {
@@ -140,7 +141,7 @@ final class SimulatedCluster implements Cluster {
     }
   }
 
-  /** The simulated disks left nothing there; a program that writes real files may have. */
+  /** Deletes any real files that a program wrote. The simulated disks write none. */
   private void deleteData() {
     try {
       Folders.delete(site.data());
@@ -192,7 +193,8 @@ final class SimulatedCluster implements Cluster {
   Member member(String name) {
     var member = membersByName.get(name);
     if (member == null) {
-      throw new IllegalArgumentException("no node is called " + name + "; there are " + names);
+      throw new IllegalArgumentException(
+          "there is no node named " + name + "; the nodes are " + names);
     }
     return member;
   }
@@ -217,7 +219,7 @@ final class SimulatedCluster implements Cluster {
     return links;
   }
 
-  /** The clients' connections to a node are reset: what it has not answered may have happened. */
+  /** Resets the clients' connections to a node. The requests in flight become indeterminate. */
   void dropClientsOf(int index) {
     var member = members.get(index);
     var life = member.life();
@@ -231,7 +233,7 @@ final class SimulatedCluster implements Cluster {
     client.node().connections().remove(client);
   }
 
-  /** Sends to a node or a client; a client that is gone hears nothing. */
+  /** Sends a message to a node or a client. A message to a disconnected client is dropped. */
   void send(Member from, String dest, PlainMap body) {
     var node = membersByName.get(dest);
     if (node != null) {

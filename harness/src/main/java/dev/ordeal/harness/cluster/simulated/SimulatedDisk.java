@@ -5,27 +5,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that can outlive a crash, once they are synced.
+ * The disk of a simulated node: a key-value store whose records survive a crash once they are
+ * synced.
  *
- * <p>What was not synced when the node crashed may be there afterwards or not: each write on its
- * own, drawn from the seed, because that is what a page cache does.
+ * <p>As with a page cache, each write that was not synced when the node crashed may or may not
+ * survive. The seed decides this for each write independently.
  */
 public interface SimulatedDisk {
 
-  /** The last record written under a key, synced or not. */
+  /** Returns the latest record written under a key, whether or not it has been synced. */
   Optional<Map<String, @Nullable Object>> read(String key);
 
   /**
-   * Writes a record.
+   * Writes a record. It is not durable until it has been synced.
    *
-   * @throws java.io.UncheckedIOException if the disk is full; who does not catch it, crashes
    * @param record plain data, as in a message; it is copied
+   * @throws java.io.UncheckedIOException if the disk is full; the node crashes unless it catches
+   *     this
    */
   void write(String key, Map<String, @Nullable Object> record);
 
   /**
-   * Runs {@code synced} once all that was written before this call is durable. If the disk fails,
-   * the node crashes instead.
+   * Makes all earlier writes durable, like an asynchronous fsync, and then runs {@code synced}. If
+   * the sync fails, the node crashes instead.
    */
   void sync(Runnable synced);
 }

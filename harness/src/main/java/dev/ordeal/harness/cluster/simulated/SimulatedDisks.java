@@ -6,9 +6,9 @@ import dev.ordeal.harness.cluster.Node;
 import java.time.Duration;
 
 /**
- * The faults of the simulated disks. A record is what a file's bytes are elsewhere: a torn one is
- * gone, since a checksum tells, and a flipped byte makes one value another. A node whose write is
- * refused or whose sync fails crashes, as a program does that has no answer to it.
+ * Injects faults into the simulated disks, which store records rather than bytes. A torn record is
+ * lost entirely, as if its checksum had failed, and a flipped byte changes one value. A node
+ * crashes if a sync fails or if it does not catch a failed write.
  */
 final class SimulatedDisks implements Disks {
   private final SimulatedCluster cluster;
@@ -34,7 +34,12 @@ final class SimulatedDisks implements Disks {
   @Override
   public int flip(Node node, String files, int bytes, long seed) {
     if (bytes < 1 || files.isBlank()) {
-      throw new IllegalArgumentException("flip " + bytes + " bytes in '" + files + "': give both");
+      throw new IllegalArgumentException(
+          "bytes must be at least 1 and files must not be blank, but they were "
+              + bytes
+              + " and '"
+              + files
+              + "'");
     }
     return disk(node).flip(files, bytes, seed);
   }
@@ -52,7 +57,7 @@ final class SimulatedDisks implements Disks {
   @Override
   public void slowSync(Node node, Duration time) {
     if (time.isNegative()) {
-      throw new IllegalArgumentException("a sync takes " + time + ": give 0 or more");
+      throw new IllegalArgumentException("the sync time must not be negative, but was " + time);
     }
     disk(node).slowness(time);
     var life = cluster.member(node).life();

@@ -7,43 +7,47 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What a node's program may touch: its name, its peers, its clock, its dice and its disk. */
+/**
+ * The environment of a simulated node's program: its name, peers, network, timers, clocks, random
+ * numbers, disk and log. A deterministic program uses nothing else.
+ */
 public interface SimulatedHost {
 
-  /** The name of this node. */
+  /** Returns the name of this node. */
   String name();
 
-  /** The names of all nodes, this one among them, in order. */
+  /** Returns the names of all nodes in order, including this one. */
   List<String> nodes();
 
-  /** Nanoseconds on this node's clock; it goes on while the node is paused. */
+  /** Returns this node's monotonic time in nanoseconds. It advances while the node is paused. */
   long now();
 
   /**
-   * What this node's wall clock says. It is true, and it is wrong while somebody skews it: it may
-   * jump, go back, and run faster or slower than {@link #now}.
+   * Returns the time on this node's wall clock. It is correct unless a clock fault is active, in
+   * which case it may jump forwards or backwards, or run faster or slower than {@link #now}.
    */
   Instant wallClock();
 
-  /** Random numbers of this node, the same for the same seed on every JDK. */
+  /** Returns this node's random generator. A seed gives the same numbers on every JDK. */
   RandomGenerator random();
 
   /**
-   * Sends a message, which may be late, lost or (where so configured) doubled. To a client, it goes
-   * back over the connection on which that client was heard.
+   * Sends a message, which may be delayed, lost or, if so configured, duplicated. A message to a
+   * client travels over the connection on which that client sent its requests.
    *
-   * @param dest a node's name, or a client's
-   * @param body plain data: null, Boolean, whole and real numbers, String, List, Map; it is copied
-   * @throws IllegalArgumentException if it is not plain data, or no node has that name
+   * @param dest the name of a node or a client
+   * @param body plain data (null, Boolean, integers, floating-point numbers, String, List and Map);
+   *     it is copied
+   * @throws IllegalArgumentException if the body is not plain data, or no node has that name
    */
   void send(String dest, Map<String, @Nullable Object> body);
 
-  /** Runs a task after a delay on this node's clock; run the answer to cancel it. */
+  /** Schedules a task to run after a delay, and returns an action that cancels it. */
   Runnable after(Duration delay, Runnable task);
 
-  /** What survives a crash. */
+  /** Returns this node's disk, whose synced records survive a crash. */
   SimulatedDisk disk();
 
-  /** Adds a line to this node's log file, with the virtual time in front. */
+  /** Appends a line to this node's log file, prefixed with the virtual time. */
   void log(String line);
 }

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The log file of one node: lines with the virtual time, in seconds, in front. */
+/** The log file of a simulated node. Each line begins with the virtual time in seconds. */
 final class SimulatedLog implements AutoCloseable {
   private static final long SECOND = 1_000_000_000L;
 
@@ -24,7 +24,7 @@ final class SimulatedLog implements AutoCloseable {
     file = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
   }
 
-  /** Writes each line of the text; what comes after the closing is dropped. */
+  /** Writes each line of the text. Does nothing if the log is closed. */
   void write(long now, String text) {
     if (closed) {
       return;
@@ -46,11 +46,11 @@ final class SimulatedLog implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    // A writer that cannot write what it still holds does not close what is below it.
+    // A writer that fails to flush does not close the underlying stream.
     try (out) {
       file.close();
     } catch (IOException failure) {
-      throw new UncheckedIOException("the log " + path + " is cut off: " + failure, failure);
+      throw new UncheckedIOException("the log " + path + " is incomplete: " + failure, failure);
     }
   }
 }

@@ -4,35 +4,41 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program that runs on one node: an object that reacts to messages and timers.
+ * The program of a simulated node: an object that reacts to messages and timers.
  *
- * <p>One call at a time, all from the one thread of the simulation; it must not block, and must
- * take time, randomness and storage from its host alone. What it throws is a crash: the node is
- * dead until someone starts it again.
+ * <p>The simulation calls it from a single thread, one call at a time. It must not block, and it
+ * must get time, randomness and storage only from its {@link SimulatedHost}. An exception crashes
+ * the node, which stays down until it is started again.
  */
 public interface SimulatedNode {
 
-  /** Begins; called once, before anything else. What an earlier life synced is on the disk. */
+  /**
+   * Starts the program. This is called once, before any other method. The host's disk holds the
+   * records that earlier incarnations of the node synced.
+   */
   void start(SimulatedHost host);
 
   /**
-   * Takes a message.
+   * Handles a message.
    *
    * @param src the name of the sender: a node, or a client ({@code c1}, {@code c2}, ...)
-   * @param body immutable plain data, all of whose whole numbers are {@link Long}
+   * @param body immutable plain data, in which all integers are {@link Long}
    */
   void receive(String src, Map<String, @Nullable Object> body);
 
-  /** Whether this node believes that it leads, where the system has such a notion. */
+  /** Returns whether this node considers itself the leader. The default returns false. */
   default boolean leads() {
     return false;
   }
 
-  /** Makes the program of a node: a fresh instance at every start, with nothing remembered. */
+  /**
+   * Creates the program of a node. It is called at every start, so only the disk carries state
+   * across a restart.
+   */
   @FunctionalInterface
   interface Factory {
 
-    /** A fresh program for the node of that name. */
+    /** Returns a new program for the node with the given name. */
     SimulatedNode create(String name);
   }
 }

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starves simulated nodes of processor time: their programs, which else take no time, handle one
- * event after the other, as if each took a millisecond on a processor of their own.
+ * Limits the CPU time of simulated nodes. A program normally handles events in zero time. Under
+ * this fault, it handles them one after another, and each takes one millisecond divided by the CPU
+ * share that is left.
  */
 final class SimulatedPressure implements Pressure {
   private static final double EVENT_NANOS = Duration.ofMillis(1).toNanos();
@@ -27,10 +28,10 @@ final class SimulatedPressure implements Pressure {
   public Optional<String> obstacle(Resource resource, Node node) {
     return resource == Resource.CPU
         ? Optional.empty()
-        : Optional.of("its nodes are objects and share this process's " + resource.words());
+        : Optional.of("its nodes are objects that share this process's " + resource.words());
   }
 
-  /** The heaviest of several counts. */
+  /** Applies a limit. If several limits overlap, the strictest one applies. */
   @Override
   public Pressed press(Node node, Resource resource, double left) {
     obstacle(resource, node)

@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Asks the links and lives that messages meet, without letting time pass: a probe that drew or took
- * its turn would change the run that it looks at.
+ * Probes simulated links and nodes by inspecting their state. A probe must not advance time or
+ * consume random numbers, because that would change the run.
  */
 final class SimulatedProbes implements Probes {
   private final SimulatedCluster cluster;

@@ -5,7 +5,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import java.util.Optional;
 
-/** Kills, starts, pauses and resumes nodes, and asks them who leads. */
+/** Kills, starts, pauses and resumes simulated nodes, and finds their leader. */
 final class SimulatedProcesses implements Processes, Leadership {
   private final SimulatedCluster cluster;
 
@@ -64,7 +64,7 @@ final class SimulatedProcesses implements Processes, Leadership {
     return cluster.member(node).life() != null;
   }
 
-  /** The first living node, in the order of names, that believes that it leads. */
+  /** Returns the first running node, in node order, that considers itself the leader. */
   @Override
   public Optional<Node> leader() {
     for (Node node : cluster.nodes()) {

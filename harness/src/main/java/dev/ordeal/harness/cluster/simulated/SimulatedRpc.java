@@ -13,7 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A client's connection to a node: in order both ways, lost when the node dies. */
+/**
+ * A client's simulated connection to a node. It delivers in order in both directions, and is lost
+ * when the node dies.
+ */
 final class SimulatedRpc implements Rpc {
   private final SimulatedCluster cluster;
   private final Member node;
@@ -64,13 +67,13 @@ final class SimulatedRpc implements Rpc {
     return call.answer;
   }
 
-  /** Lets something reach the client behind all that is on its way to it. */
+  /** Schedules an event for the client, after all that is already in flight to it. */
   private void back(long from, Event event) {
     lastAnswerAt = Math.max(lastAnswerAt, from + cluster.clientLatency());
     cluster.schedule(lastAnswerAt - cluster.now(), event);
   }
 
-  /** The node answers; if it is another one than this connection leads to, nothing happens. */
+  /** Delivers a response. It is dropped if it comes from a node other than the connected one. */
   void answer(Member from, PlainMap body) {
     cluster.links().clientsSpeak(from, true);
     if (from == node && cluster.links().clientsCut(node, true) == null) {
@@ -79,7 +82,7 @@ final class SimulatedRpc implements Rpc {
     }
   }
 
-  /** That life of the node has ended: what it has not answered may have happened. */
+  /** Reports that an incarnation has ended. Its requests in flight become indeterminate. */
   void lose(Life life) {
     if (!waiting.isEmpty()) {
       back(cluster.now(), new Lost(life, ErrorCodes.CRASH, null));
@@ -92,7 +95,10 @@ final class SimulatedRpc implements Rpc {
       closed = true;
       cluster.disconnect(this);
       for (Call call : List.copyOf(waiting)) {
-        fail(call, ErrorCodes.CRASH, "the connection to " + node + " was closed before the answer");
+        fail(
+            call,
+            ErrorCodes.CRASH,
+            "the connection to " + node + " was closed before the response arrived");
       }
     }
   }
@@ -110,7 +116,7 @@ final class SimulatedRpc implements Rpc {
     return new RpcException(isUnsent, code, cause, text);
   }
 
-  /** A call that waits; as an event, its time-out. */
+  /** A call in flight. As an event, it is the call's timeout. */
   private final class Call extends Event {
     private final long id;
     private final @Nullable Life life;
@@ -126,7 +132,8 @@ final class SimulatedRpc implements Rpc {
     void fire() {
       waiting.remove(this);
       answer.completeExceptionally(
-          new RpcException(false, ErrorCodes.TIMEOUT, "no answer from " + node + " in time"));
+          new RpcException(
+              false, ErrorCodes.TIMEOUT, "no response from " + node + " within the timeout"));
     }
   }
 
@@ -184,7 +191,7 @@ final class SimulatedRpc implements Rpc {
     }
   }
 
-  /** The end of a connection, or its refusal, as the client comes to know it. */
+  /** The event with which a client learns that its connection was lost or refused. */
   private final class Lost extends Event {
     private final @Nullable Life life;
     private final int code;
@@ -199,12 +206,12 @@ final class SimulatedRpc implements Rpc {
     @Override
     void fire() {
       if (only != null) {
-        fail(only, code, node + " refused the connection: it is not running, or cut off");
+        fail(only, code, node + " refused the connection: it is down or partitioned");
         return;
       }
       for (Call call : List.copyOf(waiting)) {
         if (call.life == life) {
-          fail(call, code, "the connection to " + node + " was lost before the answer");
+          fail(call, code, "the connection to " + node + " was lost before the response arrived");
         }
       }
     }

@@ -5,7 +5,10 @@ import dev.ordeal.harness.cluster.Node;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Stalls simulated nodes, as a JVM's collections of garbage do. They have no heap of their own. */
+/**
+ * Stalls simulated nodes, like a garbage collection pause. Heap faults are not supported, because
+ * the nodes have no heaps of their own.
+ */
 final class SimulatedStalls implements Jvms {
   private final SimulatedCluster cluster;
 
@@ -17,7 +20,7 @@ final class SimulatedStalls implements Jvms {
   public Optional<String> obstacle(Deed deed, Node node) {
     return deed == Deed.STALL
         ? Optional.empty()
-        : Optional.of("its nodes are objects and share the heap of this process");
+        : Optional.of("its nodes are objects that share this process's heap");
   }
 
   @Override

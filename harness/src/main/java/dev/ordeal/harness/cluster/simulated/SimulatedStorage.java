@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Storage;
 import java.util.Optional;
 
-/** What the simulated disks hold. */
+/** Inspects and erases the data on the simulated disks. */
 record SimulatedStorage(SimulatedCluster cluster) implements Storage {
   @Override
   public void erase(Node node) {

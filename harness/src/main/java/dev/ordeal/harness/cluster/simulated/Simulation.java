@@ -2,7 +2,7 @@ package dev.ordeal.harness.cluster.simulated;
 
 import dev.ordeal.harness.cluster.VirtualTime;
 
-/** The clock and the queue of what is to come. */
+/** The virtual clock and the queue of future events. */
 final class Simulation implements VirtualTime {
   private final EventQueue queue = new EventQueue();
   private long now;
@@ -29,7 +29,7 @@ final class Simulation implements VirtualTime {
     schedule(time, new Task(task));
   }
 
-  /** Lets an event happen at that time, or at once if that is past. */
+  /** Schedules an event at the given time, or at the current time if that is later. */
   void schedule(long time, Event event) {
     queue.add(Math.max(time, now), event);
   }

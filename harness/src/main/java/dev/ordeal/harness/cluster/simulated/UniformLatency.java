@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.simulated;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** Any latency between two bounds. */
+/** A uniform distribution of latencies between two bounds. */
 final class UniformLatency implements LatencyDistribution {
   private final long least;
   private final long range;
@@ -12,7 +12,8 @@ final class UniformLatency implements LatencyDistribution {
   UniformLatency(Duration least, Duration most) {
     if (least.isNegative() || most.compareTo(least) < 0) {
       throw new IllegalArgumentException(
-          "a latency from %s to %s: give 0 <= least <= most".formatted(least, most));
+          "least must be between 0 and most, but least was %s and most was %s"
+              .formatted(least, most));
     }
     this.least = least.toNanos();
     this.range = most.toNanos() - this.least + 1;

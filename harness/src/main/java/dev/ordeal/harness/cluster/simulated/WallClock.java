@@ -8,9 +8,12 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** The wall clock of one simulated node, over all its lives: true, unless it is skewed. */
+/**
+ * The wall clock of a simulated node, across all its incarnations. It is correct unless a clock
+ * fault skews it.
+ */
 final class WallClock {
-  /** When every simulation begins: a round date, the same in each run of a seed. */
+  /** The fixed wall-clock time at which every simulation starts. */
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
   private final LongSupplier now;
@@ -21,10 +24,10 @@ final class WallClock {
   private double rate = 1;
 
   /**
-   * A true one.
+   * Creates a clock without skew.
    *
-   * @param now nanoseconds of virtual time
-   * @param log told what the node sees of a change
+   * @param now supplies the virtual time in nanoseconds
+   * @param log receives a line for each jump or change of rate
    */
   WallClock(LongSupplier now, Consumer<String> log) {
     this.now = now;

@@ -8,22 +8,22 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies what is sent into what a wire would have delivered: {@linkplain PlainData plain data} that
- * nobody can change, maps in the order of their keys. What was copied once is recognised and
+ * Copies a message as if it had been serialised and sent: the result is immutable {@linkplain
+ * PlainData plain data} whose maps are sorted by key. A value that is already such a copy is
  * shared.
  */
 final class WireCopy {
   private WireCopy() {}
 
-  /** The copy of a message's body or a record. */
+  /** Returns a copy of a message body or a disk record. */
   static PlainMap map(Map<?, ? extends @Nullable Object> source) {
     return source instanceof PlainMap plain ? plain : PlainMap.copy(source);
   }
 
   /**
-   * The copy of any value.
+   * Returns a copy of a value.
    *
-   * @throws IllegalArgumentException if a real wire could not carry it
+   * @throws IllegalArgumentException if the value is not plain data
    */
   static @Nullable Object value(@Nullable Object source) {
     if (source instanceof String || source instanceof Long || source == null) {

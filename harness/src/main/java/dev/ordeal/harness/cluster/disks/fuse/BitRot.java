@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** Flips bytes that a volume holds durably, drawn from a seed. */
+/** Simulates bit rot by corrupting durable bytes of a volume, chosen at random from a seed. */
 final class BitRot {
   private static final int DRAWS_PER_BYTE = 50;
 
@@ -19,7 +19,7 @@ final class BitRot {
   private final Random random;
   private long durableBytes;
 
-  /** In the files whose path in the volume a glob matches. */
+  /** Selects the files whose paths within the volume match a glob. */
   BitRot(Volume volume, String glob, long seed) {
     this.random = SeedMixing.random(seed);
     PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + glob);
@@ -34,12 +34,12 @@ final class BitRot {
             });
   }
 
-  /** Names are kept byte for byte, each byte as a character; a pattern is text. */
+  /** Decodes a name, which is stored with one character per byte, as UTF-8 for matching. */
   private static String readable(String path) {
     return new String(path.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 
-  /** Flips that many bytes, or as many as there are; how many it were. */
+  /** Corrupts up to the given number of bytes, and returns how many it corrupted. */
   int flip(int count) {
     int flipped = 0;
     for (long draws = (long) count * DRAWS_PER_BYTE; draws > 0 && flipped < count; draws--) {
@@ -68,7 +68,7 @@ final class BitRot {
     return false;
   }
 
-  /** The files that were hit. */
+  /** Returns the files that were corrupted. */
   Set<RegularFile> hit() {
     return hit;
   }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The bytes of a file, in pages; a page that is not there is zeros. Knows which bytes are rotten.
+ * The bytes of a file, stored in pages; missing pages read as zeros. Tracks the corrupted bytes.
  */
 final class Content {
   static final int PAGE = 4096;
@@ -33,7 +33,7 @@ final class Content {
     return pages.size();
   }
 
-  /** How many pages a write would add. */
+  /** Returns the number of pages that a write would allocate. */
   long missing(long offset, int length) {
     long missing = 0;
     for (long page = offset / PAGE; page * PAGE < offset + length; page++) {
@@ -42,7 +42,7 @@ final class Content {
     return missing;
   }
 
-  /** Puts what there is of a range into a buffer. */
+  /** Copies a range, up to the end of the file, into a buffer. */
   void read(long offset, int length, ByteBuffer into) {
     long end = Math.min(size, offset + length);
     for (long at = offset; at < end; ) {
@@ -54,7 +54,7 @@ final class Content {
     }
   }
 
-  /** How many rotten bytes of a range are read for the first time. */
+  /** Records a read, and returns how many corrupted bytes it saw for the first time. */
   int noteRead(long offset, int length) {
     int first = 0;
     for (var rotten : rot.subMap(offset, offset + length).values()) {
@@ -63,7 +63,7 @@ final class Content {
     return first;
   }
 
-  /** Writes the first bytes of some data; what was rotten there is no longer. */
+  /** Writes the first {@code length} bytes of the data, replacing any corrupted bytes there. */
   void write(long offset, byte[] data, int length) {
     for (int done = 0; done < length; ) {
       long at = offset + done;
@@ -79,7 +79,7 @@ final class Content {
     size = Math.max(size, offset + length);
   }
 
-  /** Cuts it, or lengthens it by zeros. */
+  /** Truncates the content or extends it with zeros. */
   void resize(long to) {
     if (to < size) {
       long kept = (to + PAGE - 1) / PAGE;
@@ -97,7 +97,7 @@ final class Content {
     return rot.containsKey(offset);
   }
 
-  /** Flips bits of one byte, which must not be rotten yet. */
+  /** Flips bits of one byte, which must not be corrupted yet. */
   void flip(long offset, FlippedByte rotten) {
     flipBits(offset, rotten.mask());
     rot.put(offset, rotten);
@@ -108,7 +108,7 @@ final class Content {
     page[(int) (offset % PAGE)] ^= mask;
   }
 
-  /** Flips the rotten bytes back; how many. */
+  /** Restores the corrupted bytes, and returns their number. */
   int mend() {
     rot.forEach((offset, rotten) -> flipBits(offset, rotten.mask()));
     int mended = rot.size();

@@ -8,7 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out what the owner says, a line each: a verb, the name of a volume, and arguments. */
+/**
+ * Executes the commands of the test JVM. Each command is one line with a verb, the name of a
+ * volume, and arguments.
+ */
 final class Control {
   private final Volumes volumes;
   private final Server server;
@@ -18,7 +21,7 @@ final class Control {
     this.server = server;
   }
 
-  /** The answer: {@code ok}, with what there is to say, or {@code error} with the reason. */
+  /** Executes a command. Returns {@code ok} with any result, or {@code error} with a reason. */
   String obey(String line) {
     try {
       var cached = new ArrayList<Long>();
@@ -59,12 +62,12 @@ final class Control {
       case "evidence" -> {
         return line(volume.counts().evidence());
       }
-      default -> throw new IllegalArgumentException("no order is called " + words[0]);
+      default -> throw new IllegalArgumentException("unknown command " + words[0]);
     }
     return "";
   }
 
-  /** In the order of the record. */
+  /** Formats the counters in the order of the record's components. */
   private static String line(DiskEvidence e) {
     return LongStream.of(
             e.powerLosses(),

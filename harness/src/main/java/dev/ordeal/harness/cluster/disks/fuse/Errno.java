@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cluster.disks.fuse;
 
-/** The error numbers of Linux that this file system answers with. */
+/** The Linux error numbers that this file system returns. */
 enum Errno {
   ENOENT(2),
   EINTR(4),

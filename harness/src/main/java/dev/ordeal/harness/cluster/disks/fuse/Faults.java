@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** What is wrong with a volume now. */
+/** The faults that are currently active on a volume. */
 final class Faults {
   private boolean full;
   private boolean failSync;
@@ -35,13 +35,13 @@ final class Faults {
     syncDelay = delay;
   }
 
-  /** Reads come at this speed from now on; at that of memory if it is 0. */
+  /** Limits the read bandwidth. Zero removes the limit. */
   void readSpeed(long bytesEachSecond) {
     bytesReadEachSecond = bytesEachSecond;
     idleAt = System.nanoTime();
   }
 
-  /** How long to wait for so many bytes, behind all those that were asked for before. */
+  /** Returns the delay of a read of the given size, which is queued behind all earlier reads. */
   long nanosToRead(int bytes) {
     if (bytesReadEachSecond == 0) {
       return 0;

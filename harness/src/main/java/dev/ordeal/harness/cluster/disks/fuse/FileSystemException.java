@@ -1,13 +1,13 @@
 package dev.ordeal.harness.cluster.disks.fuse;
 
-/** A request that is answered with an error number. */
+/** Signals that a FUSE request fails with an error number. */
 final class FileSystemException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final Errno errno;
 
   FileSystemException(Errno errno) {
-    // A lookup of a file that is not there is no event worth a stack trace.
+    // No stack trace: failures such as a lookup of a missing file are routine.
     super(errno.name(), null, false, false);
     this.errno = errno;
   }

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cluster.disks.fuse;
 
-/** One flipped byte: which of its bits, and whether anybody has read it since. */
+/** A corrupted byte: the bits that were flipped, and whether it has been read since. */
 final class FlippedByte {
   private final byte mask;
   private boolean read;
@@ -13,7 +13,7 @@ final class FlippedByte {
     return mask;
   }
 
-  /** Notes a read; whether it is the first. */
+  /** Records a read, and returns whether it is the first. */
   boolean firstRead() {
     boolean first = !read;
     read = true;

@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A folder: the names that are seen in it, and those that would survive a power loss. */
+/** A directory, with its visible entries and the entries that would survive a power loss. */
 final class Folder extends Inode {
   static final int TYPE_BITS = 0040000;
 
@@ -30,7 +30,7 @@ final class Folder extends Inode {
     }
   }
 
-  /** Only the durable names are left. */
+  /** Discards the entries that are not durable. */
   void revert() {
     seen.clear();
     seen.putAll(durable);

@@ -10,8 +10,8 @@ import java.nio.channels.FileChannel;
 import java.util.Optional;
 
 /**
- * The kernel's end of the file system, which is standard input: a read takes one request, a write
- * gives one answer. One thread reads; any may write.
+ * The connection to the kernel's FUSE driver, which is this process's standard input. Each read
+ * returns one request, and each write sends one reply. One thread reads, and any thread may write.
  */
 final class FuseDevice {
   /** The largest write that the kernel may send in one request. */
@@ -19,7 +19,7 @@ final class FuseDevice {
 
   private static final int HEADERS = 4096;
 
-  @SuppressWarnings("resource") // It is open as long as this process lives, and no longer.
+  @SuppressWarnings("resource") // It stays open until this process exits.
   private final FileChannel requests = new FileInputStream(FileDescriptor.in).getChannel();
 
   @SuppressWarnings("resource")
@@ -28,7 +28,7 @@ final class FuseDevice {
   private final ByteBuffer buffer =
       ByteBuffer.allocateDirect(WRITE_MAX + HEADERS).order(ByteOrder.LITTLE_ENDIAN);
 
-  /** The next request; empty when the file system was unmounted. */
+  /** Returns the next request, or empty once the file system has been unmounted. */
   Optional<Request> next() {
     while (true) {
       try {
@@ -38,7 +38,7 @@ final class FuseDevice {
         }
         return Optional.of(Request.from(buffer.flip()));
       } catch (IOException failure) {
-        // A request may be taken back while it is being read; anything else is the end.
+        // The kernel may withdraw a request during the read. Any other error is fatal.
         if (!String.valueOf(failure.getMessage()).contains("No such file")) {
           return Optional.empty();
         }
@@ -46,7 +46,7 @@ final class FuseDevice {
     }
   }
 
-  /** Gives an answer; whether somebody still waited for it. */
+  /** Sends a reply, and returns whether the kernel was still waiting for it. */
   @SuppressWarnings("UnusedReturnValue")
   boolean answer(ByteBuffer whole) {
     try {

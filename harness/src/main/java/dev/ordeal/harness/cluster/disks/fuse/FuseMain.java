@@ -11,29 +11,30 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The companion process that is the file system: {@code FuseMain MOUNTPOINT PORT CAPACITY
- * VOLUME...}, with the connection to the kernel as its standard input.
+ * The companion process that serves the file system: {@code FuseMain MOUNTPOINT PORT CAPACITY
+ * VOLUME...}. Its standard input is the connection to the kernel.
  *
- * <p>It calls its owner at that port of 127.0.0.1, says the token from its environment, and {@link
- * #READY} once the kernel has called; then it obeys ({@link Control}). It ends when the file system
- * is unmounted, and unmounts it when the owner hangs up: so the mount goes away even where the
- * reaper was killed too.
+ * <p>It connects to the test JVM at the given port on 127.0.0.1 and sends the token from its
+ * environment. Once the kernel has initialised the mount, it sends {@link #READY} and executes
+ * {@linkplain Control commands}. It exits when the file system is unmounted. If the test JVM
+ * disconnects, it unmounts the file system itself, so the mount is removed even if the reaper was
+ * killed too.
  */
 public final class FuseMain {
-  /** The environment variable of the token, which command lines would show to everybody. */
+  /** The environment variable that holds the token. A command line is visible to all users. */
   public static final String TOKEN = "ORDEAL_DISKS_TOKEN";
 
-  /** What it says once the kernel has called. */
+  /** The line that the server sends once the kernel has initialised the mount. */
   public static final String READY = "ready";
 
-  /** What it says then, if that kernel does not map files of this file system into memory. */
+  /** The line sent instead of {@link #READY} if the kernel cannot memory-map files on the mount. */
   public static final String READY_UNMAPPED = "ready, but files cannot be mapped";
 
   private static final int UNMOUNT_SECONDS = 10;
 
   private FuseMain() {}
 
-  /** Serves until either side ends. */
+  /** Serves the file system until it is unmounted or the test JVM disconnects. */
   public static void main(String[] args) throws IOException {
     var volumes = new Volumes();
     for (int i = 3; i < args.length; i++) {
@@ -50,7 +51,7 @@ public final class FuseMain {
               try {
                 server.serve();
               } finally {
-                // Whoever waited for an answer is told that there will be none.
+                // On exit, the kernel fails all requests that are still waiting.
                 Runtime.getRuntime().halt(0);
               }
             },
@@ -61,7 +62,7 @@ public final class FuseMain {
     Runtime.getRuntime().halt(0);
   }
 
-  /** The other thread still serves, should unmounting ask the file system for anything. */
+  /** The other thread keeps serving, in case unmounting sends requests to the file system. */
   private static void unmount(String mountPoint) {
     try {
       var process =
@@ -72,7 +73,7 @@ public final class FuseMain {
       process.getOutputStream().close();
       process.waitFor(UNMOUNT_SECONDS, TimeUnit.SECONDS);
     } catch (IOException | InterruptedException failure) {
-      // The reaper does the same.
+      // The reaper also unmounts it.
     }
   }
 
@@ -83,11 +84,11 @@ public final class FuseMain {
         say(owner.getOutputStream(), control.obey(line));
       }
     } catch (IOException hungUp) {
-      // The same as the end of the stream.
+      // Treated like the end of the stream.
     }
   }
 
-  /** If it cannot be said, the owner has hung up, and the reader learns of it. */
+  /** Sends a line, or exits if the test JVM has disconnected. */
   private static void say(Socket owner, String line) {
     try {
       say(owner.getOutputStream(), line);

@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The structures of {@code linux/fuse.h} that answers are made of. */
+/** Writes the structures of {@code linux/fuse.h} into replies. */
 final class FuseStructs {
   static final int ATTRIBUTES = 88;
   static final int ENTRY = 40 + ATTRIBUTES;
@@ -11,13 +11,13 @@ final class FuseStructs {
   private static final long NANOS = 1_000_000_000L;
   private static final int SECTOR = 512;
 
-  /** Reads and writes are to come here each time: what the kernel caches, no fault can touch. */
+  /** Bypasses the kernel's page cache, because faults cannot affect cached data. */
   private static final int FOPEN_DIRECT_IO = 1;
 
-  /** FUSE_DIRECT_IO_ALLOW_MMAP, in the second word of flags: Linux has it from 6.6 on. */
+  /** FUSE_DIRECT_IO_ALLOW_MMAP, in the second flags word. It exists since Linux 6.6. */
   private static final int MAPS = 1 << 4;
 
-  /** Where {@code struct fuse_init_in} has that word, and FUSE_INIT_EXT, by which it has it. */
+  /** The offset of that word in {@code struct fuse_init_in}, present if FUSE_INIT_EXT is set. */
   private static final int MORE_FLAGS = 16;
 
   private static final int HAS_MORE_FLAGS = 1 << 30;
@@ -41,13 +41,13 @@ final class FuseStructs {
     reply.int32(Content.PAGE).int32(0);
   }
 
-  /** {@code struct fuse_attr_out}: valid for no time at all. */
+  /** Writes {@code struct fuse_attr_out}, with a cache timeout of zero. */
   static void attributesOut(Reply reply, Inode inode) {
     reply.skip(16);
     attributes(reply, inode);
   }
 
-  /** {@code struct fuse_entry_out}: the kernel knows it from now on, and asks each time anew. */
+  /** Writes {@code struct fuse_entry_out}, with a cache timeout of zero, and counts the lookup. */
   static void entry(Reply reply, Inode inode) {
     inode.lookedUp();
     reply.int64(inode.id()).skip(32);
@@ -59,7 +59,7 @@ final class FuseStructs {
     reply.int64(handle).int32(direct ? FOPEN_DIRECT_IO : 0).int32(0);
   }
 
-  /** A name in a folder, as it was when the folder was opened. */
+  /** A directory entry, as it was when the directory was opened. */
   record Name(long id, int mode, String name) {
 
     private int padded() {
@@ -67,7 +67,7 @@ final class FuseStructs {
     }
   }
 
-  /** As many {@code struct fuse_dirent} as have room, from that one on. */
+  /** Writes as many {@code struct fuse_dirent} as fit, starting at the given index. */
   static void names(Reply reply, List<Name> names, long from, int room) {
     int left = Math.min(room, reply.room());
     for (int i = (int) Math.min(from, names.size()); i < names.size(); i++) {
@@ -92,8 +92,8 @@ final class FuseStructs {
   }
 
   /**
-   * Whether the kernel that says this maps files into memory that several processes share, although
-   * it caches none of them.
+   * Returns whether the kernel that sent this INIT request supports shared memory mappings of files
+   * that use direct I/O.
    */
   static boolean mapsFiles(Request init) {
     return (init.int32(12) & HAS_MORE_FLAGS) != 0 && (init.int32(MORE_FLAGS) & MAPS) != 0;
@@ -101,7 +101,7 @@ final class FuseStructs {
 
   /** {@code struct fuse_init_out}, for version 7.38. */
   static void init(Reply reply, int offered, int readAhead) {
-    // Parallel reads, large writes, parallel lookups, more pages a request, more flags.
+    // Parallel reads, large writes, parallel lookups, more pages per request, extended flags.
     int wanted = 1 | 1 << 5 | 1 << 18 | 1 << 22 | 1 << 30;
     reply.int32(7).int32(38).int32(readAhead).int32(wanted & offered);
     reply.int16(16).int16(12).int32(FuseDevice.WRITE_MAX).int32(1);

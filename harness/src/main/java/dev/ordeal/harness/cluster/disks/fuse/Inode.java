@@ -2,7 +2,7 @@ package dev.ordeal.harness.cluster.disks.fuse;
 
 import java.time.Instant;
 
-/** A file, a folder or something else with a name; what it is apart from its names and content. */
+/** The metadata of a file, directory or special file, independent of its names and content. */
 abstract sealed class Inode permits Folder, RegularFile, SpecialFile {
   static final int TYPE = 0170000;
 
@@ -29,7 +29,7 @@ abstract sealed class Inode permits Folder, RegularFile, SpecialFile {
     this.changed = accessed;
   }
 
-  /** Whose it is: the mode with its type, the user, the group. */
+  /** The mode (including the file type), user and group of an inode. */
   record Owner(int mode, int uid, int gid) {}
 
   static long now() {
@@ -45,7 +45,7 @@ abstract sealed class Inode permits Folder, RegularFile, SpecialFile {
     return id;
   }
 
-  /** Has the kernel forget all that it knows of it, since it only knows it by its number. */
+  /** Assigns a new inode number, which invalidates everything that the kernel has cached. */
   void renumber(long fresh) {
     id = fresh;
     lookups = 0;
@@ -93,7 +93,9 @@ abstract sealed class Inode permits Folder, RegularFile, SpecialFile {
     changed = nanos;
   }
 
-  /** The number of its names; of a folder 1, which says that its folders are not counted. */
+  /**
+   * Returns the link count. It is 1 for a directory, meaning that subdirectories are not counted.
+   */
   int links() {
     return links;
   }
@@ -118,7 +120,7 @@ abstract sealed class Inode permits Folder, RegularFile, SpecialFile {
     lookups = Math.max(0, lookups - times);
   }
 
-  /** Whether nobody can come back to it. */
+  /** Returns whether the inode has no names, open handles or kernel references. */
   boolean unreachable() {
     return links == 0 && opens == 0 && lookups == 0;
   }

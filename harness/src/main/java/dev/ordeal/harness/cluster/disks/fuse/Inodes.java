@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.util.HashMap;
 import java.util.Map;
 
-/** All files and folders by the number that the kernel knows them by; none is used twice. */
+/** All inodes, by the number under which the kernel knows them. Numbers are never reused. */
 final class Inodes {
   private final Map<Long, Inode> byId = new HashMap<>();
   private long last;
@@ -20,7 +20,7 @@ final class Inodes {
     byId.remove(inode.id(), inode);
   }
 
-  /** What a number means; what a power loss took is stale, and its opener sees just that. */
+  /** Returns the inode with a number. Handles from before a power loss fail with ESTALE. */
   Inode get(long id) throws FileSystemException {
     var inode = byId.get(id);
     if (inode == null) {
@@ -52,7 +52,7 @@ final class Inodes {
     }
   }
 
-  /** Forgets all of a volume; what survives is added again. */
+  /** Removes all inodes of a volume. The caller adds back those that survive a power loss. */
   void removeAll(Volume volume) {
     byId.values().removeIf(inode -> inode.volume() == volume);
   }

@@ -4,16 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of names that was not synced yet; all of its steps happen, or none.
+ * An unsynced change to directory entries, such as a rename. Its steps become durable atomically.
  *
- * @param number its place in the order of all changes of the volume
+ * @param number its sequence number among all changes to the volume
  */
 record NameChange(long number, List<Step> steps) {
 
-  /** A name gets another meaning, or none. */
+  /** Points a name at an inode, or removes the name if the inode is null. */
   record Step(Folder folder, String name, @Nullable Inode inode) {}
 
-  /** Whether a sync of a file or folder must make it durable. */
+  /** Returns whether a sync of the given file or directory must make this change durable. */
   boolean concerns(Inode inode) {
     return steps.stream().anyMatch(step -> step.folder() == inode || step.inode() == inode);
   }

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cluster.disks.fuse;
 
-/** What the kernel asks for: {@code enum fuse_opcode}. */
+/** The kinds of kernel request, from {@code enum fuse_opcode}. */
 final class Opcode {
   static final int LOOKUP = 1;
   static final int FORGET = 2;

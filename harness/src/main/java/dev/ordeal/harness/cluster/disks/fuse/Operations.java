@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The requests on names, and those on whole files. What is at which offset of a request is from
+ * Handles the FUSE requests for directory entries and whole files. The field offsets are those of
  * {@code linux/fuse.h}.
  */
 final class Operations {
@@ -29,7 +29,7 @@ final class Operations {
     return volumes.inodes();
   }
 
-  /** A folder in which names can change: not the one that holds the volumes. */
+  /** Returns a writable directory. The top directory, which holds the volumes, is read-only. */
   private Folder folder(long id) throws FileSystemException {
     var folder = inodes().folder(id);
     if (folder == volumes.top()) {
@@ -198,7 +198,7 @@ final class Operations {
     return names;
   }
 
-  /** From the start, a folder is read anew, as rewinddir(3) wants it. */
+  /** A read from offset 0 lists the directory again, as rewinddir(3) requires. */
   void readdir(Request request, Reply reply) throws FileSystemException {
     long handle = request.int64(0);
     if (request.int64(8) == 0) {
@@ -216,7 +216,7 @@ final class Operations {
     FuseStructs.statfs(reply, inodes().get(request.node()).volume());
   }
 
-  /** Room ahead: nothing is reserved, but the file may grow. Holes cannot be punched. */
+  /** Handles fallocate. It reserves no space but may extend the file. It cannot punch holes. */
   void fallocate(Request request) throws FileSystemException {
     var file = inodes().file(request.node());
     int mode = request.int32(24);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a power loss does to a volume, and how the volume comes back. */
+/** Applies a power loss to a volume, and rebuilds the volume from its durable state. */
 final class Power {
   private final Volume volume;
   private final Set<Inode> revived = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -18,8 +18,8 @@ final class Power {
   }
 
   /**
-   * Takes from each file what was not synced. With a seed, the disk was busy writing: each file
-   * keeps a drawn number of its unsynced writes, and of the next one a part.
+   * Discards the unsynced changes of each file. If a seed is given, the writes are torn: each file
+   * keeps a random number of its unsynced writes and a part of the next one.
    */
   void cut(Collection<RegularFile> dirty, @Nullable Long tornBy) {
     var random = tornBy == null ? null : SeedMixing.random(tornBy);
@@ -37,7 +37,7 @@ final class Power {
     }
   }
 
-  /** Makes the durable files all there is; how many pages they take. */
+  /** Rebuilds the volume from its durable files, and returns the number of pages that they use. */
   long revive() {
     var root = volume.root();
     volume.inodes().removeAll(volume);
@@ -51,7 +51,7 @@ final class Power {
     for (Inode inode : folder.seen().values()) {
       if (revived.add(inode)) {
         inode.links(0);
-        // What the kernel has cached of the old number is of no use to anybody.
+        // Invalidates whatever the kernel has cached under the old number.
         inode.renumber(volume.inodes().next());
         volume.inodes().add(inode);
         reviveContent(inode);

@@ -2,11 +2,11 @@ package dev.ordeal.harness.cluster.disks.fuse;
 
 import java.util.TreeMap;
 
-/** A set of offsets, kept as ranges that do not touch; a range by its start gives its end. */
+/** A set of offsets, stored as non-adjacent ranges in a map from start to end. */
 final class Ranges {
   private final TreeMap<Long, Long> ends = new TreeMap<>();
 
-  /** Adds the offsets from a start up to an end, which is not among them. */
+  /** Adds the offsets from {@code from}, inclusive, to {@code to}, exclusive. */
   void add(long from, long to) {
     long start = from;
     long end = to;

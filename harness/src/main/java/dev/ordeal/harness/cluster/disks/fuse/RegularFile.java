@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.util.ArrayDeque;
 import java.util.random.RandomGenerator;
 
-/** A file: the content that readers see, the content that is durable, and the changes between. */
+/** A regular file, with its visible content, its durable content, and the unsynced changes. */
 final class RegularFile extends Inode {
   static final int TYPE_BITS = 0100000;
 
@@ -18,7 +18,7 @@ final class RegularFile extends Inode {
     super(volume, id, owner);
   }
 
-  /** What a power loss takes from a file; the weight is what it took of this process's memory. */
+  /** The changes that a power loss discarded. The weight is the memory that they used, in bytes. */
   record Loss(long writes, long bytes, long weight) {}
 
   Content seen() {
@@ -34,12 +34,12 @@ final class RegularFile extends Inode {
     unsynced.add(change);
   }
 
-  /** Whether a power loss would change it. */
+  /** Returns whether a power loss would change the content. */
   boolean dirty() {
     return !unsynced.isEmpty() || !abandoned.isEmpty();
   }
 
-  /** Makes the changes up to that number durable; how much they weighed. */
+  /** Makes the changes up to a sequence number durable, and returns the memory that this frees. */
   long sync(long upTo) {
     long weight = 0;
     for (UnsyncedChange next; (next = unsynced.peek()) != null && next.number() <= upTo; ) {
@@ -50,7 +50,7 @@ final class RegularFile extends Inode {
     return weight;
   }
 
-  /** What was written up to that number will never be durable; how much it weighed. */
+  /** Marks the writes up to a sequence number as never durable, and returns the memory freed. */
   long abandon(long upTo) {
     long weight = 0;
     for (UnsyncedChange next; (next = unsynced.peek()) != null && next.number() <= upTo; ) {
@@ -68,8 +68,8 @@ final class RegularFile extends Inode {
   }
 
   /**
-   * Makes a drawn number of the unsynced changes durable, and of the one behind them a part, if it
-   * is a write; how many bytes that part has.
+   * Makes a random number of unsynced changes durable, plus a prefix of the next change if that is
+   * a write. Returns the length of that prefix.
    */
   int tear(RandomGenerator random) {
     if (unsynced.isEmpty()) {
@@ -87,7 +87,7 @@ final class RegularFile extends Inode {
     return 0;
   }
 
-  /** Only the durable content is left. */
+  /** Discards everything but the durable content. */
   Loss revert() {
     long writes = abandonedWrites + unsynced.size();
     long bytes = abandonedBytes + unsynced.stream().mapToLong(UnsyncedChange::bytes).sum();
@@ -100,12 +100,12 @@ final class RegularFile extends Inode {
     return new Loss(writes, bytes, weight);
   }
 
-  /** Flips back what is rotten; how many bytes. */
+  /** Restores the corrupted bytes, and returns their number. */
   int mend() {
     return Math.max(seen.mend(), durable.mend());
   }
 
-  /** Flips bits of a durable byte, for readers too unless something newer hides it from them. */
+  /** Corrupts a durable byte. Readers see this too, unless a newer change covers the byte. */
   void flip(long offset, byte mask) {
     var rot = new FlippedByte(mask);
     durable.flip(offset, rot);

@@ -3,18 +3,18 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** The answer to one request as it is built: {@code struct fuse_out_header}, and what follows. */
+/** Builds the reply to one FUSE request: a {@code struct fuse_out_header} and its payload. */
 final class Reply {
   private static final int HEADER = 16;
 
   private final ByteBuffer buffer;
 
-  /** In a buffer of its own. */
+  /** Returns a reply with its own buffer for a payload of the given size. */
   static Reply ofBytes(int payload) {
     return new Reply(ByteBuffer.allocate(HEADER + payload));
   }
 
-  /** In this buffer, from its start. */
+  /** Creates a reply that overwrites the given buffer. */
   Reply(ByteBuffer buffer) {
     this.buffer = buffer.clear().order(ByteOrder.LITTLE_ENDIAN).position(HEADER);
   }
@@ -39,7 +39,7 @@ final class Reply {
     return this;
   }
 
-  /** Zeros. */
+  /** Appends the given number of zero bytes. */
   Reply skip(int bytes) {
     for (int i = 0; i < bytes; i++) {
       buffer.put((byte) 0);
@@ -47,7 +47,7 @@ final class Reply {
     return this;
   }
 
-  /** Where to put what follows, straight. */
+  /** Returns the buffer, for writing the payload directly. */
   ByteBuffer payload() {
     return buffer;
   }
@@ -56,18 +56,18 @@ final class Reply {
     return buffer.remaining();
   }
 
-  /** The whole answer. */
+  /** Returns the complete reply. */
   ByteBuffer finished(long unique) {
     return headed(0, unique);
   }
 
-  /** The answer that it cannot be done; what was built is dropped. */
+  /** Returns an error reply, discarding any payload. */
   ByteBuffer failed(Errno errno, long unique) {
     buffer.position(HEADER);
     return headed(-errno.number(), unique);
   }
 
-  /** A message that the kernel has not asked for: {@code enum fuse_notify_code}. */
+  /** Returns an unsolicited message to the kernel; see {@code enum fuse_notify_code}. */
   ByteBuffer notification(int code) {
     return headed(code, 0);
   }

@@ -5,14 +5,14 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One request of the kernel: {@code struct fuse_in_header}, and what follows it.
+ * One FUSE request from the kernel: a {@code struct fuse_in_header} and its payload.
  *
- * @param body what follows; valid until the next request is read
+ * @param body the payload, which is valid until the next request is read
  */
 record Request(int opcode, long unique, long node, int uid, int gid, int pid, ByteBuffer body) {
   private static final int HEADER = 40;
 
-  /** Takes a whole request from a little-endian buffer. */
+  /** Parses a complete request from a little-endian buffer. */
   static Request from(ByteBuffer whole) {
     int length = whole.getInt(0);
     var body = whole.slice(HEADER, length - HEADER).order(ByteOrder.LITTLE_ENDIAN);
@@ -34,7 +34,7 @@ record Request(int opcode, long unique, long node, int uid, int gid, int pid, By
     return body.getLong(at);
   }
 
-  /** A name that ends with a zero byte; each byte becomes one character. */
+  /** Reads a NUL-terminated name. Each byte becomes one character. */
   String name(int at) {
     int end = at;
     while (body.get(end) != 0) {

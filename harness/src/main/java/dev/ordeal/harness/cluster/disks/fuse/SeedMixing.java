@@ -2,15 +2,15 @@ package dev.ordeal.harness.cluster.disks.fuse;
 
 import java.util.Random;
 
-/** Random numbers from a seed. */
+/** Creates random generators whose output for a seed is the same on every JDK. */
 final class SeedMixing {
 
   private SeedMixing() {}
 
   /**
-   * The JDK's oldest generator, since its sequence is specified and so means the same on every JDK.
-   * Its first draws are much alike for seeds that are, so the seed is mixed first (the finalizer of
-   * SplitMix64; Steele, Lea, Flood, OOPSLA 2014).
+   * Returns a {@link Random}, whose sequence is specified. Its first values are similar for similar
+   * seeds, so the seed is first mixed with the finaliser of SplitMix64 (Steele, Lea, Flood, OOPSLA
+   * 2014).
    */
   static Random random(long seed) {
     long z = seed + 0x9E3779B97F4A7C15L;

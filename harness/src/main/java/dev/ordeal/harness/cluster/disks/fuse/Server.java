@@ -9,8 +9,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the kernel's requests, one after the other; only slow reads and syncs take their time
- * aside.
+ * Serves the kernel's FUSE requests one at a time. Only the replies to slowed reads and syncs are
+ * sent later, from a timer thread.
  */
 final class Server {
   private static final int O_DSYNC = 010000;
@@ -23,7 +23,7 @@ final class Server {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           task -> {
-            var thread = new Thread(task, "slow answers");
+            var thread = new Thread(task, "delayed replies");
             thread.setDaemon(true);
             return thread;
           });
@@ -31,9 +31,10 @@ final class Server {
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(FuseDevice.WRITE_MAX + Content.PAGE);
 
   /**
-   * A server that has not begun.
+   * Creates a server that is not serving yet.
    *
-   * @param mounted is told, once the kernel has made itself known, whether files can be mapped
+   * @param mounted is called after the kernel's INIT request, with whether files can be
+   *     memory-mapped
    */
   Server(FuseDevice device, Volumes volumes, Consumer<Boolean> mounted) {
     this.device = device;
@@ -75,7 +76,7 @@ final class Server {
     }
   }
 
-  /** Something that answers its request, now or later. */
+  /** A handler that replies to a request, immediately or later. */
   private interface Answering {
     void answer(Request request, Reply reply) throws FileSystemException;
   }
@@ -94,7 +95,7 @@ final class Server {
 
   private void answer(Request request, Reply reply) throws FileSystemException {
     if (!onNames(request, reply) && !onFiles(request, reply)) {
-      // The kernel does not ask again, and does without it.
+      // After ENOSYS, the kernel stops sending this kind of request.
       throw new FileSystemException(Errno.ENOSYS);
     }
     device.answer(reply.finished(request.unique()));
@@ -169,7 +170,7 @@ final class Server {
     syncs.begin(request, volumes.inodes().get(request.node()), Reply.ofBytes(0));
   }
 
-  /** Has the kernel drop what it holds of a file that is mapped; not with the lock held. */
+  /** Returns an action that invalidates a file's mapped pages. Call it without holding the lock. */
   LongConsumer dropCached() {
     return id ->
         device.answer(

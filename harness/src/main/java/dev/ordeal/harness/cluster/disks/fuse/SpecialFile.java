@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cluster.disks.fuse;
 
-/** A symbolic link and its target, or a socket or pipe, which the kernel serves itself. */
+/** A symbolic link with its target, or a socket or pipe, which the kernel handles itself. */
 final class SpecialFile extends Inode {
   static final int LINK_BITS = 0120000;
 

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The syncs that take their time. One of a process that is being killed ends at once: the kernel
- * would otherwise keep the process until the sync is done.
+ * The fsync requests in flight, which a fault may delay. The sync of a process that is being killed
+ * ends immediately, because the kernel would otherwise keep the process until the sync completes.
  */
 final class Syncs {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
@@ -24,14 +24,14 @@ final class Syncs {
   private final Map<Long, Sync> pending = new HashMap<>();
   private final ScheduledExecutorService timer;
 
-  /** Answers a request; the error is null where it succeeded. */
+  /** Replies to a request. The error is null on success. */
   interface Answer {
     void give(long unique, Reply reply, @Nullable Errno error);
   }
 
   private record Sync(long unique, int pid, Inode inode, long upTo, Reply reply) {}
 
-  /** Answers each that has ended. */
+  /** Creates an instance that passes the result of each sync to {@code answer}. */
   Syncs(Volumes volumes, ScheduledExecutorService timer, Answer answer) {
     this.volumes = volumes;
     this.timer = timer;
@@ -39,9 +39,9 @@ final class Syncs {
   }
 
   /**
-   * Syncs what was changed up to now, as all here with the lock of the volumes held.
+   * Begins a sync of all changes so far. Callers of this class must hold the volumes' lock.
    *
-   * @param reply the answer if it succeeds
+   * @param reply the reply to send on success
    */
   void begin(Request request, Inode inode, Reply reply) {
     var volume = inode.volume();
@@ -74,7 +74,7 @@ final class Syncs {
     }
   }
 
-  /** Ends those that are under way on a volume, because it is slow no longer. */
+  /** Completes the syncs in flight on a volume, after its delay was changed or healed. */
   void endAll(Volume volume) {
     for (Sync sync : List.copyOf(pending.values())) {
       if (sync.inode().volume() == volume) {
@@ -83,7 +83,7 @@ final class Syncs {
     }
   }
 
-  /** Drops those that are under way on a volume, because its power was lost. */
+  /** Fails the syncs in flight on a volume that has lost power. */
   void dropAll(Volume volume) {
     for (Sync sync : List.copyOf(pending.values())) {
       if (sync.inode().volume() == volume) {
@@ -98,7 +98,7 @@ final class Syncs {
     }
   }
 
-  /** The process of a request got a signal: if that is its end, it must not wait. */
+  /** Handles a signal to a process that waits for a sync. Only SIGKILL ends the wait. */
   void interrupt(long unique) {
     var sync = pending.get(unique);
     if (sync == null) {
@@ -107,7 +107,7 @@ final class Syncs {
     if (isBeingKilled(sync.pid())) {
       drop(sync, Errno.EINTR);
     } else {
-      // The kernel tells of the first signal only.
+      // The kernel reports only the first signal, so poll for a later SIGKILL.
       timer.schedule(() -> interruptLater(unique), LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
@@ -118,7 +118,7 @@ final class Syncs {
     }
   }
 
-  /** Whether a SIGKILL waits for that thread, or for its process. */
+  /** Returns whether a SIGKILL is pending for a thread or its process. */
   private static boolean isBeingKilled(int thread) {
     try {
       for (String line : Files.readAllLines(Path.of("/proc/" + thread + "/status"))) {

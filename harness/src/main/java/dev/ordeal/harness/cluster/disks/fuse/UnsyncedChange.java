@@ -1,28 +1,28 @@
 package dev.ordeal.harness.cluster.disks.fuse;
 
-/** A change of a file's content that was not synced yet. */
+/** A change to a file's content that has not been synced yet. */
 sealed interface UnsyncedChange {
-  /** An object, its array, its place in a queue. */
+  /** The approximate memory overhead of a change, in bytes. */
   long OVERHEAD = 100;
 
-  /** Its place in the order of all changes of the volume. */
+  /** Returns the sequence number of this change among all changes to the volume. */
   long number();
 
-  /** Makes it. */
+  /** Applies this change to the given content. */
   void applyTo(Content content);
 
-  /** Whether a byte of the content is as this change left it. */
+  /** Returns whether this change affects the byte at an offset. */
   boolean covers(long offset);
 
-  /** How many bytes it brought. */
+  /** Returns the number of bytes written. */
   int bytes();
 
-  /** About how many bytes of memory it takes. */
+  /** Returns the approximate memory use of this change, in bytes. */
   default long weight() {
     return bytes() + OVERHEAD;
   }
 
-  /** Some bytes. */
+  /** A write of bytes at an offset. */
   @SuppressWarnings("ArrayRecordComponent")
   record Write(long number, long offset, byte[] data) implements UnsyncedChange {
     @Override
@@ -30,7 +30,7 @@ sealed interface UnsyncedChange {
       content.write(offset, data, data.length);
     }
 
-    /** Writes only the first so many bytes. */
+    /** Writes only the first {@code kept} bytes. */
     void applyTorn(Content content, int kept) {
       content.write(offset, data, kept);
     }
@@ -46,7 +46,7 @@ sealed interface UnsyncedChange {
     }
   }
 
-  /** Another length. */
+  /** A truncation or extension of the file. */
   record Resize(long number, long size) implements UnsyncedChange {
     @Override
     public void applyTo(Content content) {

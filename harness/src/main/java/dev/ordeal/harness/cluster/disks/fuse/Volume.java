@@ -11,11 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The disk of one node: its files, what of them is durable, and its faults. One thread at a time.
- */
+/** The disk of one node: its files, their durable state, and its faults. Not thread-safe. */
 final class Volume {
-  /** A kernel writes back what lies around, too; and memory is finite. */
+  /** Above this limit, unsynced data is written back, as a kernel would, to bound memory use. */
   private static final long UNSYNCED_WEIGHT_MAX = 64L << 20;
 
   private static final int UNSYNCED_NAMES_MAX = 10_000;
@@ -65,7 +63,7 @@ final class Volume {
     return faults.full() ? 0 : Math.max(0, capacityPages - usedPages);
   }
 
-  /** The number of the last change: a sync that begins now must make all up to it durable. */
+  /** Returns the sequence number of the latest change, up to which a new sync must reach. */
   long mark() {
     return changes;
   }
@@ -81,7 +79,7 @@ final class Volume {
     return found;
   }
 
-  /** Makes a file or folder, or what else the type in the mode says. */
+  /** Creates a file, directory or special file, depending on the type bits of the mode. */
   Inode create(Folder folder, String name, Owner owner, String target, int device)
       throws FileSystemException {
     requireFree(folder, name);
@@ -122,7 +120,7 @@ final class Volume {
     lostName(inode);
   }
 
-  /** Moves a name; what had the new name loses it. */
+  /** Renames an entry, replacing any entry that has the new name. */
   void move(Folder from, String name, Folder to, String newName) throws FileSystemException {
     var moved = lookup(from, name);
     var replaced = to.seen().get(newName);
@@ -204,7 +202,7 @@ final class Volume {
     counts.flippedRead(file.seen().noteRead(offset, length));
   }
 
-  /** Writes; a full disk still takes what lands on bytes that it holds already. */
+  /** Writes data. A full disk still accepts a write that only overwrites existing bytes. */
   void write(RegularFile file, long offset, byte[] data) throws FileSystemException {
     long end = offset + data.length;
     if (offset < 0 || end > FILE_BYTES_MAX) {
@@ -224,7 +222,7 @@ final class Volume {
     change(file, new UnsyncedChange.Resize(++changes, size));
   }
 
-  /** Takes room for what is to come; as with fallocate(2), a full disk has none. */
+  /** Checks that there is space for a file to grow. As with fallocate(2), a full disk fails. */
   void reserve(RegularFile file, long end, boolean grow) throws FileSystemException {
     requireRoom(Math.max(0, end / Content.PAGE - file.pages()));
     if (faults.full() && end > file.size()) {
@@ -257,7 +255,7 @@ final class Volume {
     }
   }
 
-  /** Makes durable what was done to a file or folder up to a {@link #mark}. */
+  /** Makes the changes to a file or directory up to a {@link #mark} durable. */
   void sync(Inode inode, long upTo) throws FileSystemException {
     if (faults.failSync()) {
       counts.failed();
@@ -285,7 +283,7 @@ final class Volume {
     }
   }
 
-  /** A file that nobody can reach any more takes no room. */
+  /** Releases the space of a file that is no longer reachable. */
   void freed(Inode inode) {
     if (inode instanceof RegularFile file) {
       usedPages -= file.pages();
@@ -294,7 +292,7 @@ final class Volume {
     }
   }
 
-  /** Loses what is not durable; with a seed, each file keeps a part of it (see {@link Power}). */
+  /** Discards unsynced data. With a seed, each file keeps a part of it (see {@link Power}). */
   void losePower(@Nullable Long tornBy) {
     new Power(this).cut(dirty, tornBy);
     counts.powerLost(unsyncedNames.size());
@@ -304,12 +302,12 @@ final class Volume {
     usedPages = new Power(this).revive();
   }
 
-  /** Makes all names durable that a torn file needs to be found. */
+  /** Makes the directory entries of a torn file durable, so that it can be found. */
   void keepNames(RegularFile file) {
     syncNames(file, Long.MAX_VALUE);
   }
 
-  /** All files that are there, by their path in this volume. */
+  /** Returns all visible files, by their paths within this volume. */
   TreeMap<String, RegularFile> files() {
     var found = new TreeMap<String, RegularFile>();
     collect("", root, found);

@@ -3,8 +3,8 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.util.TreeMap;
 
 /**
- * All volumes of one mount, each a folder at its top. Whoever touches any of it holds the lock of
- * this object.
+ * All volumes of one mount, each of which is a top-level directory. Any access to a volume must
+ * hold this object's lock.
  */
 final class Volumes {
   private final Inodes inodes = new Inodes();
@@ -12,7 +12,7 @@ final class Volumes {
   private final Folder top;
 
   Volumes() {
-    // The first number is 1, which is the kernel's for the top folder.
+    // The first inode number is 1, which the kernel uses for the root directory.
     this.top = new Volume(inodes, 0).root();
     top.chmod(0755);
   }
@@ -34,7 +34,8 @@ final class Volumes {
   Volume volume(String name) {
     var volume = volumes.get(name);
     if (volume == null) {
-      throw new IllegalArgumentException("no volume is called " + name + ": " + volumes.keySet());
+      throw new IllegalArgumentException(
+          "there is no volume named " + name + ": " + volumes.keySet());
     }
     return volume;
   }
