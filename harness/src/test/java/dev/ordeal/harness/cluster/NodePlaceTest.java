@@ -47,14 +47,14 @@ class NodePlaceTest {
   void what_nobody_knows_is_refused_with_what_there_is(String open) {
     assertThatThrownBy(() -> PLACE.fill("port=" + open))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageStartingWith(open + " says nothing of n2")
-        .hasMessageContaining("the nodes are [n1, n2, n3], the ports [peer]");
+        .hasMessageStartingWith("unknown placeholder " + open + " for n2")
+        .hasMessageContaining("the nodes are [n1, n2, n3], and the ports are [peer]");
   }
 
   @Test
   void each_port_has_lists_of_its_own() {
     assertThat(PLACE.peersText("peer")).isEqualTo("n1=h:11,n3=h:13");
     assertThat(PLACE.allText("peer")).isEqualTo("n1=h:11,n2=h:12,n3=h:13");
-    assertThatThrownBy(() -> PLACE.all("admin")).hasMessageContaining("no port called admin");
+    assertThatThrownBy(() -> PLACE.all("admin")).hasMessageContaining("no port named admin");
   }
 }

@@ -46,7 +46,7 @@ public abstract class PortsConformance {
       assertThat(heard(cluster)).isEqualTo("n2");
       var n2 = cluster.nodes().get(1);
       assertThat(TwoPortsMain.ask(text(n2.address("peer")))).isEqualTo("n2");
-      assertThatThrownBy(() -> n2.address("pear")).hasMessageContaining("no port called pear");
+      assertThatThrownBy(() -> n2.address("pear")).hasMessageContaining("no port named pear");
 
       var network = cluster.capability(Network.class).orElseThrow();
       var parted = Grudge.between(List.of(List.of("n1"), List.of("n2")));

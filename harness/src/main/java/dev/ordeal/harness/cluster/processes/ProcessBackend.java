@@ -147,7 +147,8 @@ public final class ProcessBackend implements Backend {
    * addresses from {@link NodePlace#listen(String)} and {@link NodePlace#peers(String)}, and a
    * client from {@link Node#address(String)}.
    *
-   * @throws IllegalArgumentException if a name is repeated or is not a word of letters and digits
+   * @throws IllegalArgumentException if a name is repeated, does not begin with a letter, or
+   *     contains characters other than letters, digits, {@code _} and {@code -}
    */
   public ProcessBackend ports(String... names) {
     return new ProcessBackend(settings.withPorts(PortNames.of(names)));

@@ -143,7 +143,7 @@ class ContainerBackendIT {
       assertThat(deaths.unasked())
           .singleElement()
           .asString()
-          .startsWith("n1 died though nobody killed it: it ended with exit code")
+          .startsWith("n1 died unexpectedly: it ended with exit code")
           .contains("told to crash");
     }
   }

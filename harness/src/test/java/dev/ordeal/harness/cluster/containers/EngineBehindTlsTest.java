@@ -104,7 +104,7 @@ class EngineBehindTlsTest {
   @Test
   void one_with_other_certificates_is_named_with_the_folder_of_ours() {
     assertThat(wrongChoice(host(), folder, SSLContext::getDefault).orElseThrow())
-        .contains("is behind TLS, and does not go with the certificates of DOCKER_CERT_PATH=");
+        .contains("uses TLS, but the handshake failed with the certificates in DOCKER_CERT_PATH=");
   }
 
   @Test
@@ -118,6 +118,6 @@ class EngineBehindTlsTest {
   void one_that_speaks_plainly_is_named_with_the_variable_to_unset() throws IOException {
     var host = EngineDiagnosisTest.engine("HTTP/1.1 400 Bad Request\r\n\r\n400 Bad Request");
     assertThat(wrongChoice(host, folder, () -> own).orElseThrow())
-        .contains(host + " is not behind TLS, which DOCKER_TLS_VERIFY asks for: unset it");
+        .contains(host + " does not use TLS, but DOCKER_TLS_VERIFY is set: unset it");
   }
 }

@@ -78,7 +78,7 @@ class EngineDiagnosisTest {
   void a_socket_file_that_nobody_listens_on_is_named() throws IOException {
     var socket = Files.createFile(folder.resolve("docker.sock"));
     var text = of(Map.of(), List.of(socket)).explain(FAILURE);
-    assertThat(text).startsWith("The socket " + socket).contains("none does");
+    assertThat(text).startsWith("The socket " + socket).contains("has no engine listening on it");
     isOneSentenceThatSaysWhatStillWorks(text);
   }
 
@@ -93,20 +93,20 @@ class EngineDiagnosisTest {
   @Test
   void a_port_that_nobody_listens_on_is_named() {
     assertThat(of("tcp://127.0.0.1:1").wrongChoice().orElseThrow())
-        .contains("DOCKER_HOST=tcp://127.0.0.1:1", "none does");
+        .contains("DOCKER_HOST=tcp://127.0.0.1:1", "has no engine listening on it");
   }
 
   @Test
   void a_word_that_is_no_address_is_named_with_what_to_write() {
     assertThat(of("docker").wrongChoice().orElseThrow())
-        .contains("DOCKER_HOST=docker is no address", "tcp://host:port");
+        .contains("DOCKER_HOST=docker is not a valid address", "tcp://host:port");
   }
 
   @Test
   void an_engine_behind_ssh_is_refused_with_the_way_to_reach_it() {
     var text = of("ssh://me@box:2222").wrongChoice().orElseThrow();
     assertThat(text)
-        .contains("DOCKER_HOST=ssh://me@box:2222 leads through SSH")
+        .contains("DOCKER_HOST=ssh://me@box:2222 uses SSH")
         .contains("ssh -nNT -L /tmp/docker.sock:/var/run/docker.sock -p 2222 me@box")
         .contains("DOCKER_HOST=unix:///tmp/docker.sock", "TESTCONTAINERS_HOST_OVERRIDE=box");
     isOneSentenceThatSaysWhatStillWorks(text);
@@ -116,7 +116,7 @@ class EngineDiagnosisTest {
   @DisabledOnOs(OS.WINDOWS)
   void a_named_pipe_is_refused_where_there_are_none() {
     assertThat(of("npipe:////./pipe/docker_engine").wrongChoice().orElseThrow())
-        .contains("DOCKER_HOST=npipe:////./pipe/docker_engine", "only Windows has");
+        .contains("DOCKER_HOST=npipe:////./pipe/docker_engine", "only Windows supports");
   }
 
   @Test
@@ -142,7 +142,7 @@ class EngineDiagnosisTest {
   @Test
   void something_else_that_listens_there_is_no_engine() throws IOException {
     assertThat(of(engine("SSH-2.0-OpenSSH\r\n")).wrongChoice().orElseThrow())
-        .contains("does not speak the Docker API");
+        .contains("does not serve the Docker API");
     assertThat(of(engine("HTTP/1.0 404 Not Found\r\n\r\n{\"error\":\"x\"}")).wrongChoice())
         .isPresent();
   }
@@ -152,7 +152,7 @@ class EngineDiagnosisTest {
     var host =
         engine("HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n");
     assertThat(of(host).wrongChoice().orElseThrow())
-        .contains(host + " is behind TLS: set DOCKER_TLS_VERIFY=1, and DOCKER_CERT_PATH to");
+        .contains(host + " requires TLS: set DOCKER_TLS_VERIFY=1, and set DOCKER_CERT_PATH to");
   }
 
   @ParameterizedTest

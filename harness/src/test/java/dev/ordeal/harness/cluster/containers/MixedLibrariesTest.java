@@ -17,7 +17,7 @@ class MixedLibrariesTest {
     var text = MixedLibraries.explain(new NoSuchMethodError("withCpuQuota(Long)"));
     assertThat(text)
         .containsPattern("testcontainers-[\\d.]+\\.jar, docker-java-api-[\\d.]+\\.jar")
-        .contains("withCpuQuota(Long)", "com.github.docker-java out of the project's pom")
+        .contains("withCpuQuota(Long)", "com.github.docker-java from the project's POM")
         .doesNotContain("\n");
   }
 

@@ -109,7 +109,7 @@ class SwarmIT {
               .store(RunStore.at(folder.resolve("runs")))
               .run();
       assertThat(run.text())
-          .contains("INCONCLUSIVE", "the machine e2 went away", "with n2", "until then are valid");
+          .contains("INCONCLUSIVE", "machine e2 was lost", "with n2", "before that are valid");
       door.open();
       assertThat(left(Ownership.ofThisJvm().toString())).isNotEmpty();
     }
@@ -137,11 +137,11 @@ class SwarmIT {
   void a_way_that_leads_to_no_manager_is_refused_with_a_cure() {
     assertThatThrownBy(() -> SwarmEngines.connect(List.of(SOCKETS.get(1))))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("is a worker in its swarm")
-        .hasMessageContaining("name that of a manager first");
+        .hasMessageContaining("is a swarm worker")
+        .hasMessageContaining("pass a manager as the first argument");
     assertThatThrownBy(() -> SwarmEngines.connect(List.of(SOCKETS.get(0))))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("leads to one machine of the swarm, which has 2")
+        .hasMessageContaining("reaches only one of the swarm's 2 machines")
         .hasMessageContaining("Swarm.of(");
     assertThatThrownBy(() -> SwarmEngines.connect(List.of("unix:///no/such/socket")))
         .isInstanceOf(SetupFailure.class)

@@ -39,7 +39,7 @@ class SwarmTest {
         new Machine("d", MACHINES.get(0).engine(), "d", Map.of("node.platform.arch", "arm"));
     assertThatThrownBy(() -> Swarm.of("a").place(NODES, List.of(MACHINES.get(0), other)))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("of several architectures, [, arm]")
+        .hasMessageContaining("different architectures, [, arm]")
         .hasMessageContaining(".where(\"node.platform.arch == arm\")");
   }
 
@@ -60,7 +60,7 @@ class SwarmTest {
         .containsOnly(MACHINES.get(1));
     assertThatThrownBy(() -> Swarm.of("m").place(NODES, List.of(drained)))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("left for n1 (node.availability == active), of m");
+        .hasMessageContaining("eligible for n1 (node.availability == active) among m");
   }
 
   @Test
@@ -74,10 +74,10 @@ class SwarmTest {
     assertThat(places(Swarm.of("a").apart(), NODES.subList(0, 3))).containsExactly("a", "b", "c");
     assertThatThrownBy(() -> places(Swarm.of("a").apart(), NODES))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("left for n4 (never two nodes on one), of a, b, c");
+        .hasMessageContaining("eligible for n4 (at most one node per machine) among a, b, c");
     assertThatThrownBy(() -> places(Swarm.of("a").where("node.labels.rack == 3"), NODES))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("left for n1 (node.labels.rack == 3), of a, b, c");
+        .hasMessageContaining("eligible for n1 (node.labels.rack == 3) among a, b, c");
   }
 
   @Test

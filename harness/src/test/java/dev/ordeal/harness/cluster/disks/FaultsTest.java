@@ -272,7 +272,8 @@ class FaultsTest {
         .isEqualTo(bytes(500_000, 2));
     assertThat(Files.readAllBytes(data.resolve("f"))).isEqualTo(bytes(500_000, 1));
     assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(Duration.ofMillis(499));
-    assertThatThrownBy(() -> disks.readSpeed(node, 10)).hasMessageContaining("a million or more");
+    assertThatThrownBy(() -> disks.readSpeed(node, 10))
+        .hasMessageContaining("must be at least 1000000");
   }
 
   @Test
@@ -328,7 +329,8 @@ class FaultsTest {
   @Test
   void once_its_server_is_gone_the_message_says_so() {
     disks.process().destroyForcibly();
-    assertThatThrownBy(() -> disks.heal(node)).hasMessageContaining("server of the faulty disks");
+    assertThatThrownBy(() -> disks.heal(node))
+        .hasMessageContaining("lost the connection to the disk server");
     assertThatThrownBy(() -> Files.createFile(data.resolve("f"))).isInstanceOf(IOException.class);
   }
 }

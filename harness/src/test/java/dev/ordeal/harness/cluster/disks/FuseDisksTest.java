@@ -10,7 +10,7 @@ class FuseDisksTest {
   @Test
   void on_an_old_kernel_a_node_that_maps_files_is_told_why_it_failed() {
     assertThat(FuseDisks.hint(LMDB, false))
-        .contains("it maps files into memory", "Linux 6.6", System.getProperty("os.version"));
+        .contains("it memory-maps files", "Linux 6.6", System.getProperty("os.version"));
   }
 
   @Test

@@ -60,7 +60,7 @@ class FuseMountTest {
     var nowhere = folder.resolve("nowhere");
     assertThatThrownBy(() -> FuseMount.open(nowhere, List.of("n1"), 1L << 20))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("the faulty disks cannot be mounted")
+        .hasMessageContaining("cannot mount the fault-injecting disks")
         .hasMessageContaining(nowhere + ": mount point does not exist");
   }
 
@@ -78,8 +78,8 @@ class FuseMountTest {
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
     var said = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(said)
-        .contains("the right to mount (CAP_SYS_ADMIN)")
-        .contains("run it as root, or use the simulated backend");
+        .contains("permission to mount (CAP_SYS_ADMIN)")
+        .contains("run as root, or use the simulated backend");
   }
 
   @Test

@@ -335,7 +335,7 @@ class LinkMeshTest {
     assertThatThrownBy(() -> LinkMesh.open(control(), NODES, layout()))
         .isInstanceOf(SetupFailure.class)
         .hasMessageContaining("Toxiproxy server at 127.0.0.1:" + server.port())
-        .hasMessageContaining("creating the proxies");
+        .hasMessageContaining("creating the link proxies");
   }
 
   @Test
@@ -346,7 +346,7 @@ class LinkMeshTest {
               () -> LinkMesh.open(control, NODES, layout(), Duration.ofMillis(200), true))
           .isInstanceOf(SetupFailure.class)
           .hasMessageContaining(control.toString())
-          .hasMessageContaining("did not answer within 200 ms");
+          .hasMessageContaining("did not respond within 200 ms");
     }
   }
 }

@@ -152,7 +152,7 @@ class DiskOrphansTest {
       var disks = cluster.capability(Disks.class).orElseThrow();
       assertThatThrownBy(() -> disks.heal(cluster.nodes().get(0)))
           .isInstanceOf(IllegalStateException.class)
-          .hasMessageContaining("the server of the faulty disks is gone");
+          .hasMessageContaining("lost the connection to the disk server");
       assertThat(mounted()).isTrue();
     }
     assertThat(mounted()).isFalse();

@@ -73,7 +73,7 @@ class ProcessBackendTest {
     var silent = shell(1, "echo $$; exec sleep 300").startTimeout(Duration.ofMillis(400));
     assertThat(failure(silent))
         .hasMessageContaining("n1 was not ready within 0.4 s")
-        .hasMessageMatching("(?s).*port 127.0.0.1:\\d+ does not accept a connection.*");
+        .hasMessageMatching("(?s).*port 127.0.0.1:\\d+ does not accept connections.*");
     var pid = log("n1").lines().filter(line -> line.matches("\\d+")).findFirst().orElseThrow();
     assertThat(ProcessHandle.of(Long.parseLong(pid))).isEmpty();
   }
@@ -101,7 +101,7 @@ class ProcessBackendTest {
   @Test
   void a_file_that_cannot_be_written_is_named() {
     var nowhere = shell(1, "exit 0").files(place -> Map.of("no/my.conf", ""));
-    assertThat(failure(nowhere)).hasMessageContaining("n1 cannot have its file no/my.conf");
+    assertThat(failure(nowhere)).hasMessageContaining("n1: cannot write the file no/my.conf");
   }
 
   @Test
@@ -117,7 +117,7 @@ class ProcessBackendTest {
         ProcessBackend.of(1, TestNodes.command())
             .startTimeout(Duration.ofSeconds(2))
             .readyWhen(node -> false);
-    assertThat(failure(never)).hasMessageContaining("readyWhen says no");
+    assertThat(failure(never)).hasMessageContaining("the readyWhen check fails");
   }
 
   @Test
@@ -130,7 +130,8 @@ class ProcessBackendTest {
                   throw new IllegalStateException("DENIED by " + node.name());
                 });
     assertThat(failure(refusing))
-        .hasMessageContaining("readyWhen says no (java.lang.IllegalStateException: DENIED by n1)");
+        .hasMessageContaining(
+            "the readyWhen check fails (java.lang.IllegalStateException: DENIED by n1)");
   }
 
   @Test
@@ -190,7 +191,7 @@ class ProcessBackendTest {
       var node = cluster.nodes().get(0);
       processes.kill(node);
       assertThatThrownBy(() -> processes.start(node))
-          .hasMessageContaining("its log has no line with 'warm|hot' yet");
+          .hasMessageContaining("its log has no line that matches 'warm|hot' yet");
     }
   }
 
@@ -289,7 +290,7 @@ class ProcessBackendTest {
       assertThat(deaths.unasked())
           .singleElement()
           .asString()
-          .startsWith("n1 died though nobody killed it: it ended with exit code")
+          .startsWith("n1 died unexpectedly: it ended with exit code")
           .contains("told to crash");
     }
   }
@@ -332,7 +333,7 @@ class ProcessBackendTest {
       try (var stranger = new ServerSocket(port.get(), 1_000, InetAddress.getByName("127.0.0.1"))) {
         assertThatThrownBy(() -> processes.start(on.node(1)))
             .hasMessageContaining(
-                "another program listens on its port 127.0.0.1:" + stranger.getLocalPort());
+                "another program is listening on its port 127.0.0.1:" + stranger.getLocalPort());
         assertThat(processes.alive(on.node(1))).isFalse();
       }
       processes.start(on.node(1));

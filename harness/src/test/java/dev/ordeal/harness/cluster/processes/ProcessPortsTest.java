@@ -17,6 +17,7 @@ class ProcessPortsTest extends PortsConformance {
   @Test
   void ports_have_names_that_differ() {
     assertThatThrownBy(() -> backend().ports("admin", "admin"))
-        .hasMessageContaining("'admin' is no name for one more port");
+        .hasMessageContaining("a port name must be unique")
+        .hasMessageContaining("but was 'admin'");
   }
 }

@@ -37,7 +37,7 @@ class RunningBackendTest {
     var backend = RunningBackend.at(() -> "127.0.0.1:" + port);
     assertThatThrownBy(() -> backend.open(site()))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("the port of n1 is 0, so it does not run yet");
+        .hasMessageContaining("the port of n1 is 0, so the node is not running yet");
     try (var server = server()) {
       port.set(server.getLocalPort());
       var site = site();
@@ -60,8 +60,8 @@ class RunningBackendTest {
     assertThatThrownBy(() -> backend.open(site()))
         .isInstanceOf(SetupFailure.class)
         .hasMessage(
-            "n1 was not ready within 0.05 s: its port 127.0.0.1:%d does not accept a connection;"
-                + " start it before the trial, or correct its address",
+            "n1 was not ready within 0.05 s: its port 127.0.0.1:%d does not accept connections;"
+                + " start the node before the trial, or correct its address",
             port);
   }
 
@@ -92,8 +92,8 @@ class RunningBackendTest {
     try (var cluster = RunningBackend.inThisJvm(3).open(site())) {
       assertThat(cluster.nodes()).extracting(Object::toString).containsExactly("n1", "n2", "n3");
       assertThatThrownBy(() -> cluster.nodes().get(2).address())
-          .hasMessageContaining("n3 lives in the JVM of the test")
-          .hasMessageContaining("have the client call the library itself");
+          .hasMessageContaining("n3 is in the test's JVM")
+          .hasMessageContaining("call the library directly from the client");
     }
   }
 
@@ -114,6 +114,7 @@ class RunningBackendTest {
   void what_is_no_address_is_told_so(String text) {
     assertThatThrownBy(() -> Addresses.parse("n2", text))
         .isInstanceOf(SetupFailure.class)
-        .hasMessage("'%s' is no address for n2: it is HOST:PORT, as in 127.0.0.1:5432", text);
+        .hasMessage(
+            "'%s' is not a valid address for n2: expected HOST:PORT, as in 127.0.0.1:5432", text);
   }
 }

@@ -148,7 +148,7 @@ class NetworkTest {
     try (var nodes = slowly(backend -> backend)) {
       assertThatThrownBy(() -> nodes.send("n1", "n9", "?"))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessage("no node is called n9; there are [n1, n2, n3]");
+          .hasMessage("there is no node named n9; the nodes are [n1, n2, n3]");
       nodes.send("n1", "c77", "a client that is long gone");
       nodes.run(TEN);
     }
@@ -158,7 +158,7 @@ class NetworkTest {
   void a_probability_is_between_0_and_1() {
     var backend = SimulatedBackend.of(1, name -> new Chatter());
     assertThatThrownBy(() -> backend.loss(1.5))
-        .hasMessage("loss of 1.5: give a probability from 0 to 1");
+        .hasMessage("loss must be a probability between 0 and 1, but was 1.5");
     assertThatThrownBy(() -> backend.duplication(Double.NaN)).hasMessageContaining("duplication");
   }
 }

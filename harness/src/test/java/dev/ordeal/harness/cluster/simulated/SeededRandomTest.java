@@ -69,7 +69,7 @@ class SeededRandomTest {
   @Test
   void a_latency_that_makes_no_sense_is_refused() {
     assertThatThrownBy(() -> LatencyDistribution.uniform(Duration.ofMillis(2), Duration.ZERO))
-        .hasMessageContaining("least <= most");
+        .hasMessageContaining("least must be between 0 and most");
     assertThatThrownBy(() -> LatencyDistribution.constant(Duration.ofMillis(-1)))
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(LatencyDistribution.constant(Duration.ofMillis(1))).hasToString("constant PT0.001S");

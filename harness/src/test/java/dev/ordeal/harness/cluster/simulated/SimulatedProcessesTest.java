@@ -117,7 +117,7 @@ class SimulatedProcessesTest {
                 });
     assertThatThrownBy(() -> backend.open(new Site(1, folder, folder.resolve("data"))))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("n1 crashed while it started")
+        .hasMessageContaining("n1 crashed during startup")
         .hasMessageContaining("no licence");
   }
 

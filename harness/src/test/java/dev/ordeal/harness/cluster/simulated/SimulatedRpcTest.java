@@ -141,6 +141,6 @@ class SimulatedRpcTest {
     assertThatThrownBy(() -> nodes.node("n1").address())
         .isInstanceOf(UnsupportedOperationException.class)
         .hasMessage(
-            "n1 is simulated and has no address; use Node.rpc(), or a backend of real processes");
+            "n1 is simulated and has no address; use Node.rpc(), or a backend with real processes");
   }
 }

@@ -67,8 +67,8 @@ class WireCopyTest {
     assertThatThrownBy(() -> WireCopy.map(Map.of("a", new StringBuilder())))
         .hasMessageStartingWith("a value of type java.lang.StringBuilder is not plain data");
     assertThatThrownBy(() -> WireCopy.map(Map.of("a", Double.NaN)))
-        .hasMessage("NaN is not plain data: JSON has no such number");
+        .hasMessage("NaN is not plain data: a number must be finite");
     assertThatThrownBy(() -> WireCopy.map(Map.of(1, "a")))
-        .hasMessage("the key 1 cannot travel: keys are strings");
+        .hasMessage("map keys in a message or record must be strings, but one was 1");
   }
 }
