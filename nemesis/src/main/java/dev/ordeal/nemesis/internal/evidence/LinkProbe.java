@@ -37,10 +37,10 @@ public final class LinkProbe {
   /** How long a bandwidth-limited link should delay a probe. */
   private static final Duration HOLD_UP = Duration.ofMillis(100);
 
-  private static final Duration LONGER_TIMEOUT = Duration.ofMillis(600);
+  private static final Duration LONGER_TIMEOUT = Duration.ofSeconds(1);
 
   /** The longest time by which the baseline probe delays a fault. */
-  private static final Duration BASELINE_LIMIT = Duration.ofSeconds(1);
+  private static final Duration BASELINE_LIMIT = Duration.ofSeconds(3);
 
   /** A late baseline probe is repeated only within this time. */
   private static final Duration REPETITIONS = Duration.ofMillis(300);

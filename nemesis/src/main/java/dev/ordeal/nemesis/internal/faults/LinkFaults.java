@@ -21,7 +21,9 @@ import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Undo;
 import dev.ordeal.nemesis.internal.text.TimeText;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -59,13 +61,21 @@ public final class LinkFaults {
       FaultKind.of("reset shape", "heal-reset", does("reset connections", any -> new Resetting()));
 
   /**
-   * The longest time that an injection waits for its probe once the fault is active. The heal waits
-   * for the injection, so a probe can see a very short fault, while longer faults still heal on
-   * time.
+   * How long an injection normally waits for its probe once the fault is active. The heal waits for
+   * the injection, so a probe can see a very short fault, while longer faults still heal on time.
    */
   private static final Duration PROBE_WAIT = Duration.ofMillis(500);
 
+  /** The longest such wait on a busy machine. */
+  private static final Duration BUSY_PROBE_WAIT = Duration.ofSeconds(4);
+
   private LinkFaults() {}
+
+  /** If the baseline probe and the injection were slow, the next probe will be slow as well. */
+  private static Duration probeWait(Duration preparation) {
+    Duration scaled = preparation.multipliedBy(2);
+    return Collections.min(List.of(BUSY_PROBE_WAIT, Collections.max(List.of(PROBE_WAIT, scaled))));
+  }
 
   private static Supplier<Mechanism> does(
       String what, Function<Parameters, Disturbance> disturbance) {
@@ -118,6 +128,7 @@ public final class LinkFaults {
       var traffic = isSilenceMeant ? LinkTraffic.ignored() : LinkTraffic.shortlyBefore(cluster);
       Grudge grudge = traffic.firstInUse(parameters.links(cluster));
       Disturbance wanted = disturbance.apply(parameters);
+      long start = System.nanoTime();
       var probe = LinkProbe.at(cluster, grudge.links(), wanted);
       var claim = undo.links().claim(grudge.links());
       undo.add(claim::release);
@@ -130,7 +141,7 @@ public final class LinkFaults {
       }
       var observer = new LinkObserver(cluster, probe, claim, traffic);
       undo.add(observer::end);
-      observer.begin(PROBE_WAIT);
+      observer.begin(probeWait(Duration.ofNanos(System.nanoTime() - start)));
       var decided = observer.decided();
       if (decided.isEmpty()) {
         undo.probeAtHeal(observer::result);
