@@ -17,11 +17,11 @@ import java.util.function.Consumer;
  * <p>By default an HttpServer handles one request at a time, so duplicates cannot race.
  */
 public final class CounterServer {
-  private final Map<String, Long> answers = new LinkedHashMap<>();
+  private final Map<String, Long> responses = new LinkedHashMap<>();
   private final Consumer<String> journal;
 
   public CounterServer(List<String> keys, Consumer<String> journal) {
-    keys.forEach(key -> answers.putIfAbsent(key, answers.size() + 1L));
+    keys.forEach(key -> responses.putIfAbsent(key, responses.size() + 1L));
     this.journal = journal;
   }
 
@@ -37,22 +37,22 @@ public final class CounterServer {
   public void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
-      String answer =
+      String response =
           switch (exchange.getRequestURI().getPath()) {
             case "/add" -> "" + add(key == null ? "" + UUID.randomUUID() : key);
-            case "/count" -> "" + answers.size();
-            default -> String.join("\n", answers.keySet());
+            case "/count" -> "" + responses.size();
+            default -> String.join("\n", responses.keySet());
           };
-      exchange.sendResponseHeaders(200, answer.length());
-      exchange.getResponseBody().write(answer.getBytes());
+      exchange.sendResponseHeaders(200, response.length());
+      exchange.getResponseBody().write(response.getBytes());
     }
   }
 
   private long add(String key) {
-    if (!answers.containsKey(key)) {
+    if (!responses.containsKey(key)) {
       journal.accept(key);
-      answers.put(key, answers.size() + 1L);
+      responses.put(key, responses.size() + 1L);
     }
-    return answers.get(key);
+    return responses.get(key);
   }
 }

@@ -19,9 +19,9 @@ public final class CounterServer {
   public void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       boolean isChange = exchange.getRequestMethod().equals("POST");
-      byte[] answer = Long.toString(isChange ? ++count : count).getBytes();
-      exchange.sendResponseHeaders(200, answer.length);
-      exchange.getResponseBody().write(answer);
+      byte[] response = Long.toString(isChange ? ++count : count).getBytes();
+      exchange.sendResponseHeaders(200, response.length);
+      exchange.getResponseBody().write(response);
     }
   }
 }
