@@ -247,7 +247,7 @@
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
           <executions>
-            <!-- The one that Maven adds comes before all others of its phase, and so before sources and Javadoc. -->
+            <!-- Maven's default execution would run first in its phase, before the sources and Javadoc are packaged. -->
             <execution>
               <id>default-install</id>
               <phase>none</phase>
@@ -332,10 +332,10 @@
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
-              <!-- processing, classfile: other people's annotations; the rest is ours to mend. -->
+              <!-- processing, classfile: these warnings come from the annotations of libraries. -->
               <arg>-Xlint:all,-processing,-classfile</arg>
               <arg>-Werror</arg>
-              <!-- What Javadoc would refuse when it is installed. -->
+              <!-- Reports the errors that would otherwise fail Javadoc generation in the install phase. -->
               <arg>-Xdoclint:all,-missing</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
@@ -494,7 +494,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- The long set: mvn verify -Ptrials -Dordeal.seeds=200 -->
+      <!-- The long profile: mvn verify -Ptrials -Dordeal.seeds=200 -->
       <id>trials</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>
@@ -504,7 +504,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Clusters of well-known software, which find again what others have published: mvn verify -Preal -->
+      <!-- Clusters of well-known software, which reproduce published violations: mvn verify -Preal -->
       <id>real</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>

@@ -47,7 +47,7 @@
         <configuration>
           <forkCount>1</forkCount>
           <environmentVariables>
-            <!-- Else a JVM knows no umlauts in paths. -->
+            <!-- Without this, the JVM cannot handle non-ASCII paths. -->
             <LC_ALL>C.UTF-8</LC_ALL>
           </environmentVariables>
           <systemPropertyVariables>

@@ -46,7 +46,7 @@
       <artifactId>testcontainers</artifactId>
     </dependency>
     <dependency>
-      <!-- The requests of docker-java have its annotations, which no program needs at run time. -->
+      <!-- docker-java's requests carry these annotations, which are not needed at run time. -->
       <groupId>org.immutables</groupId>
       <artifactId>value-annotations</artifactId>
       <scope>provided</scope>

@@ -25,18 +25,18 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-    <!-- Draws the plots on a run's page; of it only the script and its style are used. -->
+    <!-- Draws the plots of the HTML report; only its script and style sheet are used. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
     </dependency>
-    <!-- Checks the types of the page's script. -->
+    <!-- Checks the types of the report's script. -->
     <dependency>
       <groupId>com.google.javascript</groupId>
       <artifactId>closure-compiler</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Opens pages in a real browser. -->
+    <!-- Opens HTML reports in a real browser. -->
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>ordeal-systems</artifactId>
   <name>Ordeal systems under test</name>
-  <description>Systems under test, sound and flawed, and the trials of them.</description>
+  <description>Systems under test, correct and buggy, and their trials.</description>
 
   <properties>
     <!-- Its samples run in real time, and mostly wait. -->
@@ -41,7 +41,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Opens the pages of the trials' runs. -->
+      <!-- Opens the trials' HTML reports. -->
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>

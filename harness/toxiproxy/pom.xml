@@ -11,7 +11,7 @@
   </parent>
   <artifactId>ordeal-toxiproxy</artifactId>
   <name>Ordeal Toxiproxy</name>
-  <description>A Toxiproxy server in the JVM of the tests or as a process; useful alone.</description>
+  <description>A Toxiproxy server that runs in the test's JVM or as a process. It can be used without Ordeal.</description>
 
   <dependencies>
     <dependency>
@@ -23,7 +23,7 @@
       <artifactId>toxiproxy-java</artifactId>
     </dependency>
     <dependency>
-      <!-- For the extension: whoever uses that has JUnit. -->
+      <!-- Only for the JUnit extension, whose users already have JUnit. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>compile</scope>

@@ -11,10 +11,10 @@
   </parent>
   <artifactId>ordeal-findings</artifactId>
   <name>Ordeal findings</name>
-  <description>Trials of well-known software, which find again what others have published.</description>
+  <description>Trials of well-known software, which reproduce published violations.</description>
 
   <properties>
-    <!-- The versions that broke their promises, and what talks to them: never the newest. -->
+    <!-- The versions with the published violations, and their clients. Do not upgrade them. -->
     <curator.version>5.7.0</curator.version>
     <hazelcast.version>3.8.3</hazelcast.version>
     <jgroups.version>5.2.3.Final</jgroups.version>
@@ -24,7 +24,7 @@
     <amqp-client.version>5.38.0</amqp-client.version>
     <hikari.version>5.1.0</hikari.version>
     <mariadb-client.version>3.5.11</mariadb-client.version>
-    <!-- That of the slf4j-api which Kafka and ZooKeeper bring. -->
+    <!-- Matches the slf4j-api that Kafka and ZooKeeper depend on. -->
     <slf4j.version>1.7.36</slf4j.version>
   </properties>
 
@@ -76,7 +76,7 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- Clients of servers that are no Java programs -->
+    <!-- Clients of servers that do not run on the JVM -->
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
@@ -139,7 +139,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Servers on the JVM say nothing in their logs without it. -->
+    <!-- Servers on the JVM log nothing without it. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
@@ -154,7 +154,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Distributions have one version of it, and rarely one that was mended long ago. -->
+            <!-- Distributions ship only one version of PostgreSQL, and not the old one with the bug. -->
             <id>postgres</id>
             <phase>process-test-resources</phase>
             <goals>
@@ -178,7 +178,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The mended version, for processes that have it before the other. -->
+            <!-- The fixed version, which some nodes put first on their class path. -->
             <id>jgroups-raft</id>
             <phase>process-test-resources</phase>
             <goals>
