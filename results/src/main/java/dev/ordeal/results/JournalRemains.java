@@ -57,8 +57,7 @@ final class JournalRemains {
           : Optional.of(
               left == 0
                   ? name + " is empty"
-                  : "%s is truncated: only %d of at least %d ops remain"
-                      .formatted(name, left, expected));
+                  : "%s is truncated (%d of at least %d ops)".formatted(name, left, expected));
     } catch (IOException e) {
       return Optional.of(name + " cannot be read: " + e);
     }

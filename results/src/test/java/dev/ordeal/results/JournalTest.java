@@ -147,6 +147,6 @@ class JournalTest {
     journal.close();
     assertThatThrownBy(() -> journal.append(Op.invoke("read").withProcess(0)))
         .hasMessageContaining("closed");
-    assertThatThrownBy(() -> Journal.create(file)).hasMessageContaining("opened once");
+    assertThatThrownBy(() -> Journal.create(file)).hasMessageContaining("opened only once");
   }
 }

@@ -347,7 +347,7 @@ class BeyondTest {
       }
       rig.wire()
           .get("/ordeal/events?since=x")
-          .refuses(400, "since must be the number of an event, was x");
+          .refuses(400, "since must be the sequence number of an event, but was x");
     }
   }
 

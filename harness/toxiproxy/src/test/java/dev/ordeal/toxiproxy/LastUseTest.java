@@ -37,7 +37,7 @@ class LastUseTest {
 
       rig.wire()
           .post("/ordeal/probes", "[70000]")
-          .refuses(400, "a port lies between 1 and 65535, not at 70000");
+          .refuses(400, "a probe port must be from 1 to 65535, but was 70000");
     }
   }
 

@@ -68,7 +68,7 @@ class LifeTest {
       assertThatThrownBy(() -> ToxiproxyServer.builder().port(taken.getLocalPort()).start())
           .isInstanceOf(IOException.class)
           .hasMessageContaining("cannot listen on 127.0.0.1:" + taken.getLocalPort())
-          .hasMessageContaining("a port that is free or 0");
+          .hasMessageContaining("a free port or 0");
     }
     await().until(() -> threads().isEmpty());
   }
@@ -201,7 +201,7 @@ class LifeTest {
       process.destroyForcibly();
     }
     refuses(
-        "toxiproxy: -config: there is no file " + dir.resolve("none"),
+        "toxiproxy: -config: no such file: " + dir.resolve("none"),
         "-port",
         "0",
         "-config",

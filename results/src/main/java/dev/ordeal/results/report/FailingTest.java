@@ -42,7 +42,7 @@ final class FailingTest {
 
       class %s {
         @Test
-        void holds_what_%s_promises() {
+        void history_satisfies_%s() {
           History history =
               History.parse(
                   \"""

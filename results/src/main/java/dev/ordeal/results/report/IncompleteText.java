@@ -28,7 +28,7 @@ public final class IncompleteText {
     }
     var screen = new Screen();
     String name = ValueText.escape(info.trial(), VerdictText.TRIAL_WIDTH);
-    screen.line(name + " is INCOMPLETE: " + flaw + ", so its verdict cannot be verified");
+    screen.line(name + " is INCOMPLETE: " + flaw + "; the verdict is unverifiable");
     Verdict verdict = conclusion.verdict().orElse(Verdict.unknown(conclusion.message()));
     screen.paragraph(
         "stored:      ",

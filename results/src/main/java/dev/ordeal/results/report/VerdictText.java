@@ -64,8 +64,7 @@ public final class VerdictText {
    */
   public static String unfinished(RunInfo info, History history, Optional<String> torn, Path dir) {
     var screen = new Screen();
-    screen.line(
-        name(info) + " is UNFINISHED: it was killed or is still running; nothing was checked");
+    screen.line(name(info) + " is UNFINISHED: killed or still running; nothing was checked");
     screen.paragraph("history:     ", counts(history), 1);
     torn.ifPresent(text -> screen.paragraph("             ", text, 1));
     setup(screen, info);
@@ -170,7 +169,7 @@ public final class VerdictText {
         name(info)
             + (setup
                 ? " SETUP FAILURE: the cluster did not start; nothing was checked"
-                : " HARNESS FAILURE: the test itself failed, not the system; nothing was checked"));
+                : " HARNESS FAILURE: not caused by the system; nothing was checked"));
     screen.cause("", conclusion.message());
     screen.paragraph("history:     ", counts(history), 1);
     setup(screen, info);

@@ -58,7 +58,8 @@ class CommandLineTest extends StoreCommands {
   void index_says_where_there_are_no_runs() {
     Path none = temp.resolve("none");
     assertThat(ordeal("--store", none.toString(), "index")).isZero();
-    assertThat(out.toString()).isEqualTo("no runs in " + none + "; another store: --store DIR\n");
+    assertThat(out.toString())
+        .isEqualTo("no runs in " + none + "; choose another store with --store DIR\n");
     assertThat(none).doesNotExist();
   }
 
@@ -72,7 +73,7 @@ class CommandLineTest extends StoreCommands {
             """
             **2 runs: 1 invalid, 1 valid**
 
-            | trial | outcome | again |
+            | trial | outcome | reproduce |
             |---|---|---|
             | `broken` | invalid: `stale-token-write` | \
             `mvn verify -Dit.test=LeaseLockTrial -Dordeal.seed=8837465012` |
@@ -121,7 +122,7 @@ class CommandLineTest extends StoreCommands {
     finished("sound", SOUND);
     assertThat(ordeal("show", "sound", "--phases")).isZero();
     assertThat(out.toString())
-        .endsWith("no log of a node tells of a phase (phase NAME took 12.345ms)\n");
+        .endsWith("no node logged a phase timing (a line such as: phase NAME took 12.345ms)\n");
   }
 
   @Test
@@ -151,14 +152,14 @@ class CommandLineTest extends StoreCommands {
     folder.conclude(Conclusion.harnessFailure("the checker threw", Samples.END));
     assertThat(ordeal("recheck", folder.directory().toString())).isEqualTo(1);
     assertThat(out.toString())
-        .contains("the stored outcome DIFFERS: it is harness-failure, now it is invalid");
+        .contains("the stored outcome DIFFERS: it was harness-failure, now it is invalid");
   }
 
   @Test
   void recheck_names_what_the_trial_judged_and_it_cannot() {
     RunFolder folder = finished("sound", SOUND);
     assertThat(ordeal("recheck", "sound")).isZero();
-    assertThat(out.toString()).doesNotContain("not judged again");
+    assertThat(out.toString()).doesNotContain("not rechecked");
     var whole =
         Verdict.compose(
             Map.of("fenced", LockCheckers.fenced().check(SOUND), "no-hunger", Verdict.valid()));
@@ -166,7 +167,7 @@ class CommandLineTest extends StoreCommands {
     assertThat(ordeal("recheck", "sound")).isZero();
     assertThat(out.toString())
         .contains(
-            "not judged again: no-hunger, for which the trial had a checker beside"
+            "not rechecked: no-hunger, which the trial checked in addition to"
                 + " \"lock-fenced\"");
   }
 
@@ -185,13 +186,13 @@ class CommandLineTest extends StoreCommands {
   void wrong_usage_is_told_in_a_sentence_with_the_cure() {
     finished("sound", SOUND);
     assertThat(ordeal("show", "nothing")).isEqualTo(3);
-    assertThat(err.toString()).contains("no run \"nothing\"", "sound/2026");
+    assertThat(err.toString()).contains("cannot find run \"nothing\"", "sound/2026");
     assertThat(ordeal("recheck", "sound", "--checker", "nobody")).isEqualTo(3);
     assertThat(err.toString()).contains("nobody", "lock-fenced");
     assertThat(ordeal("list", "--frobnicate")).isEqualTo(3);
     assertThat(ordeal("show")).isEqualTo(3);
     assertThat(ordeal()).isEqualTo(3);
-    assertThat(err.toString()).contains("which command?").doesNotContain("\tat ");
+    assertThat(err.toString()).contains("missing command:").doesNotContain("\tat ");
     assertThat(ordeal("--help")).isZero();
     assertThat(out.toString())
         .contains("list", "show", "recheck", "history", "check", "convert", "Exit codes");
@@ -252,21 +253,21 @@ class CommandLineTest extends StoreCommands {
     assertThat(ordeal("check", good, "--model", "register")).isEqualTo(4);
     assertThat(err.toString()).contains("good.edn cannot be read: line 2: ").hasLineCount(1);
     assertThat(ordeal("check", file("x", "hello"), "--model", "register")).isEqualTo(4);
-    assertThat(err.toString()).contains("looks like no history", "porcupine-kv");
+    assertThat(err.toString()).contains("unrecognised history format", "porcupine-kv");
     assertThat(ordeal("check", good + ".gone", "--model", "register")).isEqualTo(3);
-    assertThat(err.toString()).contains("there is no file", "good.edn.gone");
+    assertThat(err.toString()).contains("no such file", "good.edn.gone");
     assertThat(ordeal("check", temp.toString(), "--model", "register")).isEqualTo(3);
-    assertThat(err.toString()).contains("no regular file");
+    assertThat(err.toString()).contains("not a regular file");
     assertThat(ordeal("check", good)).isEqualTo(3);
-    assertThat(err.toString()).contains("either --model, of append-log, ", "or --checker, of ");
+    assertThat(err.toString()).contains("exactly one of --model (append-log, ", "), --checker (");
     assertThat(ordeal("check", good, "--model", "nobody")).isEqualTo(3);
     assertThat(err.toString()).contains("no model is named \"nobody\"", "key-value-store");
     assertThat(ordeal("check", good, "--model", "mutex", "--initial", "0")).isEqualTo(3);
-    assertThat(err.toString()).contains("no model \"mutex\" here takes --initial");
+    assertThat(err.toString()).contains("model \"mutex\" is unknown or does not accept --initial");
     assertThat(ordeal("check", good, "--model", "cas-register", "--initial", "[")).isEqualTo(3);
-    assertThat(err.toString()).contains("--initial is no value: line 1");
+    assertThat(err.toString()).contains("--initial is not a valid EDN value: line 1");
     assertThat(ordeal("check", good, "--model", "register", "--format", "x")).isEqualTo(3);
-    assertThat(err.toString()).contains("no format \"x\"", "jepsen-log");
+    assertThat(err.toString()).contains("unsupported format \"x\"", "jepsen-log");
   }
 
   @Test
@@ -280,9 +281,9 @@ class CommandLineTest extends StoreCommands {
       assertThat(History.parse(out.toString())).isEqualTo(VIOLATION);
     }
     assertThat(ordeal("convert", notation, "--to", "porcupine-kv")).isEqualTo(3);
-    assertThat(err.toString()).contains("op 0", "p1 invoke acquire", "none of a key-value store");
+    assertThat(err.toString()).contains("op 0", "p1 invoke acquire", "is not a key-value op");
     assertThat(ordeal("convert", notation, "--to", "jepsen-log")).isEqualTo(3);
-    assertThat(err.toString()).contains("no format \"jepsen-log\"", "edn");
+    assertThat(err.toString()).contains("unsupported format \"jepsen-log\"", "edn");
     assertThat(ordeal("convert", notation)).isEqualTo(3);
     Path nowhere = temp.resolve("no").resolve("where");
     assertThat(ordeal("convert", notation, "--to", "edn", "-o", nowhere.toString())).isEqualTo(4);

@@ -30,24 +30,26 @@ class ForeignFaultsTest {
     assertThat(check(sample("killed-for-good.edn"), "register")).isEqualTo(2);
     assertThat(out.toString())
         .contains(
-            "missing:     Nothing succeeded after kill (2.000s, never healed), so nothing was")
-        .contains("hint:        heal the fault, and let clients go on until something succeeds")
-        .contains("faults:      kill: since 2.000s, never healed, unprobed");
+            "missing:     No operation succeeded after kill (2.000s, never healed), so the run")
+        .contains(
+            "hint:        heal the fault, and keep the clients running until an operation succeeds")
+        .contains("faults:      kill: since 2.000s, never healed, not probed");
   }
 
   @Test
   void a_partition_is_listed_with_its_time() throws IOException {
     assertThat(check(sample("start-partition.edn"), "register")).isZero();
     assertThat(out.toString())
-        .contains("faults:      start-partition: 2.000s to 5.100s, unprobed")
-        .doesNotContain("note:", "0 bit");
+        .contains("faults:      start-partition: 2.000s to 5.100s, not probed")
+        .doesNotContain("note:", "0 confirmed");
   }
 
   @Test
   void a_function_that_never_succeeded_is_told_beside_the_verdict() throws IOException {
     assertThat(check(sample("never-ok.edn"), "cas-register")).isZero();
     assertThat(out.toString())
-        .contains("note:        The function cas never succeeded, of 2; 2 times: no-leader.")
+        .contains("note:        The function cas never succeeded (2 attempted); ")
+        .contains("most frequent error (2 times): no-leader.")
         .contains("faults:      none");
   }
 
@@ -62,7 +64,7 @@ class ForeignFaultsTest {
             + read(5, ":ok", "1");
     assertThat(check(history, "register")).isZero();
     assertThat(out.toString().lines().limit(4))
-        .anyMatch(line -> line.contains("No operation succeeded while crash was in force (2.0"));
+        .anyMatch(line -> line.contains("No operation succeeded during the crash fault (2.0"));
   }
 
   private static String read(int second, String type, String value) {

@@ -49,6 +49,6 @@ class MergeTest extends StoreCommands {
   @Test
   void a_store_that_is_not_there_is_refused() {
     assertThat(ordeal("merge", other + "/none")).isEqualTo(ExitCode.USAGE);
-    assertThat(err.toString()).contains("there is no folder " + other + "/none");
+    assertThat(err.toString()).contains("no such directory: " + other + "/none");
   }
 }

@@ -20,15 +20,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NoVerdictTest extends StoreCommands {
   @ParameterizedTest
   @CsvSource({
-    "recursive, the stack was not enough in dev.ordeal.results.cli.BrokenCheckers$Recursive.depth",
-    "greedy, MB of memory were not enough: give java more",
-    "mute, it answered null"
+    "recursive, stack overflow in dev.ordeal.results.cli.BrokenCheckers$Recursive.depth",
+    "greedy, out of memory with a heap of",
+    "mute, the checker returned null"
   })
   void a_checker_that_breaks_has_an_exit_code_of_its_own_and_one_sentence(String name, String why)
       throws IOException {
     finished("sound", SOUND);
     assertThat(ordeal("recheck", "sound", "--checker", name)).isEqualTo(5);
-    assertThat(err.toString()).startsWith("ordeal: nothing was judged").contains(why);
+    assertThat(err.toString()).startsWith("ordeal: nothing was checked").contains(why);
     assertThat(err.toString()).hasLineCount(1);
     assertThat(out.toString()).isEmpty();
     String file = Files.writeString(temp.resolve("history.txt"), SOUND.toString()).toString();
@@ -52,10 +52,11 @@ class NoVerdictTest extends StoreCommands {
     assertThat(ordeal("recheck", "killed", "--write")).isEqualTo(2);
     assertThat(out.toString())
         .startsWith("killed is INCONCLUSIVE")
-        .contains("The end is missing: the run was killed before it was judged.");
+        .contains("The history is incomplete: the run was killed before it was checked.");
     assertThat(ordeal("show", "killed")).isEqualTo(2);
     assertThat(ordeal("recheck", "killed")).isEqualTo(2);
-    assertThat(out.toString()).contains("The end is missing", "the stored outcome is the same");
+    assertThat(out.toString())
+        .contains("The history is incomplete", "the stored outcome is the same");
   }
 
   @Test
@@ -63,7 +64,8 @@ class NoVerdictTest extends StoreCommands {
     RunFolder folder = Samples.store(store(), "broken", SOUND);
     folder.conclude(Conclusion.harnessFailure("the trial broke: a client threw", Samples.END));
     assertThat(ordeal("recheck", "broken")).isEqualTo(2);
-    assertThat(out.toString()).contains("The end is missing: the trial broke midway.");
+    assertThat(out.toString())
+        .contains("The history is incomplete: the trial aborted with an error.");
   }
 
   @Test
@@ -75,7 +77,8 @@ class NoVerdictTest extends StoreCommands {
     for (int i = 0; i < 2; i++) {
       assertThat(ordeal("recheck", "lost", "--write")).isEqualTo(2);
       assertThat(out.toString())
-          .contains("The end is missing: a machine went away", "the stored outcome is the same")
+          .contains(
+              "The history is incomplete: a machine was lost", "the stored outcome is the same")
           .doesNotContain("judged-until");
     }
   }
@@ -84,14 +87,18 @@ class NoVerdictTest extends StoreCommands {
   void what_is_left_of_a_killed_run_may_still_convict() {
     Samples.store(store(), "killed", VIOLATION);
     assertThat(ordeal("recheck", "killed")).isEqualTo(1);
-    assertThat(out.toString()).startsWith("killed is INVALID").doesNotContain("The end is missing");
+    assertThat(out.toString())
+        .startsWith("killed is INVALID")
+        .doesNotContain("The history is incomplete");
   }
 
   @Test
   void a_run_that_was_killed_while_a_fault_was_injected_is_judged_as_far_as_it_came() {
     Samples.store(store(), "killed", History.parse(Samples.SOUND + "9s nemesis invoke kill n1\n"));
     assertThat(ordeal("recheck", "killed")).isEqualTo(2);
-    assertThat(out.toString()).startsWith("killed is INCONCLUSIVE").contains("The end is missing");
+    assertThat(out.toString())
+        .startsWith("killed is INCONCLUSIVE")
+        .contains("The history is incomplete");
   }
 
   /** Who was not served yet when the run was killed might have been a moment later. */
@@ -109,7 +116,9 @@ class NoVerdictTest extends StoreCommands {
             """);
     Samples.store(store(), "killed", waiting);
     assertThat(ordeal("recheck", "killed", "--checker", "lock-exclusive")).isEqualTo(2);
-    assertThat(out.toString()).startsWith("killed is INCONCLUSIVE").contains("The end is missing");
+    assertThat(out.toString())
+        .startsWith("killed is INCONCLUSIVE")
+        .contains("The history is incomplete");
     finished("finished", waiting);
     assertThat(ordeal("recheck", "finished", "--checker", "lock-exclusive")).isEqualTo(1);
     assertThat(out.toString()).contains("no-progress");
@@ -124,16 +133,16 @@ class NoVerdictTest extends StoreCommands {
     Files.writeString(history, half);
     assertThat(ordeal("show", "sound")).isEqualTo(4);
     assertThat(out.toString())
-        .startsWith("sound is INCOMPLETE: history.jsonl was cut: ")
-        .contains("stored:      valid, on 4 operations", "hint:        restore the file");
+        .startsWith("sound is INCOMPLETE: history.jsonl is truncated (")
+        .contains("stored:      valid, based on 4 operations", "hint:        restore the file");
     assertThat(ordeal("recheck", "sound", "--write")).isEqualTo(4);
-    assertThat(out.toString()).contains("this is the verdict on what is left", "not stored");
+    assertThat(out.toString()).contains("this verdict covers only the remaining ops", "not stored");
 
     Files.writeString(history, "");
     assertThat(ordeal("show", "sound")).isEqualTo(4);
     assertThat(out.toString()).startsWith("sound is INCOMPLETE: history.jsonl is empty");
     assertThat(ordeal("recheck", "sound")).isEqualTo(4);
-    assertThat(err.toString()).contains("history.jsonl is empty, so there is nothing to judge");
+    assertThat(err.toString()).contains("history.jsonl is empty, so there is nothing to check");
 
     Files.delete(history);
     assertThat(ordeal("show", "sound")).isEqualTo(4);

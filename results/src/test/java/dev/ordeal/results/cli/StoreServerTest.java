@@ -53,7 +53,7 @@ class StoreServerTest extends StoreCommands {
     assertThat(gets("/")).startsWith("HTTP/1.1 200").contains("stale-token-write");
     assertThat(gets("/broken/" + run.getFileName() + "/report.html"))
         .startsWith("HTTP/1.1 200")
-        .contains("takes p3's write with token 17")
+        .contains("accepted p3's write with token 17")
         .doesNotContain("Refresh:");
   }
 

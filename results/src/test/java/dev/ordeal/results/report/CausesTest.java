@@ -133,14 +133,19 @@ class CausesTest {
             .conclusion()
             .orElseThrow();
     assertThat(EvidenceText.hints(read.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME))
-        .containsExactly("give the workload a final generator");
+        .containsExactly("add a final generator to the workload");
   }
 
   @Test
   void a_run_that_was_stored_without_causes_keeps_its_hints() throws IOException {
     Conclusion judged = ReportsTest.conclude(FAILED, Verdict.valid());
     Path json = stored(FAILED, judged).resolve("verdict.json");
-    Files.writeString(json, Files.readString(json).replace("gap_causes", "unknown_field"));
+    // Releases that stored no causes also worded the gap differently.
+    String older =
+        Files.readString(json)
+            .replace("gap_causes", "unknown_field")
+            .replace("No read operation succeeded in the whole run", "No read was ever ok");
+    Files.writeString(json, older);
     Conclusion read = StoredRun.open(json.getParent()).conclusion().orElseThrow();
     assertThat(EvidenceText.hints(read.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME))
         .isNotEmpty()

@@ -103,10 +103,10 @@ class ConvictionsTest {
             conclude(history, Verdict.of(List.of(anomaly))),
             DIR);
     assertThat(text)
-        .contains("faults then: kill n1 (1.100s to 1.501s); besides 1 x slow, 1 x kill")
+        .contains("faults then: kill n1 (1.100s to 1.501s); others: 1 x slow, 1 x kill")
         .contains("[r k8 [... 10 more ... 376 ... 3 more ...]]")
         .contains("p7      info   txn     ! \"no answer from n1 in 1000 ms\"")
-        .doesNotContain("hit");
+        .doesNotContain("hit", "fired");
     golden("torn-transaction", text);
   }
 
@@ -132,7 +132,7 @@ class ConvictionsTest {
     var conclusion = conclude(history, Verdict.of(List.of(new Anomaly("odd", "it is", witness))));
     RunInfo info = under(Map.of("kill", "restart"), "2pc");
     assertThat(VerdictText.render(info, history, conclusion, DIR))
-        .contains("faults then: kill n1 (1.000s to 5.000s); besides 1 x kill");
+        .contains("faults then: kill n1 (1.000s to 5.000s); others: 1 x kill");
   }
 
   @Test
@@ -160,7 +160,7 @@ class ConvictionsTest {
     RunInfo info = under(Map.of("kill", "restart", "slow", "heal-slow"), "set");
     assertThat(VerdictText.render(info, history, conclude(history, Verdict.of(List.of(lost))), DIR))
         .contains("faults then: kill n1 (2.000s to 3.000s), slow")
-        .contains("besides 1 x kill");
+        .contains("others: 1 x kill");
   }
 
   @Test

@@ -108,8 +108,8 @@ class FaultReportTest {
   @Test
   void hints_fit_a_short_run_of_everything_on_unused_disks() {
     assertThat(everything(POWER_LOSS.formatted("")))
-        .contains("everything need about 180 s", "data folders were empty")
-        .contains("first ok after kill (instead of power-loss)")
+        .contains("the plan \"everything\" needs about 180 s", "data folders were empty")
+        .contains("first success: kill (instead of power-loss)")
         .doesNotContain("withDisks()");
   }
 
@@ -154,7 +154,8 @@ class FaultReportTest {
             "kill: 1 of 4 applied (2 skipped, 1 without a target), 1 confirmed, 1 heal failed,"
                 + " up to 1.500s late, 1 of 3 operations interrupted",
             "The restart after kill failed at 6.000s: n1 exited with code 1.",
-            "Only 1 of 4 planned kill faults were applied; 2 times: the previous one was still");
+            "Only 1 of 4 planned kill faults were applied; most frequent reason (2 times): the"
+                + " previous");
   }
 
   private String runBesideAKill(String f, int second, String result) {
@@ -217,6 +218,8 @@ class FaultReportTest {
     }
 
     assertThat(run("partition", "heal-partition", ops + END.formatted("")))
-        .contains("Only 2 of 12 partition faults took effect; 9 times: n2 bypassed the proxy.");
+        .contains(
+            "Only 2 of 12 partition faults took effect; most frequent reason (9 times): n2 bypassed"
+                + " the proxy.");
   }
 }

@@ -10,15 +10,16 @@ class GuaranteesTest {
   @Test
   void transactions_without_a_level_happen_one_after_the_other() {
     assertThat(Guarantees.of("list-append"))
-        .isEqualTo("transactions happen one after the other, each as a whole");
+        .isEqualTo("transactions appear to execute atomically, one after another");
   }
 
   @Test
   void a_level_that_was_asked_for_is_all_that_was_promised() {
     assertThat(Guarantees.of("list-append-read-committed"))
-        .isEqualTo("transactions keep the isolation level read-committed, and no commit is lost");
+        .isEqualTo(
+            "transactions satisfy the isolation level read-committed, and no commit is lost");
     assertThat(Guarantees.of("multi-register-snapshot-isolation-without-durability"))
-        .isEqualTo("transactions keep the isolation level snapshot-isolation");
+        .isEqualTo("transactions satisfy the isolation level snapshot-isolation");
   }
 
   @Test

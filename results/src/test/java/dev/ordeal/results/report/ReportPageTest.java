@@ -54,7 +54,7 @@ class ReportPageTest {
     History history = History.parse(Samples.VIOLATION);
     var data = dataOf(page(history, Samples.judge(history)));
     assertThat(data).containsEntry("outcome", "invalid");
-    assertThat((String) data.get("promise")).startsWith("a lock has one holder at a time");
+    assertThat((String) data.get("promise")).startsWith("a lock has at most one holder at a time");
     assertThat((List<?>) data.get("anomalies")).hasSize(1);
     var anomaly = (Map<?, ?>) ((List<?>) data.get("anomalies")).get(0);
     assertThat(anomaly.get("name")).isEqualTo("stale-token-write");

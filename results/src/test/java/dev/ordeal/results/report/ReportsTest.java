@@ -193,7 +193,9 @@ class ReportsTest {
     for (String run : List.of(Samples.SOUND, Samples.VIOLATION)) {
       History history = History.parse(text + run);
       assertThat(render(history, Samples.judge(history)))
-          .contains("triggers:    leads in a log: hit 1 of 1, at 0.050s; 3 ok of read: never hit");
+          .contains(
+              "triggers:    leads in a log: fired 1 of 1 times, at 0.050s; 3 ok of read: never"
+                  + " fired");
     }
   }
 
@@ -207,7 +209,7 @@ class ReportsTest {
     for (String run : List.of(Samples.SOUND, Samples.VIOLATION)) {
       History history = History.parse(refused + run);
       String text = render(history, Samples.judge(history));
-      assertThat(text).containsOnlyOnce("note:        1 of ").contains("never reached a node");
+      assertThat(text).containsOnlyOnce("note:        1 of ").contains("were never sent");
       assertThat(text.lines()).hasSizeLessThanOrEqualTo(FailureText.LINES);
     }
   }

@@ -58,8 +58,8 @@ class WitnessCycleTest {
                 0.4s p3 ok     txn [["r" "x" [1 2]] ["r" "y" [2 1]]]
                 """))
         .containsExactly(
-            "OVERWROTE: p2's 2 in x stands behind p1's 1 in x",
-            "OVERWROTE: p1's 1 in y stands behind p2's 2 in y");
+            "OVERWROTE: p2's 2 in x comes after p1's 1 in x",
+            "OVERWROTE: p1's 1 in y comes after p2's 2 in y");
   }
 
   @Test
@@ -73,7 +73,7 @@ class WitnessCycleTest {
                 0.4s p2 ok     txn [["r" "x" []]]
                 """))
         .containsExactly(
-            "ENDED_BEFORE: p1 had ended when p2 began", "MISSED: p2 did not see p1's 1 in x");
+            "ENDED_BEFORE: p1 completed before p2 began", "MISSED: p2 did not see p1's 1 in x");
   }
 
   @Test
