@@ -33,7 +33,7 @@ class DeadlineTest {
     var verdict = PASSED.judge(Linearizable.of(new CasRegister()), CAS);
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.reason())
-        .contains("of 3 operations have an order", "after 60 s", "allow more time");
+        .contains("of 3 operations are linearizable", "after 60 s", "allow more time");
   }
 
   @Test

@@ -46,7 +46,7 @@ class EvidenceOfTest {
   @Test
   void a_fault_that_never_came_is_a_gap() {
     var quiet = "1s p0 invoke read\n2s p0 ok read 1\n";
-    assertThat(of(quiet).gaps()).containsExactly("The fault cut was asked for, but never applied.");
+    assertThat(of(quiet).gaps()).containsExactly("The fault cut was planned but never applied.");
     var failed = "3s nemesis invoke cut\n4s nemesis info cut failed \"no such node\"";
     assertThat(of(quiet + failed).faults()).isEqualTo(Map.of("cut", new FaultTally(0, 0, 0, 0)));
   }
@@ -65,7 +65,9 @@ class EvidenceOfTest {
             8s p0 ok read 1
             """)
                 .gaps())
-        .containsExactly("The fault cut met no client operation in flight.");
+        .containsExactly(
+            "The fault cut took effect, but no client operation was in flight while it was"
+                + " active.");
   }
 
   @Test
@@ -73,9 +75,10 @@ class EvidenceOfTest {
     var busy = "1s p0 invoke read\n2s nemesis invoke cut\n3s nemesis info cut";
     var end = "\n4s p0 ok read 1\n";
     assertThat(of(busy + " {bit false, probe \"n1 answered\"}" + end).gaps())
-        .containsExactly("The fault cut was never seen to bite: n1 answered.");
+        .containsExactly("The fault cut was never confirmed to take effect: n1 answered.");
     assertThat(of(busy + " n1" + end).gaps())
-        .containsExactly("The fault cut was never seen to bite, and nobody probed it.");
+        .containsExactly(
+            "The fault cut was never confirmed to take effect, because it was not probed.");
     assertThat(of(busy + " n1" + end).faults())
         .isEqualTo(Map.of("cut", new FaultTally(1, 0, 0, 0)));
   }
@@ -142,7 +145,7 @@ class EvidenceOfTest {
         .as("those of another kind are others")
         .isEqualTo(Map.of("cut", new FaultTally(2, 0, 2, 0)));
     assertThat(of(late.formatted("false")).gaps())
-        .containsExactly("The fault cut was never seen to bite: 3 writes refused.");
+        .containsExactly("The fault cut was never confirmed to take effect: 3 writes refused.");
   }
 
   @Test
@@ -157,7 +160,7 @@ class EvidenceOfTest {
             6s p0 ok read 1
             """)
                 .gaps())
-        .containsExactly("The fault cut was never seen to bite: nothing was written.");
+        .containsExactly("The fault cut was never confirmed to take effect: nothing was written.");
   }
 
   @Test
@@ -185,9 +188,11 @@ class EvidenceOfTest {
   void what_was_never_ok_is_a_gap() {
     var text = "p0 invoke read\np0 fail read ! \"no route\"\np0 invoke read\np0 fail read";
     var evidence = EvidenceOf.history(History.parse(text), Map.of());
-    assertThat(evidence.gaps()).containsExactly("No read was ever ok, of 2; once: no route.");
+    assertThat(evidence.gaps())
+        .containsExactly(
+            "No read operation succeeded in the whole run (2 attempted); error: no route.");
     assertThat(EvidenceOf.history(History.parse(""), Map.of()).gaps())
-        .containsExactly("No client did anything.");
+        .containsExactly("The history contains no client operations.");
   }
 
   @Test
@@ -202,7 +207,7 @@ class EvidenceOfTest {
                     Validity.VALID, List.of(anomaly), "", Evidence.none(), Map.of(), Map.of()))
         .hasMessageContaining("if and only if");
     assertThatThrownBy(() -> Anomaly.of("stale-read", "because"))
-        .hasMessageContaining("shows no witness");
+        .hasMessageContaining("must not be empty");
   }
 
   @Test
@@ -218,6 +223,7 @@ class EvidenceOfTest {
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(verdict.anomalies()).containsExactly(anomaly);
     assertThat(verdict.parts()).hasSize(3);
-    assertThatThrownBy(() -> Checker.compose(Map.of())).hasMessageContaining("no parts");
+    assertThatThrownBy(() -> Checker.compose(Map.of()))
+        .hasMessageContaining("parts must not be empty");
   }
 }

@@ -46,19 +46,20 @@ class ExpectationsTest {
   void whose_system_is_available_during_a_fault_says_so() {
     var available = STANDARD.expects("read", DURING);
     assertThat(gaps(available, BEFORE_IT, CUT, REFUSED, JOIN, HEAL, IN_THE_END))
-        .containsExactly("No read was ok during a fault, of 1; once: timeout.");
+        .containsExactly(
+            "No read operation succeeded during a fault (1 attempted); error: timeout.");
     assertThat(gaps(available, BEFORE_IT, CUT, JOIN, HEAL, IN_THE_END))
-        .contains("No read was ok during a fault: nobody tried.");
+        .contains("No read operation began and ended during a fault.");
     assertThat(gaps(STANDARD.expects("read", during("kill")), BEFORE_IT, CUT, DURING_IT, JOIN))
         .as("a cut is no kill")
-        .containsExactly("No read was ok during kill: nobody tried.");
+        .containsExactly("No read operation began and ended during kill.");
   }
 
   @Test
   void what_began_during_a_fault_and_ended_after_it_did_not_succeed_during_it() {
     var slow = "3s p0 invoke read\n" + JOIN + "4.2s p0 ok read\n";
     assertThat(gaps(STANDARD.expects("read", DURING), CUT, slow))
-        .containsExactly("No read was ok during a fault: nobody tried.");
+        .containsExactly("No read operation began and ended during a fault.");
   }
 
   @Test
@@ -66,16 +67,16 @@ class ExpectationsTest {
     var vain = CUT.replace("bit true", "{bit false, probe \"n2 answered\"}");
     assertThat(gaps(STANDARD.expects("read", DURING), vain, DURING_IT, JOIN, AFTER_IT))
         .containsExactly(
-            "No read was ok during a fault: nobody tried.",
-            "The fault cut was never seen to bite: n2 answered.");
+            "No read operation began and ended during a fault.",
+            "The fault cut was never confirmed to take effect: n2 answered.");
   }
 
   @Test
   void each_phase_can_be_asked_for_alone() {
     assertThat(gaps(STANDARD.expects("read", BEFORE), CUT, DURING_IT, JOIN))
-        .containsExactly("No read was ok before the first fault: nobody tried.");
+        .containsExactly("No read operation was invoked before the first fault.");
     assertThat(gaps(STANDARD.expects("read", AFTER), BEFORE_IT, CUT, DURING_IT))
-        .containsExactly("No read was ok after a fault was healed: nobody tried.");
+        .containsExactly("No read operation was invoked after a fault was healed.");
   }
 
   @Test
@@ -83,7 +84,7 @@ class ExpectationsTest {
     var refused = REFUSED.replace("3.", "7.");
     assertThat(gaps(STANDARD, BEFORE_IT, CUT, DURING_IT, HEAL, refused))
         .containsExactly(
-            "No read was ok in the end, after everything was healed, of 1; once: timeout.");
+            "No read operation succeeded after the final heal (1 attempted); error: timeout.");
     assertThat(gaps(STANDARD.expectsNothingOf("read"), BEFORE_IT, CUT, DURING_IT, HEAL, refused))
         .isEmpty();
   }
@@ -91,7 +92,7 @@ class ExpectationsTest {
   @Test
   void after_faults_something_must_be_tried_in_the_end() {
     assertThat(gaps(STANDARD, BEFORE_IT, CUT, DURING_IT, JOIN, AFTER_IT, HEAL))
-        .containsExactly("Nothing was ok in the end, after everything was healed: nobody tried.");
+        .containsExactly("No operation was invoked after the final heal.");
     var calm = EvidenceOf.history(History.parse(BEFORE_IT + HEAL), Map.of());
     assertThat(calm.gaps()).as("without faults there is nothing to come back from").isEmpty();
   }
@@ -99,14 +100,15 @@ class ExpectationsTest {
   @Test
   void what_was_declared_and_never_tried_is_a_gap() {
     assertThat(gaps(STANDARD.expects("write", DURING), CUT, DURING_IT, JOIN, AFTER_IT))
-        .containsExactly("No write was ever ok: nobody tried.");
+        .containsExactly("No write operation was invoked in the whole run.");
   }
 
   @Test
   void a_fault_that_was_tried_in_vain_says_why() {
     var vain = "2s nemesis invoke cut\n2.1s nemesis info cut failed \"nobody leads\"\n";
     assertThat(gaps(STANDARD, BEFORE_IT, vain))
-        .containsExactly("The fault cut was asked for, but never applied, of 1 try: nobody leads.");
+        .containsExactly(
+            "The fault cut was planned but never applied; the only attempt failed: nobody leads.");
   }
 
   @Test

@@ -56,14 +56,22 @@ class HoldersTest {
     var resumed = "1.900s nemesis invoke resume id a\n1.901s nemesis info resume nodes [n2]";
     assertThat(told(PAUSED.formatted(resumed)))
         .isEqualTo(
-            "No fault lasted as long as a lock does, which is 2.0 s: the lock's holder was paused"
-                + " for at most 0.4 s; let faults last longer.");
+            "No fault outlasted the lock's lease of 2.0 s: the lock holder was paused for at most"
+                + " 0.4 s. Use longer faults.");
   }
 
   @Test
   void a_pause_that_outlasts_the_lease_has_tested_it() {
     var resumed = "3.800s nemesis invoke resume id a\n3.801s nemesis info resume nodes [n2]";
     assertThat(told(PAUSED.formatted(resumed))).isEmpty();
+  }
+
+  @Test
+  void the_gap_about_a_short_fault_has_a_typed_cause() {
+    var resumed = "1.900s nemesis invoke resume id a\n1.901s nemesis info resume nodes [n2]";
+    var evidence = evidence(LOCK, PAUSED.formatted(resumed));
+    assertThat(evidence.gaps()).anyMatch(gap -> gap.startsWith("No fault"));
+    assertThat(evidence.causes()).extracting(Gap::text).isEqualTo(evidence.gaps());
   }
 
   @Test
@@ -113,8 +121,7 @@ class HoldersTest {
         9.001s p0 ok release token 1
         """;
     assertThat(told(elsewhere.formatted("5.000s"))).isEmpty();
-    assertThat(told(elsewhere.formatted("2.000s")))
-        .contains("the lock's holder was never paused while it held it");
+    assertThat(told(elsewhere.formatted("2.000s"))).contains("the lock holder was never paused");
   }
 
   @Test
@@ -180,7 +187,7 @@ class HoldersTest {
         5.001s p%1$d ok release token 1
         """;
     assertThat(told(cut.formatted(3))).contains("was cut off for at most 1.0 s");
-    assertThat(told(cut.formatted(1))).contains("was never cut off while it held it");
+    assertThat(told(cut.formatted(1))).contains("was never cut off");
   }
 
   @Test
@@ -190,8 +197,8 @@ class HoldersTest {
     assertThat(evidence.gaps()).noneMatch(gap -> gap.startsWith("No fault"));
     assertThat(evidence.notes())
         .contains(
-            "The lock's holder was paused for at most 0.4 s: this tests no lock that lasts"
-                + " longer.");
+            "The lock holder was paused for at most 0.4 s, so the expiry of a longer lease was not"
+                + " tested.");
   }
 
   @Test
@@ -211,8 +218,7 @@ class HoldersTest {
             """);
     assertThat(evidence.notes())
         .contains(
-            "The lock's holder was never paused while it held it: this tests no lock that lasts"
-                + " 2.0 s.");
+            "The lock holder was never paused, so the expiry of a lease of 2.0 s was not tested.");
   }
 
   @Test

@@ -35,7 +35,8 @@ class StandstillTest {
   @Test
   void a_system_that_stops_under_a_fault_and_answers_again_is_noted() {
     var note =
-        "No operation succeeded while kill was in force (2.000s to 4.100s), of 1; once: refused.";
+        "No operation succeeded during the kill fault (2.000s to 4.100s): 1 was attempted; error:"
+            + " refused.";
     assertThat(planned(CALM, KILL, REFUSED, RESTART, SERVED).notes()).containsExactly(note);
     assertThat(planned(CALM, KILL, REFUSED, RESTART, SERVED).causes())
         .noneMatch(gap -> gap.cause() == Gap.Cause.NOTHING_AFTER_FAULT);
@@ -46,15 +47,15 @@ class StandstillTest {
   @Test
   void where_nothing_succeeds_afterwards_either_nothing_was_shown() {
     var gap =
-        "Nothing succeeded after kill (2.000s to 4.100s), so nothing was shown of it; once:"
-            + " refused.";
+        "No operation succeeded after kill (2.000s to 4.100s), so the run does not show that the"
+            + " system tolerates this fault; error: refused.";
     var refusedAgain = "5s p0 invoke read\n5.01s p0 fail read ! refused\n";
     assertThat(planned(CALM, KILL, REFUSED, RESTART, refusedAgain).gaps()).containsExactly(gap);
     assertThat(recorded(CALM, KILL, REFUSED, RESTART, refusedAgain).gaps()).containsExactly(gap);
     assertThat(recorded(CALM, KILL, REFUSED).gaps())
         .containsExactly(
-            "Nothing succeeded after kill (2.000s, never healed), so nothing was shown of it;"
-                + " once: refused.");
+            "No operation succeeded after kill (2.000s, never healed), so the run does not show"
+                + " that the system tolerates this fault; error: refused.");
   }
 
   @Test
@@ -63,7 +64,7 @@ class StandstillTest {
     var answered = "5s p0 ok read 1\n";
     assertThat(recorded(CALM, KILL, waiting, RESTART, answered).notes())
         .containsExactly(
-            "No operation succeeded while kill was in force (2.000s to 4.100s), of 1.");
+            "No operation succeeded during the kill fault (2.000s to 4.100s): 1 was attempted.");
   }
 
   @Test
@@ -77,7 +78,7 @@ class StandstillTest {
   @Test
   void what_a_probe_did_not_see_is_missing_in_a_file_as_in_a_trial() {
     var idle = KILL.replace("bit true", "{bit false, probe \"n1 answered\"}");
-    var gap = "The fault kill was never seen to bite: n1 answered.";
+    var gap = "The fault kill was never confirmed to take effect: n1 answered.";
     assertThat(planned(CALM, idle, RESTART, SERVED).gaps()).containsExactly(gap);
     assertThat(recorded(CALM, idle, RESTART, SERVED).gaps()).containsExactly(gap);
   }
@@ -89,8 +90,8 @@ class StandstillTest {
     assertThat(evidence.gaps()).isEmpty();
     assertThat(evidence.notes())
         .containsExactly(
-            "No operation succeeded while kill was in force, 2 of 2 times, first (2.000s to"
-                + " 4.100s), of 1; once: refused.");
+            "No operation succeeded during 2 of 2 kill faults. During the first of these (2.000s to"
+                + " 4.100s), 1 was attempted; error: refused.");
   }
 
   @Test
@@ -101,8 +102,8 @@ class StandstillTest {
                     CALM, KILL, REFUSED, RESTART, SERVED, later(KILL), later(RESTART), refusedAgain)
                 .gaps())
         .containsExactly(
-            "Nothing succeeded after the last kill (12.000s to 14.100s), so the system never came"
-                + " back.");
+            "No operation succeeded after the last kill (12.000s to 14.100s), so the system never"
+                + " recovered.");
   }
 
   @Test
@@ -110,7 +111,8 @@ class StandstillTest {
     var kill = KILL.replace(" bit true", " n1");
     assertThat(recorded(CALM, kill, RESTART).gaps())
         .containsExactly(
-            "Nobody asked for anything after kill (2.000s to 4.100s), so nothing was shown of it.");
+            "No operation was invoked after kill (2.000s to 4.100s), so the run does not show that"
+                + " the system tolerates this fault.");
     assertThat(recorded(CALM, kill, RESTART, SERVED).gaps()).isEmpty();
     assertThat(recorded(CALM, kill, RESTART, SERVED).notes())
         .containsExactly("No client operation was in flight during kill (2.000s to 4.100s).");
@@ -139,15 +141,15 @@ class StandstillTest {
     var never = "2s p0 invoke cas\n3s p0 fail cas ! no-leader\n";
     assertThat(recorded(CALM, never).gaps()).isEmpty();
     assertThat(recorded(CALM, never).notes())
-        .containsExactly("The function cas never succeeded, of 1; once: no-leader.");
+        .containsExactly("The function cas never succeeded (1 attempted); error: no-leader.");
     assertThat(recorded(never).gaps()).isEmpty();
-    assertThat(recorded("").gaps()).containsExactly("No client did anything.");
+    assertThat(recorded("").gaps()).containsExactly("The history contains no client operations.");
   }
 
   @Test
   void what_a_nemesis_did_is_told_though_it_began_nothing() {
     var stop = "2s nemesis invoke stop\n3s nemesis info stop\n";
     assertThat(recorded(CALM, stop).notes())
-        .containsExactly("The nemesis began no fault, but did this: stop.");
+        .containsExactly("The nemesis injected no recognised fault; its operations were: stop.");
   }
 }

@@ -45,8 +45,9 @@ class SuspiciousEndingsTest {
         .singleElement()
         .asString()
         .startsWith(
-            "1 of 2 operations ended as info but never reached a node, first write at 0.004s")
-        .contains(error.substring(0, 16), "let them fail");
+            "1 of 2 operations are indeterminate (info) although they were never sent, first write"
+                + " at 0.004s")
+        .contains(error.substring(0, 16), "Record them as fail");
   }
 
   @Test
@@ -80,7 +81,8 @@ class SuspiciousEndingsTest {
     }
     assertThat(notes())
         .containsExactly(
-            "All 3 write ended as info, so they prove nothing: look at what the client throws.");
+            "All 3 write operations are indeterminate (info), so they prove nothing: check which"
+                + " exception the client throws.");
   }
 
   @Test
@@ -90,8 +92,9 @@ class SuspiciousEndingsTest {
     does("read", null, op -> op.ok("b"));
     assertThat(notes())
         .containsExactly(
-            "The value b was read at 0.006s although its write failed at 0.004s: the system"
-                + " kept what it refused, or the client says fail where nobody knows.");
+            "The value b was read at 0.006s although its write failed at 0.004s: either the system"
+                + " applied a request that it rejected, or the client records fail for an"
+                + " indeterminate operation.");
   }
 
   @Test
@@ -99,7 +102,7 @@ class SuspiciousEndingsTest {
     does("add", 11, op -> op.fail("timed out"));
     does("add", 12, op -> op.fail("timed out"));
     does("read", null, op -> op.ok(List.of(11, 12)));
-    assertThat(notes()).singleElement().asString().contains("The value 11", "and 1 more such");
+    assertThat(notes()).singleElement().asString().contains("The value 11", "and 1 more like it");
   }
 
   @Test

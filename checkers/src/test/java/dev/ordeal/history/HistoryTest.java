@@ -33,14 +33,18 @@ class HistoryTest {
 
   @Test
   void time_never_goes_back() {
-    refuses("2s p0 invoke read\n1s p1 invoke read", "op 1 (1.000s p1 invoke read)", "goes back");
+    refuses(
+        "2s p0 invoke read\n1s p1 invoke read",
+        "op 1 (1.000s p1 invoke read)",
+        "time must not decrease");
     var early = new Op(0, -1, 0, Type.INVOKE, "read", null, null);
-    assertThatThrownBy(() -> History.of(List.of(early))).hasMessageContaining("before the trial");
+    assertThatThrownBy(() -> History.of(List.of(early)))
+        .hasMessageContaining("time must not be negative");
   }
 
   @Test
   void a_process_does_one_thing_at_a_time() {
-    refuses("p0 invoke read\np0 invoke write 1", "op 1 (", "has read (op 0) open");
+    refuses("p0 invoke read\np0 invoke write 1", "op 1 (", "read (op 0) is still pending");
   }
 
   @Test
@@ -64,23 +68,23 @@ class HistoryTest {
 
   @Test
   void a_completion_ends_what_was_begun() {
-    refuses("p0 ok read 1", "completes nothing");
-    refuses("p0 invoke read\np0 ok read 1\np0 ok read 1", "op 2", "completes nothing");
-    refuses("p0 invoke read\np0 ok write 1", "op 0 began read");
+    refuses("p0 ok read 1", "has no invocation");
+    refuses("p0 invoke read\np0 ok read 1\np0 ok read 1", "op 2", "has no invocation");
+    refuses("p0 invoke read\np0 ok write 1", "op 0 invoked read");
   }
 
   @Test
   void an_info_retires_a_client_but_not_the_nemesis() {
-    refuses("p0 invoke read\np0 info read\np0 invoke read", "retired", "fresh process number");
-    refuses("p0 invoke read\np0 info read\np0 ok read 3", "completes nothing");
+    refuses("p0 invoke read\np0 info read\np0 invoke read", "retired", "new process number");
+    refuses("p0 invoke read\np0 info read\np0 ok read 3", "has no invocation");
     var nemesis = "nemesis invoke cut\nnemesis info cut\nnemesis invoke cut\nnemesis info cut";
     assertThat(History.parse(nemesis).size()).isEqualTo(4);
   }
 
   @Test
   void the_nemesis_completes_with_info_only() {
-    refuses("nemesis invoke cut\nnemesis ok cut", "info only");
-    refuses("nemesis invoke cut\nnemesis fail cut", "info only");
+    refuses("nemesis invoke cut\nnemesis ok cut", "must have the type info");
+    refuses("nemesis invoke cut\nnemesis fail cut", "must have the type info");
   }
 
   @Test
@@ -88,7 +92,7 @@ class HistoryTest {
     assertThatThrownBy(() -> History.of(List.of(Op.invoke("read"))))
         .hasMessageContaining("has no process");
     assertThatThrownBy(() -> History.of(List.of(Op.invoke("read").withProcess(-3))))
-        .hasMessageContaining("processes count from 0");
+        .hasMessageContaining("process must be at least 0");
   }
 
   @Test
@@ -225,6 +229,6 @@ class HistoryTest {
                 + "2s p2147483647 ok a\n2s p9 ok a\n2s p70000 info a");
     assertThat(history.operations()).hasSize(3);
     assertThatThrownBy(() -> History.parse("1s p70000 invoke a\n2s p70000 invoke a"))
-        .hasMessageContaining("does one thing at a time");
+        .hasMessageContaining("only one pending operation");
   }
 }

@@ -76,7 +76,7 @@ class JsonLinesTest {
   void a_torn_line_is_refused_unless_it_is_the_last_and_asked_for() {
     assertThatThrownBy(() -> read(INVOKE + OK.substring(0, 30), TornLine.REFUSE))
         .hasMessageContaining("line 2")
-        .hasMessageContaining("is the last line cut?");
+        .hasMessageContaining("is the last line truncated?");
     assertThatThrownBy(() -> read(INVOKE.substring(0, 30) + "\n" + OK, TornLine.LEAVE_OUT))
         .hasMessageContaining("line 1");
   }
@@ -89,13 +89,14 @@ class JsonLinesTest {
         "[] | not a JSON object",
         "{\"time\":5} | field process is missing",
         "{\"time\":5,\"process\":1,\"type\":\"invoke\",\"f\":\"r\",\"x\":1} | unknown field x",
-        "{\"time\":5,\"time\":6} | comes twice",
+        "{\"time\":5,\"time\":6} | occurs twice",
         "{\"time\":5.5,\"process\":1,\"type\":\"invoke\",\"f\":\"r\"} | whole number",
-        "{\"time\":5,\"process\":4294967296,\"type\":\"invoke\",\"f\":\"r\"} | 32 bits",
-        "{\"time\":5,\"process\":1,\"type\":\"begin\",\"f\":\"r\"} | type is not",
-        "{\"time\":5,\"process\":1,\"type\":\"invoke\",\"f\":7} | f is not a string",
+        "{\"time\":5,\"process\":4294967296,\"type\":\"invoke\",\"f\":\"r\"} | must be a 32-bit"
+            + " integer",
+        "{\"time\":5,\"process\":1,\"type\":\"begin\",\"f\":\"r\"} | type must be invoke",
+        "{\"time\":5,\"process\":1,\"type\":\"invoke\",\"f\":7} | f must be a string",
         "{\"index\":3,\"time\":5,\"process\":1,\"type\":\"invoke\",\"f\":\"r\"} | index is 3",
-        "{\"time\":5,\"process\":1,\"type\":\"ok\",\"f\":\"r\"} | completes nothing",
+        "{\"time\":5,\"process\":1,\"type\":\"ok\",\"f\":\"r\"} | has no invocation",
         "{'time':5} | not JSON",
         "{\"time\":NaN} | not JSON",
         "{\"time\":99999999999999999999} | 64 bits",
@@ -115,11 +116,11 @@ class JsonLinesTest {
     assertThatThrownBy(() -> read(deep, TornLine.REFUSE)).hasMessageContaining("line 1");
     var in = new ByteArrayInputStream((INVOKE + OK).getBytes(UTF_8));
     assertThatThrownBy(() -> JsonLines.read(in, new Limits(60, 10), TornLine.REFUSE))
-        .hasMessageContaining("longer than 60 bytes");
+        .hasMessageContaining("exceeds the limit of 60 bytes");
     var more = new ByteArrayInputStream((INVOKE + OK).getBytes(UTF_8));
     assertThatThrownBy(() -> JsonLines.read(more, new Limits(1000, 1), TornLine.REFUSE))
         .hasMessageContaining("line 2")
-        .hasMessageContaining("more than 1 ops");
+        .hasMessageContaining("exceeds the limit of 1 ops");
   }
 
   @Test

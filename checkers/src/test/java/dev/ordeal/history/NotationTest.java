@@ -84,22 +84,22 @@ class NotationTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "x3 invoke read | line 1: \"x3\" is no process",
-        "p0 start read | line 1: \"start\" is no type of op",
+        "x3 invoke read | line 1: \"x3\" is not a process",
+        "p0 start read | line 1: \"start\" is not an op type",
         "p0 invoke | the function is missing",
         "p0 invoke write 1 2 | more than one value",
         "p0 invoke write a 1 b | key b has no value",
-        "p0 invoke write a 1 a 2 | key a comes twice",
+        "p0 invoke write a 1 a 2 | key a occurs twice",
         "p0 invoke write 99999999999999999999 | does not fit into 64 bits",
         "p0 invoke write \"a | no closing quote",
         "p0 invoke write [1 2 | \"]\" is missing",
-        "p0 invoke write {1 2} | a map's key is not a word",
+        "p0 invoke write {1 2} | a map key must be a word",
         "p0 invoke write 12x | quote it",
-        "p0 invoke write \"\\x\" | is no escape",
-        "p0 invoke write 1e999 | JSON has no such number",
-        "p9999999999 invoke read | is no process",
-        "9999999999.9s p0 invoke read | later than 64 bits of nanoseconds",
-        "p0 ok read 3 | it completes nothing",
+        "p0 invoke write \"\\x\" | is not an escape sequence",
+        "p0 invoke write 1e999 | a number must be finite",
+        "p9999999999 invoke read | is not a process",
+        "9999999999.9s p0 invoke read | does not fit into 64 bits of nanoseconds",
+        "p0 ok read 3 | has no invocation",
       })
   void a_line_that_says_no_op_is_refused(String line, String because) {
     assertThatThrownBy(() -> History.parse(line))
@@ -112,6 +112,6 @@ class NotationTest {
   void endless_nesting_is_refused() {
     assertThatThrownBy(() -> History.parse("p0 invoke write " + "[".repeat(100_000)))
         .isInstanceOf(MalformedHistoryException.class)
-        .hasMessageContaining("nests deeper than 64");
+        .hasMessageContaining("nested deeper than 64");
   }
 }

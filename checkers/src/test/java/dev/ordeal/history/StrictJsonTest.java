@@ -70,7 +70,7 @@ class StrictJsonTest {
         "[1] | not a JSON object",
         "{} {} | not JSON: ",
         "{1} | not JSON: ",
-        "{\"a\":1, \"a\":2} | field a comes twice",
+        "{\"a\":1, \"a\":2} | field a occurs twice",
         "{\"a\":99999999999999999999} | 64 bits",
         "{\"a\":1e999} | 64 bits",
         "{\"a\": | End of input",

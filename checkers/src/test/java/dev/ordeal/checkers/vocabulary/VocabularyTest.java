@@ -123,7 +123,7 @@ class VocabularyTest {
           var verdict = judged(sample.model(), history(sample.sound(), dress));
           assertThat(verdict.validity()).as("%s: %s", name, verdict).isNotEqualTo(Validity.INVALID);
           if (verdict.validity() == Validity.UNKNOWN) {
-            assertThat(verdict.reason()).as(name).contains("Cure: ");
+            assertThat(verdict.reason()).as(name).contains("Hint: ");
           }
         });
   }
@@ -204,6 +204,6 @@ class VocabularyTest {
         Linearizable.of(mark).check(History.parse(history + "p0 invoke drop\np0 ok drop"));
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.reason())
-        .startsWith("high-water-mark does not know drop; here: p0 invoke drop");
+        .startsWith("high-water-mark does not know drop; found in: p0 invoke drop");
   }
 }

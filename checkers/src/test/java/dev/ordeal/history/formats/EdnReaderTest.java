@@ -67,21 +67,21 @@ class EdnReaderTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "`` | ends where a value should be",
-        "[1 | began in line 1: is the file cut?",
-        "[1} | stands where a \"]\" should be",
-        "] | closes nothing",
+        "`` | ends where a value is expected",
+        "[1 | begins in line 1: is the file truncated?",
+        "[1} | was found where \"]\" is expected",
+        "] | has no matching opening bracket",
         "{:a} | key a of a map has no value",
-        "{:a 1 \"a\" 2} | comes twice",
+        "{:a 1 \"a\" 2} | occurs twice",
         "\"abc | no closing quote",
-        "\"\\q\" | no escape",
+        "\"\\q\" | not a valid escape sequence",
         "\"\\u12\" | four hexadecimal digits",
-        "12ab | is no number",
+        "12ab | is not a number",
         ": | keyword without a name",
-        "\\nothing | is no character",
+        "\\nothing | is not a character literal",
         "^{:a 1} [] | Clojure code",
-        "#1 | nothing that EDN knows",
-        "#_ | ends where a value should be",
+        "#1 | must be followed by a tag",
+        "#_ | ends where a value is expected",
       })
   void what_is_no_edn_is_refused_with_its_line(String text, String because) {
     assertThatThrownBy(() -> read(text))
@@ -102,8 +102,8 @@ class EdnReaderTest {
   @Test
   void the_length_of_a_form_is_bounded_and_that_of_a_chain_of_tags_too() {
     assertThatThrownBy(() -> read("\"" + "x".repeat(1 << 20) + "\""))
-        .hasMessageContaining("longer than 1048576");
-    assertThatThrownBy(() -> read("#a ".repeat(1 << 20))).hasMessageContaining("longer than");
+        .hasMessageContaining("exceeds the limit of 1048576");
+    assertThatThrownBy(() -> read("#a ".repeat(1 << 20))).hasMessageContaining("exceeds the limit");
     assertThatThrownBy(() -> read("1".repeat(1000))).hasMessageContaining("400");
   }
 

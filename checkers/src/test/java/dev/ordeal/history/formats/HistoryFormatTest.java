@@ -71,7 +71,7 @@ class HistoryFormatTest {
     for (String text : new String[] {"", "hello", "<html>", "\u0000\u0001", "# only a comment"}) {
       assertThatThrownBy(() -> readAny(text.getBytes(UTF_8)))
           .isInstanceOf(MalformedHistoryException.class)
-          .hasMessageContaining("tried were jsonl (")
+          .hasMessageContaining("the supported formats are jsonl (")
           .hasMessageContaining("notation (")
           .hasMessageContaining("edn (")
           .hasMessageContaining("jepsen-log (")
@@ -84,10 +84,10 @@ class HistoryFormatTest {
     var text = "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read}";
     var in = new ByteArrayInputStream(text.getBytes(UTF_8));
     assertThatThrownBy(() -> HistoryFormat.readAny(in, new Limits(1000, 1)))
-        .hasMessageContaining("line 2: there are more than 1 ops");
+        .hasMessageContaining("line 2: the history exceeds the limit of 1 ops");
     var again = new ByteArrayInputStream(text.getBytes(UTF_8));
     assertThatThrownBy(() -> HistoryFormat.EDN.read(again, new Limits(20, 10)))
-        .hasMessageContaining("line 1: one form is longer than 20 characters");
+        .hasMessageContaining("line 1: a value exceeds the limit of 20 characters");
   }
 
   @ParameterizedTest

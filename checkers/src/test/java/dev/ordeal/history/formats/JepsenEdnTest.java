@@ -122,25 +122,25 @@ class JepsenEdnTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "[0 :ok :read 3] | completes nothing",
-        "[0 :ok :write 3] | another function",
-        "[1 :invoke :read] | one thing at a time",
-        "[1 :begin :read] | type begin is none",
-        "[true :invoke :read] | process true is neither",
-        "[-5 :invoke :read] | process -5 is no number",
-        "[1 :invoke] | a tuple of 2",
-        "[1 :invoke 7] | :f 7 is no name",
-        "{:process nil :type :ok :f :read} | process nil is nobody",
+        "[0 :ok :read 3] | has no invocation",
+        "[0 :ok :write 3] | must have the function of its invocation",
+        "[1 :invoke :read] | only one pending operation",
+        "[1 :begin :read] | type begin is unknown",
+        "[true :invoke :read] | process true must be a non-negative number",
+        "[-5 :invoke :read] | process -5 is out of range",
+        "[1 :invoke] | 3 to 5 items, but has 2",
+        "[1 :invoke 7] | :f 7 is not a function name",
+        "{:process nil :type :ok :f :read} | process nil must have the type info",
         "{:process 1} | no :type; its fields are process",
         "{:process 1 :type :ok :do :read} | no :f; its fields are process, type, do",
-        "{:process 1 :type :ok :f :r :time :x} | :time x is no number",
-        "7 | no op: write a map",
-        "[{:process 4, :type :invoke, :f :read} | within a collection: is the file cut?",
-        "{:process 4, :type :invoke, :f :read | is the file cut?",
+        "{:process 1 :type :ok :f :r :time :x} | :time x must be a whole number",
+        "7 | expected an op: a map",
+        "[{:process 4, :type :invoke, :f :read} | inside a collection: is the file truncated?",
+        "{:process 4, :type :invoke, :f :read | is the file truncated?",
       })
   void what_is_no_op_of_a_history_is_refused_with_its_line(String line, String because) {
     String before = "[1 :invoke :read]\n[0 :invoke :read]\n[0 :ok :read 1]\n";
-    String text = because.startsWith("another") ? "\n\n[0 :invoke :read]\n" : before;
+    String text = because.startsWith("must have") ? "\n\n[0 :invoke :read]\n" : before;
     assertThatThrownBy(() -> JepsenEdn.parse(text + line))
         .isInstanceOf(MalformedHistoryException.class)
         .hasMessageContaining("line 4: ")

@@ -57,10 +57,10 @@ class LogFormatsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "INFO jepsen.util - 0 :ok :write 3 | another function",
-        "INFO jepsen.util - 0 :start :read 3 | type start is none",
+        "INFO jepsen.util - 0 :ok :write 3 | must have the function of its invocation",
+        "INFO jepsen.util - 0 :start :read 3 | type start is unknown",
         "INFO jepsen.util - 0 :ok | the function is missing",
-        "INFO jepsen.util - 0 :ok :read [3 | is the file cut?",
+        "INFO jepsen.util - 0 :ok :read [3 | is the file truncated?",
       })
   void a_line_of_a_jepsen_log_that_is_no_op_is_refused_with_its_number(
       String line, String because) {
@@ -186,8 +186,8 @@ class LogFormatsTest {
   void what_a_key_value_log_cannot_say_is_refused() {
     assertThatThrownBy(() -> PorcupineKv.parse("\n{:process 0, :type :ok, :f :cas, :key 1}"))
         .isInstanceOf(MalformedHistoryException.class)
-        .hasMessageContaining("line 2: no op");
+        .hasMessageContaining("line 2: expected an op");
     assertThatThrownBy(() -> PorcupineKv.print(History.parse("p0 invoke read")))
-        .hasMessageContaining("op 0 (0.000s p0 invoke read) is none of a key-value store");
+        .hasMessageContaining("op 0 (0.000s p0 invoke read) is not a key-value op");
   }
 }

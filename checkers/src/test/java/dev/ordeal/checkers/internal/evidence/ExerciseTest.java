@@ -73,7 +73,8 @@ class ExerciseTest {
                 "write",
                 Phase.Part.AFTER,
                 "The faults hardly tested write: it succeeded in only 1 of 13 intervals between"
-                    + " faults (1 ok, the last at 1.000s); 12 times: no responders."));
+                    + " faults (1 ok, the last at 1.000s); most frequent error (12 times): no"
+                    + " responders."));
     assertThat(evidence(history, Expectations.standard().expectsNothingOf("write")).gaps())
         .isEmpty();
   }

@@ -40,8 +40,8 @@ class UnaskedNodesTest {
   void clients_that_are_served_while_nobody_runs_ask_nobody() {
     assertThat(gaps(List.of("n1"), i -> "ok"))
         .containsExactly(
-            "All 12 operations that began and ended while no node ran were ok, the first at"
-                + " 1.100s, so clients do not ask the nodes: let them connect to node.address().");
+            "All 12 operations that ran while every node was down succeeded, the first at 1.100s,"
+                + " so the clients do not use the nodes: connect them to node.address().");
   }
 
   @Test
