@@ -165,13 +165,13 @@ class RecoveryTrialTest {
     assertThatThrownBy(() -> stalled(STALL).assertValid().recoversWithin(ofSeconds(1)))
         .isInstanceOf(RecoveryError.class)
         .hasMessageStartingWith("down (injected at 4.000s, healed at 5.000s):\n")
-        .hasMessageContaining("no operation was ok within 1.000 s; the first ok came 1.99")
-        .hasMessageContaining(" s after it:\n    7.00")
+        .hasMessageContaining("no operation succeeded within 1.000 s; the first success came 1.99")
+        .hasMessageContaining(" s after the heal:\n    7.00")
         .hasMessageContaining("p0 ok read")
         .hasMessageContaining("stall is VALID");
     assertThatThrownBy(() -> stalled(STALL).regainsThroughputWithin(ofSeconds(1)))
         .isInstanceOf(RecoveryError.class)
-        .hasMessageContaining(" ok/s was not back within 1.000 s; it was back 1.99");
+        .hasMessageContaining(" ok/s within 1.000 s; it returned 1.99");
   }
 
   @Test
@@ -179,16 +179,16 @@ class RecoveryTrialTest {
     assertThatThrownBy(() -> stalled(STALL).unavailableAtMost(ofSeconds(2)))
         .isInstanceOf(RecoveryError.class)
         .hasMessageStartingWith("for 3.0")
-        .hasMessageContaining("no operation was ok though clients asked; claimed: at most 2.000 s")
-        .hasMessageContaining("faults then: down (injected at 4.000s, healed at 5.000s)");
+        .hasMessageContaining("clients sent requests but none succeeded; expected at most 2.000 s")
+        .hasMessageContaining("faults active in that period: down (injected at 4.000s, healed at 5.000s)");
   }
 
   @Test
   void a_fault_tolerance_that_is_too_low_is_explained_by_its_shares() {
     assertThatThrownBy(() -> stalled(STALL).toleratesAtLeast(0.9))
         .isInstanceOf(RecoveryError.class)
-        .hasMessageStartingWith("the fault tolerance rate is 0.000: in storm 0.0 % ok (0 of ")
-        .hasMessageContaining("claimed: at least 0.9; the worst was down: 0.0 % ok");
+        .hasMessageStartingWith("the fault tolerance rate is 0.000 (with faults 0.0 % ok (0 of ")
+        .hasMessageContaining("expected at least 0.9; the worst fault was down: 0.0 % ok");
   }
 
   @Test
@@ -199,12 +199,12 @@ class RecoveryTrialTest {
     assertThatThrownBy(run::staysAvailable)
         .isInstanceOf(RecoveryError.class)
         .hasMessageStartingWith("down (injected at 4.000s, healed at 5.000s):\n")
-        .hasMessageContaining("  no operation succeeded while it was in force, of ")
+        .hasMessageContaining("  no operation succeeded while it was active; attempts: ")
         .hasMessageContaining("stall is VALID");
     assertThatThrownBy(() -> run.staysAvailable("read")).isInstanceOf(RecoveryError.class);
     assertThatThrownBy(() -> run.staysAvailable("write"))
         .isInstanceOf(InconclusiveError.class)
-        .hasMessageContaining("clients tried no write while a fault was in force");
+        .hasMessageContaining("clients invoked no write while a fault was active");
   }
 
   @Test
@@ -231,13 +231,13 @@ class RecoveryTrialTest {
     var run = calm.time(ofSeconds(1)).run().assertValid();
     assertThatThrownBy(() -> run.recoversWithin(STALL))
         .isInstanceOf(InconclusiveError.class)
-        .hasMessageStartingWith("recovery cannot be judged: nothing was recovered from");
+        .hasMessageStartingWith("recovery cannot be checked: no fault was injected and healed");
     assertThatThrownBy(() -> run.toleratesAtLeast(0.5))
         .isInstanceOf(InconclusiveError.class)
-        .hasMessageContaining("in storm nothing was asked for, in calm 100.0 % ok");
+        .hasMessageContaining("with faults: no requests; baseline: 100.0 % ok");
     assertThatThrownBy(() -> run.regainsThroughputWithin(STALL))
         .isInstanceOf(InconclusiveError.class)
-        .hasMessageContaining("no fault was healed before the end");
+        .hasMessageContaining("no fault was healed before the final heal");
   }
 
   @Test

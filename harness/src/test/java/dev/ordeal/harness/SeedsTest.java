@@ -42,7 +42,7 @@ class SeedsTest {
   void a_text_that_names_no_seeds_is_refused_by_name(String text) {
     assertThatThrownBy(() -> Seeds.of(text))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("-Dordeal.seeds=" + text + " names no seeds");
+        .hasMessageStartingWith("-Dordeal.seeds=" + text + " is not valid: use a count");
   }
 
   @Test
@@ -70,7 +70,7 @@ class SeedsTest {
   @ValueSource(strings = {"0/8", "9/8", "3", "a/b", "3/8/1", "-1/8"})
   void a_shard_that_is_none_is_refused(String text) {
     assertThatThrownBy(() -> Seeds.of("5").shard(text))
-        .hasMessageContaining("-Dordeal.shard=" + text + " is no part of a sweep: say 1/8 to 8/8");
+        .hasMessageContaining("-Dordeal.shard=" + text + " is not a valid shard: use INDEX/COUNT, such as 1/8 to 8/8");
   }
 
   @Test
@@ -95,7 +95,7 @@ class SeedsTest {
     var flawed = trial().on(Registers.brokenBackend());
     Seeds.of("3").assertAnomaly(flawed, Set.of("lost-update", "stale-read"), 1);
     assertThatThrownBy(() -> Seeds.of("1").assertAnomaly(flawed, Set.of("lost-update", "G1c"), 1))
-        .hasMessageContaining("1 of 1 seeds did not come out G1c or lost-update: ")
+        .hasMessageContaining("1 of 1 seeds did not have the expected outcome (G1c or lost-update): ")
         .hasMessageContaining("1 (invalid of stale-read)");
   }
 
@@ -110,7 +110,7 @@ class SeedsTest {
   void a_sound_system_that_should_be_convicted_fails_with_its_seeds_and_the_first_text() {
     assertThatThrownBy(() -> Seeds.of("8-9").assertAnomaly(trial(), "stale-read"))
         .isExactlyInstanceOf(AssertionError.class)
-        .hasMessageStartingWith("register: 2 of 2 seeds did not come out stale-read: ")
+        .hasMessageStartingWith("register: 2 of 2 seeds did not have the expected outcome (stale-read): ")
         .hasMessageContaining("8 (valid), 9 (valid); the first of them:")
         .hasMessageContaining("-Dordeal.seed=8");
   }
@@ -141,7 +141,7 @@ class SeedsTest {
   void a_shard_of_one_seed_can_fail() {
     assertThatThrownBy(
             () -> Seeds.of("100").shard("3/100").assertAnomaly(trial(), "stale-read", 0.95))
-        .hasMessageContaining("1 of 1 seeds did not come out stale-read");
+        .hasMessageContaining("1 of 1 seeds did not have the expected outcome (stale-read)");
   }
 
   @ParameterizedTest

@@ -179,7 +179,7 @@ class TrialOutcomesTest {
     var failure =
         harnessFailure(
             trial().on(new NoBackend(new IllegalStateException("null pointer, sort of"))));
-    assertThat(failure).hasMessageContaining("the backend broke").hasMessageContaining("sort of");
+    assertThat(failure).hasMessageContaining("the backend failed").hasMessageContaining("sort of");
   }
 
   @Test
@@ -199,7 +199,7 @@ class TrialOutcomesTest {
   @Test
   void a_client_that_answers_what_no_client_may_is_a_harness_failure() {
     var failure = harnessFailure(trial().workload(clients(node -> op -> op)));
-    assertThat(failure).hasMessageContaining("it must answer op.ok(..)");
+    assertThat(failure).hasMessageContaining("it must return op.ok(..)");
   }
 
   @Test
@@ -244,8 +244,8 @@ class TrialOutcomesTest {
     assertThat(witness.conclusion().suppressed())
         .singleElement()
         .asString()
-        .contains("the trial broke after the violation", "this generator is broken");
-    assertThat(run.text()).contains("problem:", "the trial broke after the violation");
+        .contains("the trial was aborted after the violation", "this generator is broken");
+    assertThat(run.text()).contains("problem:", "the trial was aborted after the violation");
   }
 
   @Test

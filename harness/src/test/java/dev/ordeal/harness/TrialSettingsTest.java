@@ -45,7 +45,7 @@ class TrialSettingsTest {
     System.setProperty(Trial.SEED_PROPERTY, "0x2a");
     assertThatThrownBy(() -> Trial.named("t"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("-Dordeal.seed=0x2a is not a whole number");
+        .hasMessage("-Dordeal.seed=0x2a is not valid: the seed must be an integer");
   }
 
   @Test
@@ -53,7 +53,7 @@ class TrialSettingsTest {
     System.setProperty(PlanReader.PROPERTY, "kill one");
     assertThatThrownBy(() -> Trial.named("t"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("-Dordeal.plan is set, but nobody reads plans: add ordeal-nemesis");
+        .hasMessage("-Dordeal.plan is set, but no plan parser is on the class path: add the dependency ordeal-nemesis");
     System.setProperty(PlanReader.PROPERTY, "@no/such/file");
     assertThatThrownBy(() -> Trial.named("t")).hasMessageContaining("@no/such/file");
   }
@@ -70,6 +70,6 @@ class TrialSettingsTest {
   void a_trial_without_clients_is_refused() {
     assertThatThrownBy(() -> Trial.named("t").concurrency(0))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("a trial needs at least one client, not 0");
+        .hasMessage("concurrency must be at least 1, but was 0");
   }
 }

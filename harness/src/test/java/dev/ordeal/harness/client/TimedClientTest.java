@@ -37,7 +37,7 @@ class TimedClientTest {
   @Test
   void of_an_operation_that_hangs_nobody_knows_unless_it_reads() throws Exception {
     var client = SHORT.connector(node -> op -> op.ok(hang())).connect(new Somewhere());
-    var why = "TimeoutException: no answer within 0.05 s";
+    var why = "TimeoutException: no response within 0.05 s";
     assertThat(client.invoke(WRITE)).isEqualTo(WRITE.info(why));
     assertThat(client.invoke(READ)).isEqualTo(READ.fail(why));
     assertThat(events.take()).isEqualTo("interrupted");
@@ -88,7 +88,7 @@ class TimedClientTest {
     Client.Connector connector = node -> Client.does("write", op -> {}).closing(this::hang);
     var client = SHORT.connector(connector).connect(new Somewhere());
     assertThat(client.invoke(WRITE)).isEqualTo(WRITE.ok());
-    assertThatThrownBy(client::close).hasMessageContaining("no answer within 0.05 s");
+    assertThatThrownBy(client::close).hasMessageContaining("no response within 0.05 s");
     assertThat(events.take()).isEqualTo("interrupted");
   }
 

@@ -44,7 +44,7 @@ class CheckerFailuresTest extends Matrix {
             history -> deeper(1),
             "the checker broke on the history: java.lang.StackOverflowError",
             "the history is kept"),
-        checked("the checker answers null", HARNESS_FAILURE, history -> nothing(), "answered null"),
+        checked("the checker answers null", HARNESS_FAILURE, history -> nothing(), "returned null"),
         checked(
             "the checker does not know",
             INCONCLUSIVE,
@@ -62,8 +62,8 @@ class CheckerFailuresTest extends Matrix {
                         return Verdict.valid();
                       }));
             },
-            "the checker did not end within 1.0 s",
-            "hangs in dev.ordeal.harness.failures.Bench",
+            "the checker did not finish within 1.0 s",
+            "is blocked in dev.ordeal.harness.failures.Bench",
             "Trial.stepTimeout"),
         Failure.of(
             "the observer throws at the beginning",
@@ -76,7 +76,7 @@ class CheckerFailuresTest extends Matrix {
                         throw new IllegalStateException("no listener");
                       }
                     }),
-            "the observer broke: java.lang.IllegalStateException: no listener"),
+            "the observer failed: java.lang.IllegalStateException: no listener"),
         Failure.of(
             "the observer throws at the end of a violation",
             VIOLATION_AND_TOLD,
@@ -90,7 +90,7 @@ class CheckerFailuresTest extends Matrix {
                             throw new AssertionError("no listener");
                           }
                         }),
-            "the observer broke: java.lang.AssertionError: no listener"));
+            "the observer failed: java.lang.AssertionError: no listener"));
   }
 
   private static Failure checked(String what, Ending ending, Checker checker, String... told) {

@@ -37,7 +37,7 @@ class ClientFailuresTest extends Matrix {
             "the connector answers null",
             HARNESS_FAILURE,
             (sound, bench) -> sound.workload(clients(node -> nothing())),
-            "the connector answered null for n"),
+            "the connector returned null for n"),
         Failure.of(
             "a client throws at every tenth invoke",
             VALID,
@@ -58,7 +58,7 @@ class ClientFailuresTest extends Matrix {
             "a client answers what no client may",
             HARNESS_FAILURE,
             (sound, bench) -> sound.workload(clients(node -> op -> op)),
-            "it must answer op.ok(..)"),
+            "it must return op.ok(..)"),
         Failure.of(
             "a client hangs in real time, deaf to interrupts",
             VALID_AND_TOLD,
@@ -78,7 +78,7 @@ class ClientFailuresTest extends Matrix {
                                 return client.invoke(op);
                               }));
             },
-            "a client did not end within 5.0 s",
+            "a client did not finish within 5.0 s",
             "Bench"),
         Failure.of(
             "a client blocks in virtual time",
@@ -91,7 +91,7 @@ class ClientFailuresTest extends Matrix {
                               Thread.sleep(Duration.ofHours(1).toMillis());
                               return op.ok();
                             })),
-            "stood still for 1.0 s",
+            "made no progress for 1.0 s",
             "ClientFailuresTest",
             "AsyncClient"),
         Failure.of(
@@ -99,7 +99,7 @@ class ClientFailuresTest extends Matrix {
             VALID_AND_TOLD,
             (sound, bench) ->
                 sound.workload(closing(() -> broken("the connection is gone already"))),
-            "did not close: IllegalStateException: the connection is gone already"),
+            "could not be closed: IllegalStateException: the connection is gone already"),
         Failure.of(
             "a client's close throws an Error",
             VALID_AND_TOLD,
@@ -109,12 +109,12 @@ class ClientFailuresTest extends Matrix {
                         () -> {
                           throw new NoClassDefFoundError("Goodbye");
                         })),
-            "did not close: NoClassDefFoundError: Goodbye"),
+            "could not be closed: NoClassDefFoundError: Goodbye"),
         Failure.of(
             "a client's close hangs in virtual time",
             VALID_AND_TOLD,
             (sound, bench) -> sound.workload(closing(bench.hang())),
-            "a client did not end within 5.0 s"),
+            "a client did not finish within 5.0 s"),
         Failure.of(
             "a client's close hangs in real time",
             VALID_AND_TOLD,
@@ -122,13 +122,13 @@ class ClientFailuresTest extends Matrix {
                 sound
                     .on(OddBackend.without(VirtualTime.class, Registers.backend()))
                     .workload(closing(bench.hang())),
-            "a client did not end within 5.0 s"),
+            "a client did not finish within 5.0 s"),
         Failure.of(
             "the generator throws",
             HARNESS_FAILURE,
             (sound, bench) ->
                 sound.workload(doing(sequence(Registers.operations().limit(20), BROKEN))),
-            "the trial broke",
+            "the trial was aborted",
             "this generator is broken"),
         Failure.of(
             "the generator throws after a violation",
@@ -137,7 +137,7 @@ class ClientFailuresTest extends Matrix {
                 sound
                     .on(Registers.brokenBackend())
                     .workload(doing(sequence(Registers.operations().limit(200), BROKEN))),
-            "the trial broke after the violation",
+            "the trial was aborted after the violation",
             "this generator is broken"));
   }
 

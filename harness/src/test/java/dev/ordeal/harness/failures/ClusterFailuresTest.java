@@ -24,7 +24,7 @@ class ClusterFailuresTest extends Matrix {
             "the backend throws",
             HARNESS_FAILURE,
             (sound, bench) -> sound.on(new NoBackend(new IllegalStateException("a bug"))),
-            "the backend broke: java.lang.IllegalStateException: a bug"),
+            "the backend failed: java.lang.IllegalStateException: a bug"),
         Failure.of(
             "the backend throws an Error",
             HARNESS_FAILURE,
@@ -36,18 +36,18 @@ class ClusterFailuresTest extends Matrix {
                           throw new NoClassDefFoundError("Tool");
                         },
                         () -> {})),
-            "the backend broke: java.lang.NoClassDefFoundError: Tool"),
+            "the backend failed: java.lang.NoClassDefFoundError: Tool"),
         Failure.of(
             "the clock of a simulation stands still",
             HARNESS_FAILURE,
             (sound, bench) -> sound.on(SickBackend.withoutTime(Registers.backend())),
-            "the cluster's clock must move, and stands still at 0.000 s"),
+            "virtual time is stuck at 0.000 s"),
         Failure.of(
             "the links end in mid-run",
             HARNESS_FAILURE,
             (sound, bench) ->
                 sound.on(SickBackend.withoutLinks(Registers.backend(), "the links have ended")),
-            "the trial broke",
+            "the trial was aborted",
             "the links have ended"),
         Failure.of(
             "the links end in mid-run of a violation",
@@ -55,18 +55,18 @@ class ClusterFailuresTest extends Matrix {
             (sound, bench) ->
                 sound.on(
                     SickBackend.withoutLinks(Registers.brokenBackend(), "the links have ended")),
-            "the trial broke after the violation",
+            "the trial was aborted after the violation",
             "the links have ended"),
         Failure.of(
             "a machine is down when the trial begins",
             VALID_AND_TOLD,
             (sound, bench) -> sound.on(SickBackend.withoutMachine(Registers.backend(), "e2")),
-            "the machine e2 was down, so that no node ran on it"),
+            "machine e2 was down, so no node ran on it"),
         Failure.of(
             "the teardown throws",
             VALID_AND_TOLD,
             (sound, bench) -> sound.on(closing(() -> broken("n2 will not die"))),
-            "the cluster did not close",
+            "the cluster could not be closed",
             "n2 will not die"),
         Failure.of(
             "the teardown throws an Error",
@@ -77,7 +77,7 @@ class ClusterFailuresTest extends Matrix {
                         () -> {
                           throw new NoClassDefFoundError("Goodbye");
                         })),
-            "the cluster did not close: java.lang.NoClassDefFoundError: Goodbye"),
+            "the cluster could not be closed: java.lang.NoClassDefFoundError: Goodbye"),
         Failure.of(
             "the teardown throws after a violation",
             VIOLATION_AND_TOLD,
@@ -90,7 +90,7 @@ class ClusterFailuresTest extends Matrix {
             "the teardown hangs",
             VALID_AND_TOLD,
             (sound, bench) -> sound.on(closing(bench.hang())),
-            "the cluster did not close: closing it did not end within 1.0 s"),
+            "the cluster could not be closed: Cluster.close did not finish within 1.0 s"),
         Failure.of(
             "the teardown throws after the trial broke",
             HARNESS_FAILURE,
@@ -104,7 +104,7 @@ class ClusterFailuresTest extends Matrix {
                             })),
             "the checker broke on the history",
             "no such model",
-            "also: the cluster did not close",
+            "problem: the cluster could not be closed",
             "n2 will not die"));
   }
 

@@ -84,8 +84,8 @@ class FaultFailuresTest extends Matrix {
               var hang = bench.hang();
               return sound.faults(OnePlan.healing(number -> hang.run()));
             },
-            "the healing did not end within 1.0 s",
-            "hangs in dev.ordeal.harness.failures.Bench"),
+            "healing the faults did not finish within 1.0 s",
+            "is blocked in dev.ordeal.harness.failures.Bench"),
         Failure.of(
             "healing hangs after a violation",
             VIOLATION_AND_TOLD,
@@ -95,7 +95,7 @@ class FaultFailuresTest extends Matrix {
                   .on(Registers.brokenBackend())
                   .faults(OnePlan.healing(number -> hang.run()));
             },
-            "the healing did not end within 1.0 s"),
+            "healing the faults did not finish within 1.0 s"),
         Failure.of(
             "a capability that a fault needs is missing",
             SETUP_FAILURE,

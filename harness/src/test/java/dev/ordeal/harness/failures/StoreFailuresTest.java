@@ -42,7 +42,7 @@ class StoreFailuresTest extends Matrix {
               mountSmall(bench);
               return sound;
             },
-            "the trial broke",
+            "the trial was aborted",
             "history.jsonl cannot be written after op",
             "is the disk full? The ops before it are safe"),
         Failure.of(
@@ -52,7 +52,7 @@ class StoreFailuresTest extends Matrix {
               mountSmall(bench);
               return sound.on(Registers.brokenBackend());
             },
-            "the trial broke after the violation",
+            "the trial was aborted after the violation",
             "is the disk full? The ops before it are safe"));
   }
 
@@ -95,19 +95,19 @@ class StoreFailuresTest extends Matrix {
             "the journal cannot be made",
             HARNESS_FAILURE,
             (sound, bench) -> sound.on(opening(bench, StoreFailuresTest::block)),
-            "the trial broke",
+            "the trial was aborted",
             "history.jsonl"),
         Failure.of(
             "the results folder is deleted in mid-run",
             VALID_AND_TOLD,
             (sound, bench) -> sound.workload(Registers.judgedBy(deleting(bench))),
-            "was deleted in mid-run"),
+            "was deleted during the run"),
         Failure.of(
             "the results folder is deleted in mid-run of a violation",
             VIOLATION_AND_TOLD,
             (sound, bench) ->
                 sound.on(Registers.brokenBackend()).workload(Registers.judgedBy(deleting(bench))),
-            "was deleted in mid-run"),
+            "was deleted during the run"),
         Failure.of(
             "the results folder is deleted, and the checker throws",
             HARNESS_FAILURE,
@@ -119,7 +119,7 @@ class StoreFailuresTest extends Matrix {
                           throw new IllegalStateException("no such model");
                         })),
             "no such model",
-            "was deleted in mid-run"));
+            "was deleted during the run"));
   }
 
   private static Checker deleting(Bench bench) {

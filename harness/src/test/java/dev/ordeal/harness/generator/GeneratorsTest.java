@@ -284,7 +284,7 @@ class GeneratorsTest {
     assertThat(byOneClient(numbers().filter(op -> (Long) op.value() % 2 == 1).limit(2)))
         .containsExactly("0 p0 add 1", "10 p0 add 3");
     assertThatThrownBy(() -> byOneClient(numbers().filter(op -> false)))
-        .hasMessageContaining("widen its condition");
+        .hasMessageContaining("relax its condition");
   }
 
   @Test

@@ -311,7 +311,7 @@ class InterpreterTest {
           }
         };
     assertThatThrownBy(() -> run(world, setup(node -> answering(Op::ok), 1), waiting))
-        .hasMessageContaining("no operation is open");
+        .hasMessageContaining("no operation is in flight");
   }
 
   @ParameterizedTest

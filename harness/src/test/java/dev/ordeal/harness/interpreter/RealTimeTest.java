@@ -97,7 +97,7 @@ class RealTimeTest {
         .extracting(Op::type, Op::process)
         .containsExactly(
             tuple(Type.INVOKE, 0), tuple(Type.INFO, 0), tuple(Type.INVOKE, 1), tuple(Type.OK, 1));
-    assertThat(journal.get(1).error()).asString().contains("no answer within", "Outcomes.within");
+    assertThat(journal.get(1).error()).asString().contains("no response within", "Outcomes.within");
   }
 
   @Test
@@ -112,7 +112,7 @@ class RealTimeTest {
       interpreter.run(nemesis(invoke("heal")));
     }
     assertThat(History.of(journal).size()).isEqualTo(4);
-    assertThat(journal.get(1).value()).asString().contains("failed", "no answer within");
+    assertThat(journal.get(1).value()).asString().contains("failed", "no response within");
     assertThat(journal.get(3).value()).isEqualTo("done");
   }
 

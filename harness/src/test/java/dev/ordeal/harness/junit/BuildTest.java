@@ -122,7 +122,7 @@ class BuildTest {
   void where_no_build_is_known_the_test_and_the_options_are_named() {
     assertThat(again(root, TEST))
         .isEqualTo(
-            "dev.ordeal.harness.junit.BuildTest#fails, as it was run now, with the JVM's options"
+            "dev.ordeal.harness.junit.BuildTest#fails, run the same way, with the JVM options"
                 + " -Dordeal.seed=7");
   }
 

@@ -80,7 +80,7 @@ class LifecycleTest {
   @Test
   void a_cluster_that_comes_too_late_for_the_trial_is_refused() {
     assertThat(failure(execute(LifecycleSamples.ClusterAfterTrial.class)))
-        .hasMessageContaining("take both as parameters of the same method");
+        .hasMessageContaining("declare both as parameters of the same method");
   }
 
   @Test

@@ -198,7 +198,7 @@ class OrdealExtensionTest {
   void a_seed_that_is_no_number_fails_the_test_by_name() {
     System.setProperty(Trial.SEED_PROPERTY, "seven");
     assertThat(failure(execute(Samples.Valid.class)))
-        .hasStackTraceContaining("-Dordeal.seed=seven is not a whole number");
+        .hasStackTraceContaining("-Dordeal.seed=seven is not valid: the seed must be an integer");
   }
 
   private Events execute(Class<?> sample) {

@@ -69,7 +69,7 @@ class RequiresContainersTest {
     assertThat(results.containerEvents().failed().stream())
         .singleElement()
         .asString()
-        .contains("ordeal.containers must be required, auto or off, and is 'yes'");
+        .contains("ordeal.containers must be required, auto or off, but was 'yes'");
   }
 
   private static Events execute(String wish) {

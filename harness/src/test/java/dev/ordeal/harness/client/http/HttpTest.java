@@ -139,7 +139,7 @@ class HttpTest {
       assertThat(run(told, server, WRITE, http -> http.delete("/x").ok(404))).isEqualTo(WRITE.ok());
       assertThat(run(told, server, READ, http -> http.get("/x").ok(404))).isEqualTo(READ.ok(null));
     }
-    assertThatThrownBy(() -> HTTP.fail(1503)).hasMessageContaining("1503 is no status");
+    assertThatThrownBy(() -> HTTP.fail(1503)).hasMessageContaining("status must be from 200 to 599, but was 1503");
   }
 
   @Test
@@ -206,7 +206,7 @@ class HttpTest {
       var unknown = write(patient, server.address());
       assertThat(unknown.type()).isEqualTo(INFO);
       assertThat(unknown.error())
-          .isEqualTo("POST /x: 409, at attempt 2; an earlier one may have been carried out");
+          .isEqualTo("POST /x: 409, at attempt 2; an earlier attempt may have taken effect");
       assertThat(write(patient, server.address()).type()).isEqualTo(FAIL);
     }
   }
@@ -243,7 +243,7 @@ class HttpTest {
                             var before = http.get("/x").send().value();
                             return http.put("/x").json(before).complete(op);
                           }));
-      assertThatThrownBy(() -> client.invoke(WRITE)).hasMessageContaining("before it may have");
+      assertThatThrownBy(() -> client.invoke(WRITE)).hasMessageContaining("an earlier request may have");
       assertThat(Outcomes.standard().around(client).invoke(Op.invoke("add")).type())
           .isEqualTo(FAIL);
     }
@@ -276,7 +276,7 @@ class HttpTest {
             .isEqualTo(OK);
         assertThat(leader.requests().get(0)).startsWith("POST /led").endsWith("\r\n\r\n1");
         assertThat(write(following, follower.address()).error())
-            .isEqualTo("POST /x: 503, sent on to 127.0.0.1:" + leader.address().getPort());
+            .isEqualTo("POST /x: 503, redirected to 127.0.0.1:" + leader.address().getPort());
         assertThat(run(following, follower, READ, http -> http.get("/x"))).isEqualTo(READ.ok(7));
         assertThat(write(following, follower.address()).type()).isEqualTo(INFO);
       }
@@ -298,7 +298,7 @@ class HttpTest {
     var client = client(HTTP, node, http -> op -> http.get(op.f()).complete(op));
     assertThatThrownBy(() -> client.invoke(Op.invoke("x")))
         .isInstanceOf(ClientContractException.class)
-        .hasMessageContaining("begins with a slash");
+        .hasMessageContaining("must start with a slash");
     assertThatThrownBy(() -> client.invoke(Op.invoke("/a b")))
         .isInstanceOf(ClientContractException.class)
         .hasMessageContaining("URLEncoder");
