@@ -258,7 +258,7 @@ final class TrialRun {
         failure.addSuppressed(broke);
       }
       var kept = failure instanceof VirtualMachineError ? CHECK_AGAIN : "";
-      var message = Conclusion.CHECKER_BROKE + ": " + failure + kept;
+      var message = "the checker failed on the history: " + failure + kept;
       throw harnessFailure(message, true, failure, history);
     }
     if (broke instanceof NotUnderstood what) {

@@ -99,8 +99,8 @@ class RecoveryTrialTest {
     var stored = StoredRun.open(run.directory()).conclusion().orElseThrow();
     assertThat(stored.verdict().flatMap(Recovery::in)).contains(run.recovery());
     assertThat(run.text())
-        .containsPattern("recovery:    first ok after down (1\\.99|2\\.00)")
-        .contains("with faults: 0.0 % ok, calm ");
+        .containsPattern("recovery:    worst time from heal to first success: down (1\\.99|2\\.00)")
+        .contains("with faults: 0.0 % of operations succeeded (baseline ");
   }
 
   @Test
@@ -180,7 +180,8 @@ class RecoveryTrialTest {
         .isInstanceOf(RecoveryError.class)
         .hasMessageStartingWith("for 3.0")
         .hasMessageContaining("clients sent requests but none succeeded; expected at most 2.000 s")
-        .hasMessageContaining("faults active in that period: down (injected at 4.000s, healed at 5.000s)");
+        .hasMessageContaining(
+            "faults active in that period: down (injected at 4.000s, healed at 5.000s)");
   }
 
   @Test
@@ -195,7 +196,7 @@ class RecoveryTrialTest {
   void a_system_may_stop_under_a_fault_but_not_if_it_is_claimed_to_stay_available() {
     var run = stalled(ofMillis(1)).assertValid();
     assertThat(run.text().lines().limit(3))
-        .anyMatch(line -> line.contains("No operation succeeded while down was in force"));
+        .anyMatch(line -> line.contains("No operation succeeded during 2 of 2 down faults"));
     assertThatThrownBy(run::staysAvailable)
         .isInstanceOf(RecoveryError.class)
         .hasMessageStartingWith("down (injected at 4.000s, healed at 5.000s):\n")
@@ -249,14 +250,14 @@ class RecoveryTrialTest {
     var more = trial.workload(available.expects("read", DURING)).run();
     assertThat(more.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(more.text())
-        .contains("missing:     No read was ok during a fault, of ")
-        .contains("hint:        if the system may be unavailable then by design");
+        .contains("missing:     No read operation succeeded during a fault (")
+        .contains("hint:        if the system may be unavailable during that fault by design");
     assertThat(StoredRun.open(more.directory()).info().expected())
         .isEqualTo(available.expects("read", DURING).expected());
     var down = trial.workload(available.expects("read", during("down"))).run();
     assertThatThrownBy(down::assertValid)
         .isInstanceOf(InconclusiveError.class)
-        .hasMessageContaining("No read was ok during down, of ");
+        .hasMessageContaining("No read operation succeeded during down (");
     var exempt = available.expects("read", DURING).expectsNothingOf("read");
     assertThat(trial.workload(exempt).run().outcome()).isEqualTo(Outcome.VALID);
   }

@@ -70,7 +70,10 @@ class SeedsTest {
   @ValueSource(strings = {"0/8", "9/8", "3", "a/b", "3/8/1", "-1/8"})
   void a_shard_that_is_none_is_refused(String text) {
     assertThatThrownBy(() -> Seeds.of("5").shard(text))
-        .hasMessageContaining("-Dordeal.shard=" + text + " is not a valid shard: use INDEX/COUNT, such as 1/8 to 8/8");
+        .hasMessageContaining(
+            "-Dordeal.shard="
+                + text
+                + " is not a valid shard: use INDEX/COUNT, such as 1/8 to 8/8");
   }
 
   @Test
@@ -95,8 +98,9 @@ class SeedsTest {
     var flawed = trial().on(Registers.brokenBackend());
     Seeds.of("3").assertAnomaly(flawed, Set.of("lost-update", "stale-read"), 1);
     assertThatThrownBy(() -> Seeds.of("1").assertAnomaly(flawed, Set.of("lost-update", "G1c"), 1))
-        .hasMessageContaining("1 of 1 seeds did not have the expected outcome (G1c or lost-update): ")
-        .hasMessageContaining("1 (invalid of stale-read)");
+        .hasMessageContaining(
+            "1 of 1 seeds did not have the expected outcome (G1c or lost-update): ")
+        .hasMessageContaining("1 (invalid: stale-read)");
   }
 
   @Test
@@ -110,7 +114,8 @@ class SeedsTest {
   void a_sound_system_that_should_be_convicted_fails_with_its_seeds_and_the_first_text() {
     assertThatThrownBy(() -> Seeds.of("8-9").assertAnomaly(trial(), "stale-read"))
         .isExactlyInstanceOf(AssertionError.class)
-        .hasMessageStartingWith("register: 2 of 2 seeds did not have the expected outcome (stale-read): ")
+        .hasMessageStartingWith(
+            "register: 2 of 2 seeds did not have the expected outcome (stale-read): ")
         .hasMessageContaining("8 (valid), 9 (valid); the first of them:")
         .hasMessageContaining("-Dordeal.seed=8");
   }
@@ -119,7 +124,7 @@ class SeedsTest {
   void a_flawed_system_that_should_be_acquitted_fails_and_its_runs_are_kept() throws IOException {
     var flawed = trial().on(Registers.brokenBackend());
     assertThatThrownBy(() -> Seeds.of("2").assertValid(flawed))
-        .hasMessageContaining("1 (invalid of stale-read), 2 (invalid of stale-read)");
+        .hasMessageContaining("1 (invalid: stale-read), 2 (invalid: stale-read)");
     assertThat(runs()).hasSize(2);
   }
 

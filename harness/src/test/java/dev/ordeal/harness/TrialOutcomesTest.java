@@ -73,7 +73,7 @@ class TrialOutcomesTest {
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThatThrownBy(run::assertValid)
         .isInstanceOf(InconclusiveError.class)
-        .hasMessageContaining("No write was ever ok");
+        .hasMessageContaining("No write operation succeeded in the whole run");
     assertStored(run);
   }
 
@@ -91,7 +91,7 @@ class TrialOutcomesTest {
   void a_fault_that_was_asked_for_and_never_came_makes_a_trial_inconclusive() {
     var run = trial().faults(new Shaking()).time(Duration.ofMillis(40)).run();
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-    assertThat(run.text()).contains("asked for, but never applied");
+    assertThat(run.text()).contains("was planned but never applied");
   }
 
   @Test
@@ -218,7 +218,7 @@ class TrialOutcomesTest {
               });
       var failure = harnessFailure(trial().on(backend).workload(broken));
       assertThat(failure)
-          .hasMessageContaining("the checker broke on the history: " + cause)
+          .hasMessageContaining("the checker failed on the history: " + cause)
           .hasCause(cause);
       assertThat(witness.stored().history().size()).isPositive();
       assertThat(backend.closed()).isEqualTo(1);

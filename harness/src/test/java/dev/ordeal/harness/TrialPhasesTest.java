@@ -35,7 +35,7 @@ class TrialPhasesTest {
     var backend = SimulatedBackend.of(3, name -> new Telling(RegisterNode.sound().create(name)));
     var run = Registers.trial(store).on(backend).run().assertValid();
     assertThat(run.text())
-        .contains("figures:     votes 3 times, 1 of 3 nodes at least, 2 on average, 3 at most");
+        .contains("metrics:     votes min 1, mean 2, max 3 of 3 nodes (3 samples)");
     assertThat(StoredRun.open(run.directory()).conclusion().orElseThrow().figures())
         .containsExactly(new Figure("votes", "3 nodes", 3, 1, 2, 3));
   }
@@ -43,7 +43,9 @@ class TrialPhasesTest {
   @Test
   void a_run_tells_how_fast_the_calm_was_also_without_faults() {
     assertThat(Registers.trial(store).run().assertValid().text())
-        .containsPattern("calm: +[0-9]+ ok/s; p50 [0-9.]+ ms, p99 [0-9.]+ ms\n");
+        .containsPattern(
+            "baseline: +[0-9]+ successful operations/s without faults; latency p50 [0-9.]+ ms, p99"
+                + " [0-9.]+ ms\n");
   }
 
   /** A node that says how long its start took. */

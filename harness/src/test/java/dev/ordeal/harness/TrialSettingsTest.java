@@ -53,7 +53,9 @@ class TrialSettingsTest {
     System.setProperty(PlanReader.PROPERTY, "kill one");
     assertThatThrownBy(() -> Trial.named("t"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("-Dordeal.plan is set, but no plan parser is on the class path: add the dependency ordeal-nemesis");
+        .hasMessage(
+            "-Dordeal.plan is set, but no plan parser is on the class path: add the dependency"
+                + " ordeal-nemesis");
     System.setProperty(PlanReader.PROPERTY, "@no/such/file");
     assertThatThrownBy(() -> Trial.named("t")).hasMessageContaining("@no/such/file");
   }

@@ -37,7 +37,7 @@ class TrialVocabularyTest {
         .hasSize(1);
     assertThatThrownBy(run::assertValid)
         .isInstanceOf(InconclusiveError.class)
-        .hasMessageContaining("register knows read and write, not get")
+        .hasMessageContaining("register knows read and write, but not get")
         .hasMessageContaining(".renaming(\"get\", \"read\")");
   }
 
@@ -60,8 +60,7 @@ class TrialVocabularyTest {
   void a_client_that_parses_numbers_as_text_is_at_fault_and_not_its_system() {
     var run = trial(speaking("read", answer -> answer == null ? null : answer.toString()));
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-    assertThat(run.verdict().reason())
-        .contains("let the client parse what the system answers as text");
+    assertThat(run.verdict().reason()).contains("parse the system's text response in the client");
   }
 
   private Run trial(Workload workload) {

@@ -136,7 +136,7 @@ class TcpRpcTest {
     server.swallow();
 
     assertThat(failure(rpc.call(Map.of("type", "acquire"), SHORT)))
-        .hasMessageContaining("no answer from n1 within 50 ms")
+        .hasMessageContaining("no response from n1 within 50 ms")
         .matches(failure -> !failure.definite())
         .matches(failure -> failure.code() == 0);
   }

@@ -26,7 +26,7 @@ class CheckerFailuresTest extends Matrix {
             history -> {
               throw new IllegalStateException("no such model");
             },
-            "the checker broke on the history: java.lang.IllegalStateException: no such model"),
+            "the checker failed on the history: java.lang.IllegalStateException: no such model"),
         checked(
             "the checker runs out of memory",
             HARNESS_FAILURE,
@@ -36,13 +36,13 @@ class CheckerFailuresTest extends Matrix {
                 all.add(new long[Integer.MAX_VALUE - 8]);
               }
             },
-            "the checker broke on the history: java.lang.OutOfMemoryError",
+            "the checker failed on the history: java.lang.OutOfMemoryError",
             "the history is kept"),
         checked(
             "the checker's stack overflows",
             HARNESS_FAILURE,
             history -> deeper(1),
-            "the checker broke on the history: java.lang.StackOverflowError",
+            "the checker failed on the history: java.lang.StackOverflowError",
             "the history is kept"),
         checked("the checker answers null", HARNESS_FAILURE, history -> nothing(), "returned null"),
         checked(

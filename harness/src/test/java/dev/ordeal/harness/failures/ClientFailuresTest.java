@@ -32,7 +32,7 @@ class ClientFailuresTest extends Matrix {
             "the connector throws at every open",
             INCONCLUSIVE,
             (sound, bench) -> sound.workload(clients(node -> broken("no route to the server"))),
-            "No read was ever ok"),
+            "No read operation succeeded in the whole run"),
         Failure.of(
             "the connector answers null",
             HARNESS_FAILURE,

@@ -102,7 +102,7 @@ class ClusterFailuresTest extends Matrix {
                             history -> {
                               throw new IllegalStateException("no such model");
                             })),
-            "the checker broke on the history",
+            "the checker failed on the history",
             "no such model",
             "problem: the cluster could not be closed",
             "n2 will not die"));

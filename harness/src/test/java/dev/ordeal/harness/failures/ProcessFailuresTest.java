@@ -48,7 +48,7 @@ class ProcessFailuresTest extends Matrix {
             place -> List.of("/no/such/server"),
             "n1 cannot be started",
             "/no/such/server",
-            "correct the command"),
+            "check the command"),
         starting(
             "a node that ends at its start",
             shell("echo no licence; exit 3"),
@@ -58,7 +58,7 @@ class ProcessFailuresTest extends Matrix {
             "a node that never listens",
             shell("echo thinking; exec sleep 1000"),
             "was not ready within 1.0 s",
-            "does not accept a connection",
+            "does not accept connections",
             "| thinking"),
         starting(
             "a node that never finds its port free",
@@ -72,7 +72,7 @@ class ProcessFailuresTest extends Matrix {
                     ProcessBackend.of(1, node())
                         .startTimeout(SHORT.multipliedBy(30))
                         .readyWhen(node -> false)),
-            "accepts connections, but readyWhen says no"),
+            "accepts connections, but the readyWhen check fails"),
         Failure.of(
             "the data folder cannot be made",
             SETUP_FAILURE,
@@ -121,7 +121,7 @@ class ProcessFailuresTest extends Matrix {
             "the proxies' server dies in mid-run",
             INCONCLUSIVE,
             (sound, bench) -> pings(sound).faults(once(ProcessFailuresTest::closeProxies)),
-            "No read was ever ok",
+            "No read operation succeeded in the whole run",
             "Connection refused"));
   }
 

@@ -44,7 +44,7 @@ class StoreFailuresTest extends Matrix {
             },
             "the trial was aborted",
             "history.jsonl cannot be written after op",
-            "is the disk full? The ops before it are safe"),
+            "is the disk full? The earlier ops are intact"),
         Failure.of(
             "the disk of the store is full after a violation",
             VIOLATION_AND_TOLD,
@@ -53,7 +53,7 @@ class StoreFailuresTest extends Matrix {
               return sound.on(Registers.brokenBackend());
             },
             "the trial was aborted after the violation",
-            "is the disk full? The ops before it are safe"));
+            "is the disk full? The earlier ops are intact"));
   }
 
   private static void mountSmall(Bench bench) throws Exception {
@@ -82,14 +82,14 @@ class StoreFailuresTest extends Matrix {
               var file = Files.createFile(bench.store().resolveSibling("file"));
               return sound.store(RunStore.at(file));
             },
-            "no run folder can be made in",
-            "is it writable?",
+            "cannot create a run directory in",
+            "make it writable",
             "-Dordeal.results=DIR"),
         Failure.of(
             "the store cannot be written",
             SETUP_FAILURE,
             (sound, bench) -> sound.store(RunStore.at(Path.of("/proc/ordeal"))),
-            "no run folder can be made in /proc/ordeal",
+            "cannot create a run directory in /proc/ordeal",
             "-Dordeal.results=DIR"),
         Failure.of(
             "the journal cannot be made",

@@ -99,7 +99,8 @@ class GeneratorsTest {
 
   @Test
   void weights_below_one_are_refused() {
-    assertThatThrownBy(() -> weighted(0, numbers())).hasMessageContaining("above 0");
+    assertThatThrownBy(() -> weighted(0, numbers()))
+        .hasMessageContaining("must be positive, but was 0");
   }
 
   @Test
@@ -204,7 +205,7 @@ class GeneratorsTest {
   @Test
   void reserving_more_clients_than_there_are_is_refused() {
     assertThatThrownBy(() -> byOneClient(reserve(2, numbers()).rest(numbers())))
-        .hasMessageContaining("raise it");
+        .hasMessageContaining("increase it");
   }
 
   @Test

@@ -95,12 +95,12 @@ class LifecycleTest {
   void a_trial_that_would_belong_to_no_test_is_refused_with_what_to_do_instead() {
     assertThat(failure(execute(LifecycleSamples.TrialBeforeAll.class)))
         .hasMessage(
-            "a Trial belongs to one test, and @BeforeAll to none:"
-                + " take it as a parameter of the test method or of @BeforeEach");
+            "a Trial cannot be injected into @BeforeAll: declare it as a parameter of the test"
+                + " method or of @BeforeEach");
     assertThat(failure(execute(LifecycleSamples.InConstructor.class)))
         .hasMessage(
-            "a Cluster belongs to one test, and a constructor to none:"
-                + " take it as a parameter of the test method or of @BeforeEach");
+            "a Cluster cannot be injected into a constructor: declare it as a parameter of the test"
+                + " method or of @BeforeEach");
   }
 
   @Test

@@ -29,8 +29,8 @@ public record Conclusion(
     boolean isBrokenChecker) {
 
   /**
-   * The prefix of the message for a checker failure. It identifies such a failure in older runs,
-   * which were stored without the flag {@code isBrokenChecker}.
+   * The prefix of the message for a checker failure in older runs, which were stored without the
+   * flag {@code isBrokenChecker}.
    */
   public static final String CHECKER_BROKE = "the checker broke on the history";
 

@@ -139,7 +139,8 @@ class HttpTest {
       assertThat(run(told, server, WRITE, http -> http.delete("/x").ok(404))).isEqualTo(WRITE.ok());
       assertThat(run(told, server, READ, http -> http.get("/x").ok(404))).isEqualTo(READ.ok(null));
     }
-    assertThatThrownBy(() -> HTTP.fail(1503)).hasMessageContaining("status must be from 200 to 599, but was 1503");
+    assertThatThrownBy(() -> HTTP.fail(1503))
+        .hasMessageContaining("status must be from 200 to 599, but was 1503");
   }
 
   @Test
@@ -243,7 +244,8 @@ class HttpTest {
                             var before = http.get("/x").send().value();
                             return http.put("/x").json(before).complete(op);
                           }));
-      assertThatThrownBy(() -> client.invoke(WRITE)).hasMessageContaining("an earlier request may have");
+      assertThatThrownBy(() -> client.invoke(WRITE))
+          .hasMessageContaining("an earlier request may have");
       assertThat(Outcomes.standard().around(client).invoke(Op.invoke("add")).type())
           .isEqualTo(FAIL);
     }
@@ -302,7 +304,8 @@ class HttpTest {
     assertThatThrownBy(() -> client.invoke(Op.invoke("/a b")))
         .isInstanceOf(ClientContractException.class)
         .hasMessageContaining("URLEncoder");
-    assertThatThrownBy(() -> Http.within(Duration.ZERO)).hasMessageContaining("ofSeconds(1)");
+    assertThatThrownBy(() -> Http.within(Duration.ZERO))
+        .hasMessageContaining("timeout must be positive, but was PT0S");
     assertThatThrownBy(() -> HTTP.header("Host", "x")).hasMessageContaining("Host");
     var following = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
     assertThatThrownBy(() -> HTTP.through(following)).hasMessageContaining("Redirect.NEVER");
