@@ -115,7 +115,7 @@ class MainTest {
             () ->
                 lines
                     .lines()
-                    .filter(line -> line.contains("could not take a connection"))
+                    .filter(line -> line.contains("could not accept a connection"))
                     .forEach(line -> complaints.incrementAndGet()));
     reader.setDaemon(true);
     reader.start();

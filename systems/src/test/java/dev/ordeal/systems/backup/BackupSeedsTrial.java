@@ -5,6 +5,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.replicated.StoreTrials;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -18,7 +19,8 @@ class BackupSeedsTrial {
   @Test
   void simulated_copies_that_come_later_are_convicted(Trial trial) {
     var later = BackupTrials.later(trial.on(Clusters.simulated("backup-later")));
-    Seeds.configured().assertAnomaly(later, "lost-write", NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(later, Set.of("lost-write", "divergent-replicas"), NEARLY_ALWAYS);
   }
 
   @Test
@@ -49,7 +51,8 @@ class BackupSeedsTrial {
   @Test
   void copies_that_come_later_are_convicted_on_processes(Trial trial) {
     var later = BackupTrials.later(trial.on(Clusters.processes("backup-later")));
-    Seeds.configured().assertAnomaly(later, "lost-write", NEARLY_ALWAYS);
+    Seeds.configured()
+        .assertAnomaly(later, Set.of("lost-write", "divergent-replicas"), NEARLY_ALWAYS);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordeal.systems.backup;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
+import java.util.Set;
 
 /** A primary that copies later loses writes, and goes on beside the one that replaced it. */
 class LateBackupTrial extends ConvictedInEveryWorld {
@@ -11,6 +12,6 @@ class LateBackupTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    BackupTrials.later(trial).run().assertAnomaly("lost-write");
+    BackupTrials.later(trial).run().assertAnomaly(Set.of("lost-write", "divergent-replicas"));
   }
 }

@@ -258,7 +258,7 @@ class DatabaseTest {
   @Test
   void what_is_missing_is_told() {
     assertThatThrownBy(() -> Database.at("jdbc:mydb://{node}/test"))
-        .hasMessageContaining("no JDBC driver takes jdbc:mydb://{node}/test");
+        .hasMessageContaining("no JDBC driver accepts jdbc:mydb://{node}/test");
     assertThatThrownBy(() -> client(Database.of(h2)).invoke(Op.invoke("withdraw")))
         .hasMessageContaining("add .on(\"withdraw\", ...)");
   }

@@ -56,7 +56,10 @@ class SabotageTrial {
     assertThat(run.outcome()).as(run.text()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.verdict().evidence().gaps())
         .as("on a busy machine there may be others")
-        .anyMatch(gap -> gap.startsWith("The fault " + fault.inject() + " was never seen to bite"));
+        .anyMatch(
+            gap ->
+                gap.startsWith(
+                    "The fault " + fault.inject() + " was never confirmed to take effect"));
   }
 
   /** Does nothing of what it is told, and answers truly. */

@@ -70,7 +70,7 @@ class LinkStateStepsTest {
     cut(square, "n1", "n2");
     square.run(SOON);
     assertThat(way(square, "n1", "n2")).isEqualTo(List.of("n1", "n4", "n3", "n2"));
-    assertThat(asked(square, "n4", "n2").get("text")).isEqualTo("nothing came back from n2");
+    assertThat(asked(square, "n4", "n2").get("text")).isEqualTo("no response from n2");
     square.filter((from, to, body) -> true);
     square.run(SOON);
     assertThat(way(square, "n4", "n2")).isEqualTo(List.of("n4", "n3", "n2"));

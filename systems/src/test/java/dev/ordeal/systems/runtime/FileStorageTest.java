@@ -127,8 +127,8 @@ class FileStorageTest {
         assertThatThrownBy(this::open)
             .as("damaged byte %d", place)
             .isInstanceOf(IOException.class)
-            .hasMessageContaining("is rotten at byte")
-            .hasMessageContaining("erase the folder");
+            .hasMessageContaining("is corrupt at byte")
+            .hasMessageContaining("delete the directory");
         assertThat(Files.readAllBytes(file)).as("left as it was").isEqualTo(damaged);
       } else {
         try (FileStorage storage = open()) {
@@ -152,7 +152,7 @@ class FileStorageTest {
     assertThat(damaged.length).as("it was written anew").isLessThan(5_000_000);
     damaged[20] ^= 1;
     Files.write(file, damaged);
-    assertThatThrownBy(this::open).hasMessageContaining("is rotten at byte 0");
+    assertThatThrownBy(this::open).hasMessageContaining("is corrupt at byte 0");
   }
 
   @Test
