@@ -87,7 +87,7 @@ public final class ElementSet extends StandardModel<Set<Object>> {
   }
 
   private static String told(Call call) {
-    return "a " + call.f() + " of " + call.input() + " returns " + call.output();
+    return call.f() + "(" + call.input() + ") returns " + call.output();
   }
 
   private static String state(boolean held) {

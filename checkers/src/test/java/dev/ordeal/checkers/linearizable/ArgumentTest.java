@@ -36,7 +36,7 @@ class ArgumentTest {
         """
         p1's write 1 ended (0.200s) before p2's write 2 began (0.300s).
         p2's write 2 ended (0.400s) before p3's read 1 began (0.500s).
-        p3's read 1 reads what p1's write 1 wrote, and p2's write 2 comes before that read, \
+        p3's read 1 returns the value of p1's write 1, and p2's write 2 comes before that read, \
         so it comes before p1's write 1 as well.
         So p1's write 1 comes before p2's write 2, and p2's write 2 before p1's write 1: a \
         contradiction.
@@ -55,7 +55,7 @@ class ArgumentTest {
         """,
         """
         p3's read 1 ended (0.200s) before p1's write 1 began (0.300s).
-        p3's read 1 reads what p1's write 1 wrote, so it comes after that.
+        p3's read 1 returns the value of p1's write 1, so it comes after that write.
         So p3's read 1 comes before p1's write 1, and p1's write 1 before p3's read 1: a \
         contradiction.
         """);
@@ -78,13 +78,13 @@ class ArgumentTest {
         0.9s p2 ok     write 2
         """,
         """
-        p3's read 1 reads what p1's write 1 wrote, so it comes after that.
+        p3's read 1 returns the value of p1's write 1, so it comes after that write.
         p3's read 1 ended (0.400s) before p3's read 2 began (0.500s).
-        p3's read 2 reads what p2's write 2 wrote, and p1's write 1 comes before that read, \
+        p3's read 2 returns the value of p2's write 2, and p1's write 1 comes before that read, \
         so it comes before p2's write 2 as well.
-        p3's read 2 reads what p2's write 2 wrote, so it comes after that.
+        p3's read 2 returns the value of p2's write 2, so it comes after that write.
         p3's read 2 ended (0.600s) before p4's read 1 began (0.700s).
-        p4's read 1 reads what p1's write 1 wrote, and p2's write 2 comes before that read, \
+        p4's read 1 returns the value of p1's write 1, and p2's write 2 comes before that read, \
         so it comes before p1's write 1 as well.
         So p1's write 1 comes before p2's write 2, and p2's write 2 before p1's write 1: a \
         contradiction.
@@ -103,7 +103,7 @@ class ArgumentTest {
         """,
         """
         p1's write 1 ended (0.200s) before p3's read began (0.300s).
-        p3's read reads what was there at first, so it comes before p1's write 1.
+        p3's read returns the initial value, so it comes before p1's write 1.
         So p1's write 1 comes before p3's read, and p3's read before p1's write 1: a \
         contradiction.
         """);
@@ -120,7 +120,7 @@ class ArgumentTest {
         0.4s p3 ok     read 7
         """,
         """
-        p3's read 7 cannot come first, for 7 is read while the register holds null: a \
+        p3's read 7 cannot come first, because 7 is read while the register holds null: a \
         contradiction.
         """);
   }
@@ -139,7 +139,8 @@ class ArgumentTest {
         """,
         """
         p1's acquire comes first: it ended (0.200s) before the others began.
-        p2's acquire cannot come next, for p2 acquires while p1 holds; p1's release began \
+        p2's acquire cannot come next, because p2 acquires the lock while p1 holds it; \
+        p1's release began \
         only later: a contradiction.
         """);
   }
@@ -156,10 +157,10 @@ class ArgumentTest {
         """,
         """
         Either p1's acquire comes first:
-          p2's acquire cannot come next, for the lock is acquired while it is held: a \
+          p2's acquire cannot come next, because the lock is acquired while it is held: a \
         contradiction.
         Or p2's acquire comes first:
-          p1's acquire cannot come next, for the lock is acquired while it is held: a \
+          p1's acquire cannot come next, because the lock is acquired while it is held: a \
         contradiction.
         """);
   }
@@ -179,10 +180,10 @@ class ArgumentTest {
         """
         p1's write 1 comes first: it ended (0.200s) before the others began.
         Either p2's cas [1 2] comes next:
-          p3's cas [1 3] cannot come next, for a cas from 1 succeeds while the register holds \
+          p3's cas [1 3] cannot come next, because a cas from 1 succeeds while the register holds \
         2: a contradiction.
         Or p3's cas [1 3] comes next:
-          p2's cas [1 2] cannot come next, for a cas from 1 succeeds while the register holds \
+          p2's cas [1 2] cannot come next, because a cas from 1 succeeds while the register holds \
         3: a contradiction.
         """);
   }
@@ -204,7 +205,7 @@ class ArgumentTest {
         """
         p2's acquire token 2 comes first: it ended (0.400s) before the others began.
         p2's write token 2 value 7 comes next: it ended (0.600s) before the others began.
-        p1's write token 1 value 8 cannot come next, for token 1 is written after token 2: a \
+        p1's write token 1 value 8 cannot come next, because token 1 is written after token 2: a \
         contradiction.
         """);
   }
@@ -228,9 +229,10 @@ class ArgumentTest {
         0.2s p6 ok     release
         """,
         """
-        These cannot be ordered: p1's acquire; p2's acquire; p3's acquire; p4's acquire; p5's \
+        These operations cannot be ordered: p1's acquire; p2's acquire; p3's acquire; \
+        p4's acquire; p5's \
         release; p6's release.
-        All 48 ways to order them were tried as far as they go; what ends them, most often: \
+        All 48 candidate orders reach an illegal step; the most common reasons: \
         the lock is acquired while it is held (48 times).
         """);
   }

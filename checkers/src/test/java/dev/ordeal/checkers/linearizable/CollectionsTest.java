@@ -71,7 +71,7 @@ class CollectionsTest {
     forbids(
         new FifoQueue(),
         "out-of-order",
-        "1 is put before 2, but 2 is taken before anybody can have taken 1",
+        "1 is inserted before 2, but 2 is removed before 1 can have been removed",
         inTurn("enqueue 1", "enqueue 2", "dequeue -> 2", "dequeue -> 1"));
   }
 
@@ -96,14 +96,14 @@ class CollectionsTest {
     forbids(
         new FifoQueue(),
         "false-empty",
-        "p0's dequeue takes nothing, but at any time in it 1 is there",
+        "p0's dequeue returns nothing, but 1 is present at every moment of the call",
         inTurn("enqueue 1", "dequeue -> nothing", "dequeue -> 1"));
     forbids(
-        new Stack(), "false-empty", "1 is there", inTurn("push 1", "pop -> nothing", "pop -> 1"));
+        new Stack(), "false-empty", "1 is present", inTurn("push 1", "pop -> nothing", "pop -> 1"));
     forbids(
         new PriorityQueue(),
         "false-empty",
-        "1 is there",
+        "1 is present",
         inTurn("insert 1", "poll -> nothing", "poll -> 1"));
   }
 
@@ -112,7 +112,7 @@ class CollectionsTest {
     forbids(
         new FifoQueue(),
         "false-empty",
-        "1 or 2 is there",
+        "1 or 2 is present",
         """
         0s p0 invoke enqueue 1
         1s p0 ok enqueue 1
@@ -129,8 +129,8 @@ class CollectionsTest {
 
   @Test
   void a_value_is_taken_once_and_after_somebody_put_it() {
-    forbids(new Stack(), "taken-twice", "both take 1", inTurn("push 1", "pop -> 1", "pop -> 1"));
-    forbids(new FifoQueue(), "unknown-value", "nobody put", inTurn("dequeue -> 1"));
+    forbids(new Stack(), "taken-twice", "both remove 1", inTurn("push 1", "pop -> 1", "pop -> 1"));
+    forbids(new FifoQueue(), "unknown-value", "never inserted", inTurn("dequeue -> 1"));
     forbids(new PriorityQueue(), "unknown-value", "before", inTurn("poll -> 1", "insert 1"));
   }
 
@@ -142,7 +142,8 @@ class CollectionsTest {
     forbids(
         new PriorityQueue(),
         "out-of-order",
-        "p0's poll takes 2, but at any time in it 1 is there, which is better",
+        "p0's poll returns 2, but 1 has a higher priority and is present at every moment of the"
+            + " call",
         inTurn("insert 2", "insert 1", "poll -> 2", "poll -> 1"));
   }
 
@@ -154,7 +155,7 @@ class CollectionsTest {
     forbids(
         new Stack(),
         "out-of-order",
-        "none can have lain below all others",
+        "none can be below all the others",
         inTurn("push 1", "push 2", "pop -> 1", "pop -> 2"));
   }
 
@@ -167,7 +168,7 @@ class CollectionsTest {
     forbids(
         new FifoQueue(),
         "out-of-order",
-        "2 is put before 3, but 3 is taken before anybody can have taken 2",
+        "2 is inserted before 3, but 3 is removed before 2 can have been removed",
         dequeue + inTurn("enqueue 1", "enqueue 2", "enqueue 3", "dequeue -> 3"));
     var enqueue = lost.formatted("enqueue 1", "enqueue 1 ");
     allows(new FifoQueue(), enqueue + inTurn("enqueue 2", "dequeue -> 2", "dequeue -> nothing"));
@@ -180,12 +181,12 @@ class CollectionsTest {
     forbids(
         new Stack(),
         "lost-value",
-        "only 1 call",
+        "only 1 of the indeterminate operations",
         lost.formatted("pop", "pop") + inTurn("push 1", "push 2", "push 3", "pop -> 1"));
     forbids(
         new PriorityQueue(),
         "lost-value",
-        "only 1 call",
+        "only 1 of the indeterminate operations",
         lost.formatted("poll", "poll") + inTurn("insert 1", "insert 2", "insert 3", "poll -> 3"));
   }
 

@@ -34,7 +34,7 @@ class DifferentialTest {
       boolean expected = BruteForce.isLinearizable(history, model);
       Verdict verdict = checker.judge(Reading.ofPlain(history));
       if (verdict.validity() == Validity.UNKNOWN) {
-        if (verdict.reason().startsWith("there is no operation")) {
+        if (verdict.reason().startsWith("no operation that the model")) {
           assertThat(expected).as("seed %d", seed).isTrue();
           continue;
         }

@@ -49,7 +49,7 @@ class GibbonsKorachTest {
   void the_old_value_is_not_read_after_the_new_one() {
     forbids(
         "stale-read",
-        "p2 reads null, which the register held at first, though p1 had read 1 by 3.000s,"
+        "p2 reads the initial value null, although p1 had read 1 by 3.000s,"
             + " before that read began at 4.000s",
         3,
         """
@@ -115,7 +115,7 @@ class GibbonsKorachTest {
   void nobody_reads_what_nobody_wrote() {
     forbids(
         "thin-air-read",
-        "p0 has read 7 at 2.000s, which nobody ever wrote",
+        "p0 read 7 at 2.000s, but that value was never written",
         1,
         "1s p0 invoke read\n2s p0 ok read 7\n2s p1 invoke write 6\n3s p1 ok write 6");
   }
@@ -124,7 +124,7 @@ class GibbonsKorachTest {
   void nobody_reads_what_is_written_later() {
     forbids(
         "future-read",
-        "p0 has read 7 at 2.000s, before p1's write at 3.000s began",
+        "p0 read 7 at 2.000s, before p1's write at 3.000s began",
         2,
         "1s p0 invoke read\n2s p0 ok read 7\n3s p1 invoke write 7\n4s p1 ok write 7");
   }
@@ -263,7 +263,7 @@ class GibbonsKorachTest {
   }
 
   private static void agree(long seed, History history, Verdict verdict, boolean expected) {
-    boolean isEmpty = verdict.reason().startsWith("there is no operation");
+    boolean isEmpty = verdict.reason().startsWith("no operation that the model");
     var right = expected ? Validity.VALID : Validity.INVALID;
     if (verdict.validity() != right && !(expected && isEmpty)) {
       throw new AssertionError("seed " + seed + " is " + expected + "\n" + history + verdict);

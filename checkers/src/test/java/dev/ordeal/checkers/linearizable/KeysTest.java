@@ -35,7 +35,7 @@ class KeysTest {
     assertThat(verdict.stats()).containsEntry("keys", 2L);
     assertThat(verdict.anomalies()).extracting(Anomaly::name).containsExactly("stale-read");
     assertThat(verdict.anomalies().get(0).because())
-        .startsWith("key 1: p1 reads null, which the register held at first");
+        .startsWith("key 1: p1 reads the initial value null");
     assertThat(verdict.anomalies().get(0).witness()).hasSize(4);
   }
 
@@ -67,7 +67,7 @@ class KeysTest {
     var history = History.parse("p0 invoke read [1 nil]\np0 ok read [2 nil]");
     Verdict verdict = Linearizable.of(new RegisterStore()).check(history);
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
-    assertThat(verdict.anomalies().get(0).because()).contains("a read of key 1 answers [2, null]");
+    assertThat(verdict.anomalies().get(0).because()).contains("a read of key 1 returns [2, null]");
   }
 
   @Test
@@ -130,7 +130,7 @@ class KeysTest {
     for (long seed = 1; seed <= HISTORIES; seed++) {
       var history = new RandomOperations<>(seed, model, new Stores()).history(3 + (int) (seed % 6));
       Verdict verdict = Linearizable.of(model).check(history);
-      boolean isEmpty = verdict.reason().startsWith("there is no operation");
+      boolean isEmpty = verdict.reason().startsWith("no operation that the model");
       boolean expected = BruteForce.isLinearizable(history, model);
       var right = expected ? Validity.VALID : Validity.INVALID;
       if (verdict.validity() != right && !(expected && isEmpty)) {

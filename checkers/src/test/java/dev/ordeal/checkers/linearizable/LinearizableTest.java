@@ -92,7 +92,7 @@ class LinearizableTest {
     assertThat(LinearizationVerifier.verify(TWO_READS, new Register(), List.of(3, 0, 1)))
         .isPresent();
     assertThat(LinearizationVerifier.verify(TWO_READS, new Register(), List.of(1, 0)))
-        .hasValueSatisfying(why -> assertThat(why).contains("not placed"));
+        .hasValueSatisfying(why -> assertThat(why).contains("missing from the order"));
     assertThat(LinearizationVerifier.verify(TWO_READS, new Register(), List.of(1, 0, 3, 3)))
         .hasValueSatisfying(why -> assertThat(why).contains("placed twice"));
     var sequential =
@@ -107,7 +107,7 @@ class LinearizableTest {
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.reason()).contains("of 3 operations").contains("raise the budget");
     assertThatThrownBy(() -> Linearizable.of(new Register()).budget(0))
-        .hasMessageContaining("0 steps");
+        .hasMessageContaining("steps must be positive, but was 0");
   }
 
   @Test
@@ -149,7 +149,7 @@ class LinearizableTest {
       var history = History.parse("p0 invoke write 1\n" + end);
       Verdict verdict = Linearizable.of(new Register()).check(history);
       assertThat(verdict.validity()).as(end).isEqualTo(Validity.UNKNOWN);
-      assertThat(verdict.reason()).contains("no operation").contains("saw succeed");
+      assertThat(verdict.reason()).contains("no operation").contains("completed successfully");
     }
   }
 
@@ -185,10 +185,10 @@ class LinearizableTest {
   void a_hint_that_the_steps_of_its_model_refute_is_reported_instead_of_believed() {
     var history = History.parse("p0 invoke add\np0 ok add");
     assertThatThrownBy(() -> Linearizable.of(new Misled(true, false)).check(history))
-        .hasMessageContaining("misled says isPure")
-        .hasMessageContaining("correct the hint");
+        .hasMessageContaining("misled returns true from isPure")
+        .hasMessageContaining("correct that method");
     assertThatThrownBy(() -> Linearizable.of(new Misled(false, true)).check(history))
-        .hasMessageContaining("misled says isHopeless");
+        .hasMessageContaining("misled returns true from isHopeless");
   }
 
   @Test

@@ -72,7 +72,7 @@ class StructuresTest {
       Model<S> model, History history, boolean expected, Verdict verdict, long seed, Tally tally) {
     String what = "seed " + seed + " is " + expected + "\n" + history + verdict;
     if (verdict.validity() == Validity.UNKNOWN) {
-      assertThat(verdict.reason()).as(what).startsWith("there is no operation");
+      assertThat(verdict.reason()).as(what).startsWith("no operation that the model");
       assertThat(expected).as(what).isTrue();
       return;
     }

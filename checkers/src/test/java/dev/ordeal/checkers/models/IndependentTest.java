@@ -80,7 +80,7 @@ class IndependentTest {
   void an_answer_of_another_key_is_none() {
     var verdict = check("p0 invoke read [7 nil]\np0 ok read [8 nil]\n");
     assertThat(verdict.anomalies().get(0).because())
-        .startsWith("key 7: a read of key 7 answers [8, null]");
+        .startsWith("key 7: a read of key 7 returns [8, null]");
   }
 
   /** What is said of several keys in one history is what is said of each by itself. */

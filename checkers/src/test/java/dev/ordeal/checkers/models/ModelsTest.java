@@ -47,7 +47,7 @@ class ModelsTest {
     forbids(
         new Register(),
         "stale-read",
-        "p1 reads null, which the register held at first, though p1 had read 1 by",
+        "p1 reads the initial value null, although p1 had read 1 by",
         unseen + "p1 invoke read\np1 ok read 1\np1 invoke read\np1 ok read");
   }
 
@@ -71,7 +71,7 @@ class ModelsTest {
     forbids(
         new CasRegister(),
         "thin-air-read",
-        "p0's cas at 0.001s finds 1, which nobody ever wrote",
+        "p0's cas at 0.001s found 1, but that value was never written",
         "p0 invoke cas [1 2]\np0 ok cas [1 2]");
   }
 
@@ -85,7 +85,7 @@ class ModelsTest {
     forbids(
         new CasRegister(),
         "nonlinearizable",
-        "a cas from 1 fails while the register holds it",
+        "a cas from 1 fails while the register holds that value",
         written + refused);
     forbids(
         new CasRegister(),
@@ -101,7 +101,7 @@ class ModelsTest {
     forbids(
         CasRegister.holding(0),
         "thin-air-read",
-        "p0 has read null at 0.001s, which nobody ever wrote",
+        "p0 read null at 0.001s, but that value was never written",
         "p0 invoke read\np0 ok read");
   }
 
@@ -109,8 +109,8 @@ class ModelsTest {
   void a_read_of_null_says_nothing_to_knossos() {
     var written = "p0 invoke write 1\np0 ok write 1\np0 invoke read\np0 ok read";
     allows(CasRegister.ofKnossos(0), written);
-    forbids(CasRegister.ofKnossos(0), "thin-air-read", "p0 has read 2", written + " 2");
-    forbids(CasRegister.holding(0), "thin-air-read", "p0 has read null", written);
+    forbids(CasRegister.ofKnossos(0), "thin-air-read", "p0 read 2", written + " 2");
+    forbids(CasRegister.holding(0), "thin-air-read", "p0 read null", written);
   }
 
   @Test
@@ -131,7 +131,7 @@ class ModelsTest {
     forbids(
         new KeyValueStore(),
         "stale-read",
-        "key x: \"a\" is read of x while it holds \"ab\"",
+        "key x: \"a\" is read from x while it holds \"ab\"",
         written + read + "a");
   }
 
@@ -147,7 +147,7 @@ class ModelsTest {
     forbids(
         new OwnerAwareMutex(),
         "release-by-non-owner",
-        "p1 releases while nobody holds",
+        "p1 releases the lock while no process holds it",
         acquired + "p1 invoke release\np1 ok release");
   }
 
@@ -185,13 +185,13 @@ class ModelsTest {
     forbids(
         new FencedLock(),
         "mutual-exclusion",
-        "p1 writes with token 3 of p0",
+        "p1 writes with token 3, which belongs to p0",
         "p0 invoke acquire\np0 ok acquire token 3\n"
             + "p1 invoke write token 3 value 7\np1 ok write token 3 value 7");
     forbids(
         new FencedLock(),
         "nonlinearizable",
-        "token 4 is written, but was not granted yet",
+        "token 4 is written before it is granted",
         "p0 invoke acquire\np0 ok acquire token 3\n"
             + "p0 invoke write token 4 value 7\np0 ok write token 4 value 7");
   }
@@ -218,12 +218,12 @@ class ModelsTest {
     forbids(
         new ElementSet(),
         "stale-read",
-        "key 1: a contains of 1 answers false",
+        "key 1: contains(1) returns false",
         added + "p1 invoke contains 1\np1 ok contains false");
     forbids(
         new ElementSet(),
         "thin-air-read",
-        "p1's remove at 0.005s finds 2, which nobody ever wrote",
+        "p1's remove at 0.005s found 2, but that value was never written",
         added + "p1 invoke remove 2\np1 ok remove true");
   }
 

@@ -41,8 +41,8 @@ class SpecialModelsTest {
         new OwnerAwareMutex(),
         "mutual-exclusion",
         3,
-        "p1 acquires while p0 holds; p0 held it for certain from 1.000s to 4.000s, and p1 had"
-            + " got it by 3.000s",
+        "p1 acquires the lock while p0 holds it; p0 certainly held it from 1.000s to 4.000s, and p1"
+            + " had acquired it by 3.000s",
         """
         0s p0 invoke acquire
         1s p0 ok acquire
@@ -92,7 +92,8 @@ class SpecialModelsTest {
         "every acquire that began before",
         "p0 invoke acquire\np0 ok acquire\np0 invoke release\np0 ok release\n"
             + "p1 invoke release\np1 ok release");
-    assertThatThrownBy(() -> new Semaphore(0)).hasMessageContaining("give it at least 1");
+    assertThatThrownBy(() -> new Semaphore(0))
+        .hasMessageContaining("permits must be at least 1, but was 0");
   }
 
   @Test
@@ -112,7 +113,7 @@ class SpecialModelsTest {
         new Counter(),
         "unexpected-read",
         1,
-        "answers what none of the 2 increments add up to",
+        "returns a value that no subset of the 2 increments adds up to",
         added + runs + "p2 invoke read\np2 ok read 3");
     forbids(
         new Counter(),
@@ -137,7 +138,7 @@ class SpecialModelsTest {
   void no_id_is_given_twice() {
     var one = "p0 invoke generate\np1 invoke generate\np0 ok generate 1\n";
     allows(new UniqueIds(), "distinct-ids", one + "p1 ok generate 2");
-    forbids(new UniqueIds(), "duplicate-id", 2, "were both given id 1", one + "p1 ok generate 1");
+    forbids(new UniqueIds(), "duplicate-id", 2, "both returned id 1", one + "p1 ok generate 1");
   }
 
   @Test
@@ -149,13 +150,13 @@ class SpecialModelsTest {
         new AppendLog(),
         "incompatible-order",
         2,
-        "differ where both have an entry",
+        "have different entries at the same position",
         read + "p1 invoke read\np1 ok read [1 2]");
     forbids(
         new AppendLog(),
         "stale-read",
         2,
-        "yet comes after it",
+        "but comes after it",
         appended + "p1 invoke read\np1 ok read [1]");
     forbids(
         new AppendLog(),
@@ -178,19 +179,19 @@ class SpecialModelsTest {
         new GrowOnlySet(),
         "long-fork",
         2,
-        "each lack what the other has",
+        "each lack an element that the other contains",
         added + reads + "p2 ok read [1]\np3 ok read [2]\n" + ended);
     forbids(
         new GrowOnlySet(),
         "stale-read",
         2,
-        "yet is not in it",
+        "but is not reflected in the latter's result",
         added + ended + "p2 invoke read\np2 ok read [2]");
     forbids(
         new GrowOnlySet(),
         "duplicate-element",
         1,
-        "has 2 twice",
+        "contains 2 twice",
         added + ended + "p2 invoke read\np2 ok read [2 1 2]");
   }
 
@@ -215,13 +216,13 @@ class SpecialModelsTest {
         new FencedLock(),
         "stale-read",
         6,
-        "by their tokens",
+        "their tokens imply the opposite order",
         written + "p3 invoke read\np3 ok read token 2 value 6\n" + read.replace("p2", "p4"));
     forbids(
         new FencedLock(),
         "token-not-growing",
         2,
-        "by their tokens",
+        "their tokens imply the opposite order",
         "p0 invoke acquire\np0 ok acquire token 2\np1 invoke acquire\np1 ok acquire token 1");
   }
 }

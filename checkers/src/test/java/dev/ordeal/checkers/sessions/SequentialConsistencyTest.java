@@ -48,11 +48,11 @@ class SequentialConsistencyTest {
     assertThat(verdict.anomalies().get(0).because())
         .isEqualTo(
             """
-            what the sessions saw would put an operation before itself:
-              p0 wrote 1 of x before p0 read nil of y, in its own order
-              p0 read nil of y before p1 wrote 2 of y, which ends the initial value
-              p1 wrote 2 of y before p1 read nil of x, in its own order
-              p1 read nil of x before p0 wrote 1 of x, which ends the initial value:\
+            the sessions' reads imply that an operation comes before itself:
+              p0 wrote 1 on key x before p0 read nil on key y, by session order
+              p0 read nil on key y before p1 wrote 2 on key y, which overwrites the initial value
+              p1 wrote 2 on key y before p1 read nil on key x, by session order
+              p1 read nil on key x before p0 wrote 1 on key x, which overwrites the initial value:\
              a contradiction\
             """);
   }
@@ -113,12 +113,13 @@ class SequentialConsistencyTest {
     assertThat(verdict.anomalies().get(0).because())
         .isEqualTo(
             """
-            what the sessions saw would put an operation before itself:
-              p0 wrote a of x before p0 wrote b of x, in its own order
-              p0 wrote b of x before p0 wrote a of x, since p1 read a of x after the former:
-                p0 wrote b of x before p0 read nil of y, in its own order
-                p0 read nil of y before p1 wrote c of y, which ends the initial value
-                p1 wrote c of y before p1 read a of x, in its own order: a contradiction\
+            the sessions' reads imply that an operation comes before itself:
+              p0 wrote a on key x before p0 wrote b on key x, by session order
+              p0 wrote b on key x before p0 wrote a on key x, \
+            since p1 read a on key x after the former:
+                p0 wrote b on key x before p0 read nil on key y, by session order
+                p0 read nil on key y before p1 wrote c on key y, which overwrites the initial value
+                p1 wrote c on key y before p1 read a on key x, by session order: a contradiction\
             """);
   }
 
@@ -205,7 +206,7 @@ class SequentialConsistencyTest {
     breaks(verdict, 20);
     assertThat(verdict.stats()).containsEntry("algorithm", "saturation-and-search");
     assertThat(verdict.anomalies().get(0).because())
-        .isEqualTo("none of the orders of these 20 operations explains what the sessions saw");
+        .isEqualTo("no order of these 20 operations explains the values that the sessions read");
     for (int session = 4; session < 12; session++) {
       var spared = "p" + session + " ";
       holds(

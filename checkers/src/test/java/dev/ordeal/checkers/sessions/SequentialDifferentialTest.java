@@ -26,7 +26,7 @@ class SequentialDifferentialTest {
       Verdict verdict = checker.check(history);
       boolean expected = Interleavings.isSequential(history);
       if (verdict.validity() == Validity.UNKNOWN) {
-        assertThat(verdict.reason()).as("seed %d", seed).startsWith("nobody saw a read");
+        assertThat(verdict.reason()).as("seed %d", seed).startsWith("no read succeeded");
         assertThat(expected).isTrue();
         continue;
       }

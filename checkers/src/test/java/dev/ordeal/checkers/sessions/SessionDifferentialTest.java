@@ -43,7 +43,7 @@ class SessionDifferentialTest {
       Verdict verdict = checker.check(history);
       boolean expected = TextbookSessions.holds(history, guarantees);
       if (verdict.validity() == Validity.UNKNOWN) {
-        assertThat(verdict.reason()).startsWith("nobody saw a read");
+        assertThat(verdict.reason()).startsWith("no read succeeded");
         assertThat(expected).isTrue();
         continue;
       }

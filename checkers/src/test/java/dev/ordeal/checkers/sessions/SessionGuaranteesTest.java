@@ -46,8 +46,8 @@ class SessionGuaranteesTest {
     assertThat(verdict.anomalies().get(0).because())
         .isEqualTo(
             """
-            no order of the versions of the register keeps read-your-writes:
-              nil comes before 1, because every register begins with it;
+            no order of the versions of the register satisfies read-your-writes:
+              nil comes before 1, because the initial value comes first;
               1 comes before nil, because p0 wrote 1 and then read nil (read-your-writes):\
              a contradiction\
             """);
@@ -122,7 +122,7 @@ class SessionGuaranteesTest {
     breaks(verdict, "monotonic-writes");
     assertThat(verdict.anomalies().get(0).because())
         .startsWith(
-            "no order of the versions of the register keeps monotonic-reads and"
+            "no order of the versions of the register satisfies monotonic-reads and"
                 + " monotonic-writes");
   }
 
@@ -266,7 +266,7 @@ class SessionGuaranteesTest {
             p0 read nil
             """);
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict.reason()).contains("every register begins with it");
+    assertThat(verdict.reason()).contains("it is the initial value");
   }
 
   @Test
@@ -311,7 +311,7 @@ class SessionGuaranteesTest {
                     p0 read 1
                     """));
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict.reason()).contains("it should be [key value]");
+    assertThat(verdict.reason()).contains("expected [key value]");
   }
 
   @Test

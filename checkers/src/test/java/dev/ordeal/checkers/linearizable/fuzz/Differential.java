@@ -156,7 +156,9 @@ public final class Differential<S> {
       case VALID -> Answer.VALID;
       case INVALID -> Answer.INVALID;
       case UNKNOWN ->
-          verdict.reason().startsWith("there is no operation") ? Answer.NOTHING : Answer.UNKNOWN;
+          verdict.reason().startsWith("no operation that the model")
+              ? Answer.NOTHING
+              : Answer.UNKNOWN;
     };
   }
 

@@ -29,7 +29,8 @@ record Proof<S>(History history, Model<S> model) {
       case VALID -> order(verdict).flatMap(this::doubt);
       case INVALID ->
           verdict.anomalies().stream().flatMap(anomaly -> doubt(anomaly).stream()).findFirst();
-      case UNKNOWN -> Optional.of(verdict.reason()).filter(why -> why.contains("not replay"));
+      case UNKNOWN ->
+          Optional.of(verdict.reason()).filter(why -> why.contains("fails verification"));
     };
   }
 

@@ -189,7 +189,7 @@ final class UnseenTakes {
                 items.allOf(lost),
                 last == 0
                     ? "no operation can have done so"
-                    : "only %d indeterminate operations can have done so".formatted(last));
+                    : "only %d of the indeterminate operations can have done so".formatted(last));
     int[] witness = items.operations(IntStream.concat(Arrays.stream(lost), taken), others);
     return new Refuted("lost-value", because, witness, items.steps());
   }
