@@ -17,12 +17,15 @@ import java.util.stream.Collectors;
 public final class RecoveryText {
   private static final int NAME_WIDTH = 30;
 
+  /** With this many free lines, a third line of recovery times rarely displaces another metric. */
+  private static final int AMPLE_ROOM = 11;
+
   private RecoveryText() {}
 
   /** Adds the metrics under faults and after heals. Adds nothing for a run without faults. */
-  static void add(Screen screen, Recovery recovery, UnaryOperator<String> names) {
+  static void add(Screen screen, Recovery recovery, UnaryOperator<String> names, int room) {
     if (!recovery.kinds().isEmpty()) {
-      screen.paragraph("recovery:    ", recovered(recovery, names), 2);
+      screen.paragraph("recovery:    ", recovered(recovery, names), room >= AMPLE_ROOM ? 3 : 2);
       screen.paragraph(
           "worst node:  ", recovery.worstNode().map(RecoveryText::worst).orElse(""), 1);
       screen.paragraph("with faults: ", borne(recovery), 2);

@@ -120,9 +120,10 @@ public final class VerdictText {
   static void figures(Screen screen, Conclusion conclusion, FaultSummary summary, int most) {
     var recovered = conclusion.verdict().flatMap(Recovery::in);
     boolean isValid = conclusion.outcome() != Outcome.INVALID;
+    int room = most - screen.height();
     recovered
         .filter(any -> isValid)
-        .ifPresent(r -> part(screen, most, s -> RecoveryText.add(s, r, summary::name)));
+        .ifPresent(r -> part(screen, most, s -> RecoveryText.add(s, r, summary::name, room)));
     recovered.ifPresent(r -> part(screen, most, s -> RecoveryText.addBaseline(s, r)));
     part(screen, most, s -> FigureText.add(s, conclusion.figures()));
     PhaseText.add(screen, conclusion.phases(), most - screen.height());

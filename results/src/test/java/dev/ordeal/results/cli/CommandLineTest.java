@@ -261,7 +261,7 @@ class CommandLineTest extends StoreCommands {
     assertThat(ordeal("check", good)).isEqualTo(3);
     assertThat(err.toString()).contains("exactly one of --model (append-log, ", "), --checker (");
     assertThat(ordeal("check", good, "--model", "nobody")).isEqualTo(3);
-    assertThat(err.toString()).contains("no model is named \"nobody\"", "key-value-store");
+    assertThat(err.toString()).contains("unknown model \"nobody\"", "key-value-store");
     assertThat(ordeal("check", good, "--model", "mutex", "--initial", "0")).isEqualTo(3);
     assertThat(err.toString()).contains("model \"mutex\" is unknown or does not accept --initial");
     assertThat(ordeal("check", good, "--model", "cas-register", "--initial", "[")).isEqualTo(3);
