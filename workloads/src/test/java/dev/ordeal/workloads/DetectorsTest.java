@@ -31,6 +31,6 @@ class DetectorsTest {
   void where_nobody_dies_nothing_shows_that_the_dead_would_be_suspected() {
     var run = Trio.run(allSuspect(), store);
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-    assertThat(run.text()).contains("no node was dead for longer than 1.0 s");
+    assertThat(run.text()).contains("no node was down for more than 1.0 s");
   }
 }

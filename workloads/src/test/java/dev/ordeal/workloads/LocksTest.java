@@ -101,13 +101,14 @@ class LocksTest {
   @CsvSource({
     "REPEATS_TOKENS, token-not-growing",
     "TAKES_STALE_TOKENS, stale-token-write",
-    "LOSES_WRITES, stale-read",
+    // If the first write of a token is lost, a read pairs that token with the previous value.
+    "LOSES_WRITES, stale-read thin-air-read",
     "ALWAYS_SAYS_NO, no-progress"
   })
-  void a_fenced_lock_is_convicted_of(Flaw flaw, String anomaly) {
+  void a_fenced_lock_is_convicted_of(Flaw flaw, String anomalies) {
     for (long seed = 0; seed < SEEDS; seed++) {
       var lock = MemoryLock.withLease(flaw, HASTY);
-      trial(Locks.fenced(lock.connector()), seed).run().assertAnomaly(anomaly);
+      trial(Locks.fenced(lock.connector()), seed).run().assertAnomaly(Set.of(anomalies.split(" ")));
     }
   }
 
@@ -136,7 +137,7 @@ class LocksTest {
           trial(workload, 1).time(Duration.ofMillis(50)).recovery(Duration.ofMillis(50)).run();
       assertThatThrownBy(run::assertValid)
           .isInstanceOf(InconclusiveError.class)
-          .hasMessageContaining("No acquire was ever ok");
+          .hasMessageContaining("No acquire operation succeeded in the whole run");
     }
   }
 
@@ -152,7 +153,7 @@ class LocksTest {
     var run = trial(Locks.fenced(lock.connector()), 1).run();
     assertThatThrownBy(run::assertValid)
         .isInstanceOf(InconclusiveError.class)
-        .hasMessageContaining("cannot read the answer of acquire: it should be {token number}");
+        .hasMessageContaining("cannot interpret the result of acquire: expected {token number}");
     var exclusive = MemoryLock.withoutLease(Flaw.GIVES_NO_TOKENS);
     trial(Locks.exclusive(exclusive.connector()), 1).run().assertValid();
   }

@@ -32,7 +32,7 @@ class RoutesTest {
                   return op.ok();
                 });
     var run = Trio.run(silent, store).assertAnomaly("unreachable");
-    assertThat(run.verdict().anomalies().get(0).because()).startsWith("n1 to n3: nothing arrived");
+    assertThat(run.verdict().anomalies().get(0).because()).startsWith("n1 could not reach n3");
   }
 
   @Test
@@ -45,6 +45,6 @@ class RoutesTest {
   void where_no_link_is_lost_nothing_shows_that_another_way_would_be_found() {
     var run = Trio.run(over(node -> op -> op.ok()), store);
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-    assertThat(run.text()).contains("nothing was broken for longer than 0.3 s");
+    assertThat(run.text()).contains("no fault lasted more than 0.3 s");
   }
 }

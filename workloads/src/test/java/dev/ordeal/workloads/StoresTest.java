@@ -180,7 +180,7 @@ class StoresTest {
   void shares_beyond_the_whole_are_refused() {
     assertThatThrownBy(() -> on(Flaw.NONE).cas(1.5))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("a share is from 0 to 1, not 1.5");
+        .hasMessage("share must be between 0 and 1, but was 1.5");
   }
 
   private History history(Workload workload) {

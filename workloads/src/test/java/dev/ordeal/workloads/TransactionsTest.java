@@ -169,9 +169,10 @@ class TransactionsTest {
   @Test
   void settings_that_ask_for_nothing_are_refused() {
     Appends appends = Appends.of(node -> op -> op);
-    assertThatThrownBy(() -> appends.pace(0)).hasMessageContaining("more than 0 operations");
-    assertThatThrownBy(() -> appends.keys(0, 5)).hasMessageContaining("at least one key");
-    assertThatThrownBy(() -> appends.keys(5, -1)).hasMessageContaining("no less than none");
+    assertThatThrownBy(() -> appends.pace(0)).hasMessageContaining("opsPerSecond must be positive");
+    assertThatThrownBy(() -> appends.keys(0, 5)).hasMessageContaining("atOnce must be at least 1");
+    assertThatThrownBy(() -> appends.keys(5, -1))
+        .hasMessageContaining("newPerSecond must be finite and not negative");
   }
 
   private static Stream<List<?>> steps(Op op) {

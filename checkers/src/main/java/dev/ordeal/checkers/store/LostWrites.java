@@ -129,7 +129,7 @@ final class LostWrites implements Checker {
     }
     Miss first = misses.get(0);
     return EndPhase.untold(
-        "whether %s to key %s is lost, which the last reads miss,"
+        "whether %s to key %s, which the last reads miss, is lost"
             .formatted(describe(first.write), Notation.value(first.key)));
   }
 

@@ -197,7 +197,7 @@ class DiagnosisTest {
         inTurn("increment -> ok", "increment -> info ! timeout", "increment -> ok", "read -> ok 4");
     isCausedBy("repeated-increment", new Counter(), history, 1, 3);
     assertThat(found(Linearizable.of(new Counter()), history).because())
-        .contains("p1's increment", "twice", "nobody saw it end, so most likely it was retried");
+        .contains("p1's increment", "twice", "it is indeterminate, so it was probably retried");
   }
 
   @Test
@@ -212,8 +212,8 @@ class DiagnosisTest {
     var found = found(TransactionCheckers.bank(), history);
     assertThat(found.name()).isEqualTo("repeated-transfer");
     assertThat(found.because())
-        .startsWith("p1's transfer of 10 from a to b happened twice")
-        .endsWith("nobody saw it end, so most likely it was retried");
+        .startsWith("p1's transfer of 10 from a to b was applied twice")
+        .endsWith("it is indeterminate, so it was probably retried");
   }
 
   @Test

@@ -129,7 +129,7 @@ class DetectorCheckersTest {
   void where_nobody_died_for_long_nothing_is_shown() {
     var verdict = judged("1000 kill n2; 1500 restart n2; 6000 heal; " + GOOD);
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict.reason()).contains("no node was dead for longer than 1.0 s");
+    assertThat(verdict.reason()).contains("no node was down for more than 1.0 s");
   }
 
   /** n2 dies at 1 s, and is suspected for good at 1.4 s; n3 is suspected twice, and lives. */
@@ -151,6 +151,6 @@ class DetectorCheckersTest {
   void a_name_tells_the_time() {
     assertThat(Checkers.named("detector-within-0ms")).isEmpty();
     assertThatThrownBy(() -> DetectorCheckers.within(Duration.ZERO))
-        .hasMessageContaining("takes longer");
+        .hasMessageContaining("within must be at least 1 ms");
   }
 }

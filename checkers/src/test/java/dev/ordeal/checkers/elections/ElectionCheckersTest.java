@@ -137,7 +137,8 @@ class ElectionCheckersTest {
 
   @Test
   void who_leads_in_no_term_cannot_be_judged_by_terms() {
-    assertThat(judged(TERMS, "0-10 n1:n1").reason()).contains("n1 leads in no term");
+    assertThat(judged(TERMS, "0-10 n1:n1").reason())
+        .contains("n1 reports itself as leader without a term");
   }
 
   @ParameterizedTest
@@ -169,14 +170,16 @@ class ElectionCheckersTest {
   void nobody_knows_what_a_node_would_have_said_that_was_not_asked_in_the_end() {
     var verdict = judged(EXCLUSIVE, "0-10 n1:n1; 0-10 n2:n1; 100 heal; 2000-2010 n1:nil");
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict.reason()).contains("nobody asked n2 later than 1.0 s after the heal");
+    assertThat(verdict.reason())
+        .contains("no response from n2 more than 1.0 s after the final heal");
   }
 
   @Test
   void a_leader_that_nobody_asked_may_lead_all_the_same() {
     var verdict = judged(EXCLUSIVE, "0-10 n1:n3; 100 heal; 2000-2010 n1:n3");
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict.reason()).contains("n1 names n3, and no node of that name ever answered");
+    assertThat(verdict.reason())
+        .contains("n1 reports n3 as leader, but no node of that name responded");
   }
 
   /** n1 leads, and n2 is paused, or n1 is. */
@@ -206,7 +209,7 @@ class ElectionCheckersTest {
     assertThat(checker.vocabulary().speaker()).contains("election-terms-within-3000ms");
     assertThat(Checkers.named("election-terms-within-0ms")).isEmpty();
     assertThatThrownBy(() -> ElectionCheckers.exclusive(Duration.ZERO))
-        .hasMessageContaining("an election takes longer");
+        .hasMessageContaining("within must be at least 1 ms");
   }
 
   @Test

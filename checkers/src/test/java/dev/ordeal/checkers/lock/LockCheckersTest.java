@@ -45,7 +45,8 @@ class LockCheckersTest {
     assertThat(anomaly.name()).isEqualTo("stale-token-write");
     assertThat(anomaly.because())
         .isEqualTo(
-            "the resource takes p3's write with token 17 after p1's with the newer token 18");
+            "the resource accepted p3's write with token 17 after p1's write with the newer token"
+                + " 18");
     assertThat(Notation.printAligned(anomaly.witness()))
         .isEqualTo(
             """
@@ -84,8 +85,8 @@ class LockCheckersTest {
     assertThat(anomaly.name()).isEqualTo("stale-token-write");
     assertThat(anomaly.because())
         .isEqualTo(
-            "the resource takes p0's write with token 11 after p1's with the newer token 12,"
-                + " as a read shows");
+            "the resource accepted p0's write with token 11 after p1's write with the newer token"
+                + " 12, as a read shows");
   }
 
   @Test
@@ -102,7 +103,8 @@ class LockCheckersTest {
     assertThat(fenced(bothHold).anomalies()).isEmpty();
     Verdict verdict = exclusive(bothHold);
     assertThat(verdict.anomalies()).extracting(Anomaly::name).containsExactly("mutual-exclusion");
-    assertThat(verdict.anomalies().get(0).because()).startsWith("p2 acquires while p1 holds");
+    assertThat(verdict.anomalies().get(0).because())
+        .startsWith("p2 acquires the lock while p1 holds it");
     assertThat(verdict.anomalies().get(0).witness()).extracting(Op::f).contains("cut");
   }
 
@@ -126,7 +128,8 @@ class LockCheckersTest {
             2.4s p1 invoke acquire
             2.5s p1 ok     acquire
             """);
-    assertThat(verdict.anomalies().get(0).because()).startsWith("p2 acquires while p1 holds");
+    assertThat(verdict.anomalies().get(0).because())
+        .startsWith("p2 acquires the lock while p1 holds it");
   }
 
   private static final String HELD = "1s p1 invoke acquire\n2s p1 ok acquire\n";
@@ -167,7 +170,7 @@ class LockCheckersTest {
             4s p2 ok acquire token 5
             """);
     assertThat(verdict.anomalies()).extracting(Anomaly::name).containsExactly("token-not-growing");
-    assertThat(verdict.anomalies().get(0).because()).startsWith("token 5 is granted twice");
+    assertThat(verdict.anomalies().get(0).because()).startsWith("token 5 was granted twice");
   }
 
   @Test
@@ -232,7 +235,7 @@ class LockCheckersTest {
             """);
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.parts().get("progress").reason())
-        .contains("nobody could ever connect to ask for the lock");
+        .contains("no client could ever connect to request the lock");
   }
 
   @Test
@@ -249,8 +252,8 @@ class LockCheckersTest {
     assertThat(verdict.anomalies()).extracting(Anomaly::name).containsExactly("no-progress");
     assertThat(verdict.anomalies().get(0).because())
         .isEqualTo(
-            "p2 asked 1 time for the lock in the final phase, which began at 6.000s, and none was"
-                + " ok");
+            "p2 asked 1 time for the lock in the final phase, which began at 6.000s, and no request"
+                + " succeeded");
   }
 
   private static final String LATER = "\n12s p4 invoke release\n13s p4 fail release ! free";
@@ -278,7 +281,7 @@ class LockCheckersTest {
     assertThat(exclusive(FINAL + asked).validity()).isEqualTo(Validity.INVALID);
     Verdict failed = exclusive(FINAL.replace("info heal", "info heal failed refused") + asked);
     assertThat(failed.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(failed.reason()).contains("the heal failed: refused");
+    assertThat(failed.reason()).contains("the final heal failed: refused");
     Verdict again = exclusive(FINAL + "6.1s nemesis invoke cut\n6.2s nemesis info cut\n" + asked);
     assertThat(again.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(again.reason()).contains("the final heal");
@@ -291,7 +294,7 @@ class LockCheckersTest {
   @Test
   void a_process_that_waits_for_ever_makes_no_progress() {
     var anomaly = exclusive(FINAL + "7s p2 invoke acquire" + LATER).anomalies().get(0);
-    assertThat(anomaly.because()).contains("still open");
+    assertThat(anomaly.because()).contains("still pending");
     assertThat(anomaly.witness()).extracting(Op::f).containsExactly("heal", "acquire");
   }
 
@@ -301,7 +304,7 @@ class LockCheckersTest {
     assertThat(exclusive(FINAL).reason()).contains("no process invoked acquire");
     Verdict retired = exclusive(FINAL + "7s p2 invoke acquire\n8s p2 info acquire ! timeout");
     assertThat(retired.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(retired.reason()).contains("nobody knows how it ended");
+    assertThat(retired.reason()).contains("in the final phase is indeterminate");
   }
 
   @Test
@@ -326,7 +329,7 @@ class LockCheckersTest {
     Verdict verdict = fenced(STALE_WRITE.substring(0, STALE_WRITE.indexOf("7.100s")));
     assertThat(verdict.parts().get("progress").validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.parts().get("progress").reason())
-        .startsWith("whether everybody gets the lock only shows after the final heal");
+        .startsWith("whether every client gets the lock can only be decided after the final heal");
   }
 
   @Test
@@ -337,7 +340,8 @@ class LockCheckersTest {
                 + "3s p2 invoke acquire\n4s p2 fail acquire ! held\n");
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.parts().get("progress").reason())
-        .startsWith("whether p2, which asked 1 time for the lock in vain, ever gets it,");
+        .startsWith(
+            "whether p2, which asked 1 time for the lock without success, ever gets it can");
   }
 
   @Test

@@ -34,8 +34,8 @@ class TokenOrderTest {
     assertThat(anomaly.name()).isEqualTo("stale-token-write");
     assertThat(anomaly.because())
         .isEqualTo(
-            "the resource takes p3's write with token 17 after p1's with the newer token 18, as a"
-                + " read shows");
+            "the resource accepted p3's write with token 17 after p1's write with the newer token"
+                + " 18, as a read shows");
     assertThat(anomaly.witness()).hasSize(10);
   }
 
@@ -53,7 +53,7 @@ class TokenOrderTest {
             """);
     assertThat(anomaly.name()).isEqualTo("stale-read");
     assertThat(anomaly.because())
-        .isEqualTo("what token 17 wrote is read after token 18 had written");
+        .isEqualTo("a value written with token 17 was read after a write with token 18");
   }
 
   @Test

@@ -92,7 +92,8 @@ class RouteCheckersTest {
     var anomaly = judged(STORY + SILENCE).anomalies().get(0);
     assertThat(anomaly.name()).isEqualTo("unreachable");
     assertThat(anomaly.because())
-        .isEqualTo("n1 to n3: nothing arrived for 2.0 s, 4 tries, though n1-n4-n3 was whole");
+        .isEqualTo(
+            "n1 could not reach n3 for 2.0 s (4 attempts), although the path n1-n4-n3 was intact");
     assertThat(anomaly.witness()).extracting(Op::f).contains("partition", "reach");
   }
 
@@ -154,21 +155,22 @@ class RouteCheckersTest {
     var anomaly = judged(STORY + FOUND + "1300 n1>n3 n1-n2-n1-n4-n3; ").anomalies().get(0);
     assertThat(anomaly.name()).isEqualTo("routing-loop");
     assertThat(anomaly.because())
-        .isEqualTo("the way from n1 to n3 passes n1 twice: n1-n2-n1-n4-n3");
+        .isEqualTo("the path from n1 to n3 visits n1 twice: n1-n2-n1-n4-n3");
   }
 
   @Test
   void where_nothing_was_broken_for_long_nothing_is_shown() {
     var verdict = judged("500 n1>n3 n1-n2-n3; 1000 cut n1|n2; 1500 mend n1|n2; 4000 n1>n3 n1-n3");
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict.reason()).contains("nothing was broken for longer than 1.0 s");
+    assertThat(verdict.reason()).contains("no fault lasted more than 1.0 s");
   }
 
   @Test
   void who_calls_nodes_by_other_names_is_told_so() {
     var verdict = judged(STORY + FOUND + "1500 localhost>n3 n1-n4-n3");
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict.reason()).startsWith("no link of localhost was told, only of [n1, n2");
+    assertThat(verdict.reason())
+        .startsWith("node localhost is in none of the links, which connect [n1, n2");
   }
 
   @Test
@@ -176,8 +178,8 @@ class RouteCheckersTest {
     assertThat(Checkers.named("routes-within-0ms-over-n1|n2")).isEmpty();
     assertThat(Checkers.named("routes-within-9ms-over-n1")).isEmpty();
     assertThatThrownBy(() -> RouteCheckers.within(Duration.ZERO, "n1|n2"))
-        .hasMessageContaining("takes longer");
+        .hasMessageContaining("within must be at least 1 ms");
     assertThatThrownBy(() -> RouteCheckers.within(Duration.ofSeconds(1), "n1|n2,n3"))
-        .hasMessageContaining("a link is two nodes, as n1|n2, not 'n3'");
+        .hasMessageContaining("a link must name two different nodes, as in n1|n2, but was 'n3'");
   }
 }

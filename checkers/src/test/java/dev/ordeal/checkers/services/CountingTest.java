@@ -147,7 +147,7 @@ class CountingTest {
             "p1 invoke read",
             "p1 ok read 2");
     var anomaly = only(exact.check(history));
-    assertThat(anomaly.because()).endsWith("the count goes wrong after p1's read of 2");
+    assertThat(anomaly.because()).endsWith("the count first goes wrong after p1's read of 2");
     assertThat(anomaly.witness()).hasSize(6);
   }
 
@@ -179,6 +179,6 @@ class CountingTest {
     assertThat(exact.check(idle).reason()).isEqualTo("no increment was ever acknowledged");
     var killed =
         counted("nemesis invoke kill n1", "nemesis info kill n1", "p1 invoke read", "p1 ok read 2");
-    assertThat(exact.check(killed).reason()).contains("only shows after the final heal");
+    assertThat(exact.check(killed).reason()).contains("can only be decided after the final heal");
   }
 }

@@ -112,11 +112,11 @@ class ServiceCheckersTest {
   @CsvSource({
     "set-durable, read > [], no add was ever acknowledged",
     "set-durable, add 1, cannot decide whether anything is lost",
-    "idempotent, request 1; effects > [1], no request was ever made again",
+    "idempotent, request 1; effects > [1], no request was ever repeated",
     "jobs-once, dequeue > nil, no enqueue was ever acknowledged",
     "jobs-once, enqueue 1, cannot decide whether jobs are lost (1 outstanding)",
     "jobs-durable, enqueue 1; dequeue > *; dequeue > nil, waited for their redelivery",
-    "rate-limit-9-in-1000ms, request, 'no request was ever refused, and at most 1'",
+    "rate-limit-9-in-1000ms, request, 'no request was ever rejected, and at most 1'",
     "cache-stale-for-500ms, write [k 1]; read [k nil] > [k 1], no key was read more than 0.5 s"
         + " after",
     "jobs-once, put 1, knows enqueue"
@@ -138,8 +138,8 @@ class ServiceCheckersTest {
   @Test
   void limits_that_nothing_can_keep_are_refused() {
     assertThatThrownBy(() -> ServiceCheckers.rateLimit(0, Duration.ofSeconds(1)))
-        .hasMessage("a limit of 0 lets nobody pass");
+        .hasMessage("limit must be at least 1, but was 0");
     assertThatThrownBy(() -> ServiceCheckers.staleFor(Duration.ofNanos(1)))
-        .hasMessageContaining("give at least 10 ms");
+        .hasMessageContaining("must be at least 10 ms");
   }
 }

@@ -47,7 +47,7 @@ class ConvergenceTest {
             holds(2, "entries {a \"1:w\" b \"1:y\"}"));
     assertThat(anomaly.name()).isEqualTo("divergent-replicas");
     assertThat(anomaly.because())
-        .isEqualTo("n1 holds 2:x of key a, and n2 holds 1:w, after the heal");
+        .isEqualTo("n1 has 2:x for key a, but n2 has 1:w, after the final heal");
     assertThat(anomaly.witness())
         .extracting(Op::toString)
         .containsExactly(
@@ -66,7 +66,7 @@ class ConvergenceTest {
     assertThat(anomaly.name()).isEqualTo("divergent-replicas");
     assertThat(anomaly.because())
         .isEqualTo(
-            "of key b there is a copy at n1 only, after the heal; of others there are 2 copies");
+            "key b is stored only on n1 after the final heal, but other keys have 2 replicas");
   }
 
   @Test
@@ -80,7 +80,7 @@ class ConvergenceTest {
             holds(2, "entries {a \"2:x\"}"));
     assertThat(verdict.validity()).isEqualTo(Validity.VALID);
     assertThat(verdict.reason())
-        .isEqualTo("the copies of 2 nodes agree, and not all members were asked");
+        .isEqualTo("the replicas on 2 nodes agree, but not all members responded");
   }
 
   @Test
@@ -91,8 +91,7 @@ class ConvergenceTest {
             holds(1, "entries {a \"2:x\"} roots {r1 77}"),
             holds(2, "entries {a \"2:x\"} roots {r1 78}"));
     assertThat(anomaly.because())
-        .isEqualTo(
-            "the Merkle trees of range r1 have the root 77 at n1, and 78 at n2, after the heal");
+        .isEqualTo("the Merkle root of range r1 is 77 on n1, but 78 on n2, after the final heal");
   }
 
   @Test
@@ -104,7 +103,7 @@ class ConvergenceTest {
             "p2 invoke holds\np2 ok holds node n2 version 5 entries {}\n");
     assertThat(anomaly.name()).isEqualTo("divergent-ring");
     assertThat(anomaly.because())
-        .isEqualTo("n1 believes in version 4 of the ring, and n2 in version 5, after the heal");
+        .isEqualTo("n1 has version 4 of the ring, but n2 has version 5, after the final heal");
   }
 
   @Test
@@ -122,7 +121,7 @@ class ConvergenceTest {
     assertThat(check(HEAL, "p1 invoke holds\np1 fail holds ! down\n").validity())
         .isEqualTo(Validity.UNKNOWN);
     assertThat(check(holds(1, "entries {}")).reason())
-        .startsWith("whether all copies agree only shows after the final heal");
+        .startsWith("whether the replicas converge can only be decided after the final heal");
   }
 
   @Test

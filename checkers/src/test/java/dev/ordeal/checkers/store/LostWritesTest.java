@@ -161,8 +161,9 @@ class LostWritesTest {
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.reason())
         .isEqualTo(
-            "whether p0's write of 2 to key 7 is lost, which the last reads miss, only shows after"
-                + " the final heal, and the history ends before it: let the trial run to its end");
+            "whether p0's write of 2 to key 7, which the last reads miss, is lost can only be"
+                + " decided after the final heal, but the history ends before it: let the trial run"
+                + " to its end");
   }
 
   @Test

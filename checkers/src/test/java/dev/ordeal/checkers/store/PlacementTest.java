@@ -121,8 +121,8 @@ class PlacementTest {
     assertThat(anomaly.name()).isEqualTo("keys-moved");
     assertThat(anomaly.because())
         .isEqualTo(
-            "when n5 joined, 800 of 1000 keys moved, 600 of them between nodes that stayed; 200"
-                + " have to, 271 may");
+            "when n5 joined, 800 of 1000 keys moved, 600 of them between remaining nodes; 200 must"
+                + " move, at most 271 may");
     assertThat(anomaly.witness()).hasSize(2);
     assertThat(check(modulo(1, FIVE), modulo(2, FOUR)).anomalies().get(0).because())
         .startsWith("when n5 left, 800 of 1000 keys moved");
@@ -132,7 +132,7 @@ class PlacementTest {
   void keys_that_move_though_nobody_joins_or_leaves_are_too_many() {
     var other = view("n1", 2, FOUR, key -> FOUR.get((key + (key == 5 ? 1 : 0)) % 4));
     assertThat(check(modulo(1, FOUR), other).anomalies().get(0).because())
-        .startsWith("when nobody joined or left, 1 of 1000 keys moved");
+        .startsWith("when no node joined or left, 1 of 1000 keys moved");
   }
 
   @Test
@@ -171,7 +171,8 @@ class PlacementTest {
     Anomaly anomaly = check(view).anomalies().get(0);
     assertThat(anomaly.because())
         .isEqualTo(
-            "n2 has 75.0 % of the keys: 64 points each on the ring promise 2 nodes at most 72.0 %");
+            "n2 owns 75.0 % of the keys; with 64 virtual nodes for each of 2 nodes, the limit is"
+                + " 72.0 %");
     assertThat(anomaly.witness()).hasSize(1);
   }
 

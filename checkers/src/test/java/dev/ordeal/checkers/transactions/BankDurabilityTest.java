@@ -180,7 +180,7 @@ class BankDurabilityTest {
     Verdict verdict = bank.verdict(level);
 
     assertThat(names(verdict)).containsExactly("wrong-total");
-    assertThat(verdict.anomalies().get(0).because()).contains("finds no account c");
+    assertThat(verdict.anomalies().get(0).because()).contains("is missing account c");
   }
 
   @Test

@@ -40,8 +40,8 @@ class BankTest {
     Anomaly anomaly = verdict.anomalies().get(0);
     assertThat(anomaly.because())
         .isEqualTo(
-            "p1's transfer of 3 from a to b was taken from a and never reached b:"
-                + " no other single cause explains the balances in the end");
+            "p1's transfer of 3 from a to b was debited from a but never credited to b: no other"
+                + " single cause explains the final balances");
     assertThat(Notation.printAligned(anomaly.witness()))
         .isEqualTo(
             """
@@ -87,8 +87,8 @@ class BankTest {
     assertThat(names(verdict)).containsExactly("read-skew");
     assertThat(verdict.anomalies().get(0).because())
         .isEqualTo(
-            "what p2 reads adds up to 17, and what is read later to 20 again:"
-                + " that was no snapshot");
+            "p2 read a total of 17, but a later read has 20 again: the first read was not a"
+                + " snapshot");
   }
 
   @Test
@@ -135,8 +135,8 @@ class BankTest {
     assertThat(names(verdict)).containsExactly("stale-read");
     assertThat(verdict.anomalies().get(0).because())
         .isEqualTo(
-            "p1's transfer of 3 from a to b was acknowledged, and p2, who began after that, reads"
-                + " balances that are explained without it, and not with it");
+            "p1's transfer of 3 from a to b was acknowledged before p2 began a read, but the"
+                + " balances add up only without it");
   }
 
   @Test
@@ -158,7 +158,7 @@ class BankTest {
     assertThat(verdict.anomalies().get(0).because())
         .isEqualTo(
             "p2's transfer of 3 from a to b was acknowledged before p3's transfer of 5 from b to a"
-                + " began, and p1 reads balances that have only the later one");
+                + " began, but p1 read balances that include only the later one");
   }
 
   @Test
@@ -202,7 +202,7 @@ class BankTest {
     }
     Verdict verdict = bank(history.toString());
     assertThat(verdict.validity()).isEqualTo(Validity.VALID);
-    assertThat(verdict.reason()).contains("was found, and replayed");
+    assertThat(verdict.reason()).contains("was found and verified");
   }
 
   private static void step(

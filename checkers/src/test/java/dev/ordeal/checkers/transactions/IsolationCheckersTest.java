@@ -63,7 +63,8 @@ class IsolationCheckersTest {
     assertThat(names(Isolation.SNAPSHOT, LOST_UPDATE)).containsExactly("lost-update");
     assertThat(judge(Isolation.SNAPSHOT, LOST_UPDATE).anomalies().get(0).because())
         .isEqualTo(
-            "p0 and p1 both read nothing of x and overwrote it: neither saw the other's write");
+            "p0 and p1 both read nothing from key x and overwrote it: neither saw the other's"
+                + " write");
     assertThat(names(Isolation.PREFIX, LOST_UPDATE)).isEmpty();
   }
 
@@ -143,20 +144,22 @@ class IsolationCheckersTest {
     assertThat(cycles.get(0).steps())
         .extracting(Cycle.Step::because)
         .containsExactlyInAnyOrder(
-            "p0 read nothing of x and missed 2, by p1", "p1 read nothing of y and missed 1, by p0");
+            "p0 read nothing from key x and missed 2, written by p1",
+            "p1 read nothing from key y and missed 1, written by p0");
   }
 
   @Test
   void a_value_that_was_written_twice_leaves_open_who_was_read() {
     Verdict verdict = judge(Isolation.SNAPSHOT, LOST_UPDATE.replace("w x 2", "w x 1"));
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict.reason()).contains("written twice to x");
+    assertThat(verdict.reason()).contains("written twice to key x");
   }
 
   @Test
   void a_bank_needs_a_level_that_loses_no_update() {
     assertThatThrownBy(() -> IsolationCheckers.bank(Isolation.READ_COMMITTED))
-        .hasMessageContaining("read-committed promises nothing of a bank");
+        .hasMessageContaining(
+            "read-committed allows lost updates, so it cannot be checked with a bank");
   }
 
   @Test

@@ -43,6 +43,6 @@ class IsolationTest {
     assertThat(Isolation.ofJdbc(Connection.TRANSACTION_SERIALIZABLE))
         .isEqualTo(Isolation.SERIALIZABLE);
     assertThatThrownBy(() -> Isolation.ofJdbc(Connection.TRANSACTION_NONE))
-        .hasMessageContaining("no isolation level");
+        .hasMessageContaining("level must be an isolation level");
   }
 }

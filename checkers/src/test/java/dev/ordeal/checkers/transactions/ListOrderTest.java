@@ -48,7 +48,8 @@ class ListOrderTest {
     assertThat(skew.name()).isEqualTo("write-skew");
     assertThat(skew.because())
         .isEqualTo(
-            "p1 read nothing of a and missed 2, by p2; p2 read nothing of b and missed 1, by p1");
+            "p1 read nothing from key a and missed 2, written by p2; p2 read nothing from key b and"
+                + " missed 1, written by p1");
     assertThat(skew.witness()).hasSize(4);
   }
 
@@ -67,8 +68,8 @@ class ListOrderTest {
     assertThat(late.name()).isEqualTo("realtime-read-skew");
     assertThat(late.because())
         .isEqualTo(
-            "p1 had ended when p2 began; p3 read 2 of b, which p2 had written; p3 read nothing of a"
-                + " and missed 1, by p1");
+            "p1 ended before p2 began; p3 read 2 from key b, written by p2; p3 read nothing from"
+                + " key a and missed 1, written by p1");
   }
 
   @Test

@@ -157,7 +157,7 @@ class TransactionCheckersTest {
     Verdict other = registers(text.formatted("n1.1.9"));
     assertThat(other.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(other.reason())
-        .isEqualTo("decided: 1 transactions were in doubt when the time was over");
+        .isEqualTo("decided: 1 transactions were still in doubt when the run ended");
   }
 
   @Test

@@ -58,7 +58,7 @@ class TransactionDifferentialTest {
       Verdict verdict =
           Objects.requireNonNull(checker.check(history).parts().get("strictly-serializable"));
       if (verdict.validity() == Validity.UNKNOWN) {
-        assertThat(verdict.reason()).as("seed %d", seed).startsWith("there is no operation");
+        assertThat(verdict.reason()).as("seed %d", seed).startsWith("no operation succeeded");
         continue;
       }
       assertThat(verdict.validity() == Validity.VALID)

@@ -51,7 +51,7 @@ class UnservedClientsTest {
   @Test
   void a_slow_lock_need_not_serve_every_client() {
     Client slow = lock(ofMillis(700).toNanos());
-    assertNote(run(Locks.exclusive(world.inVirtualTime(node -> slow)), 10), "changing hands");
+    assertNote(run(Locks.exclusive(world.inVirtualTime(node -> slow)), 10), "still acquiring it");
   }
 
   @ParameterizedTest
