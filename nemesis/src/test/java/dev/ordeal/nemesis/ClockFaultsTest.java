@@ -30,7 +30,7 @@ class ClockFaultsTest extends SimulatedFaults {
         .containsEntry("offset", "-30 s")
         .containsEntry(
             "probe",
-            "n2's clock is -30.000 s off ours, read by its program's clock port"
+            "n2's clock is skewed by -30.000 s, read by the simulated host's clock"
                 + " (before: +0.000 s)");
     world.pass(ofSeconds(5));
     assertThat(world.wallAhead("n2")).isEqualTo(ofSeconds(-30));
@@ -120,7 +120,7 @@ class ClockFaultsTest extends SimulatedFaults {
     assertThatThrownBy(
             () -> nemesis(BACK).requireSupport(Lacking.of(world.cluster(), Clocks.class)))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("the simulated backend cannot set clocks wrong")
+        .hasMessageContaining("the simulated backend cannot inject clock faults")
         .hasMessageContaining("withClocks()");
   }
 

@@ -58,7 +58,7 @@ class DiskFaultsTest extends SimulatedFaults {
     var done = World.inject(nemesis, fault, 0, world.cluster());
     assertTold(done).containsEntry("bit", true);
     assertThat(((Map<?, ?>) done).get("probe").toString())
-        .endsWith("the disk of n1 had nothing unsynced to lose");
+        .endsWith("the disk of n1 had no unsynced data to lose");
     World.takeBack(nemesis, fault, world.cluster());
     assertThat(world.read("n1")).isEqualTo(1L);
   }
@@ -99,7 +99,7 @@ class DiskFaultsTest extends SimulatedFaults {
     var done = World.inject(nemesis(fault), fault, 0, world.cluster());
     assertTold(done).containsEntry("bit", false);
     assertThat(((Map<?, ?>) done).get("probe").toString())
-        .endsWith("the disk of n1 was empty before: does it write to place.data()?");
+        .endsWith("the disk of n1 was already empty: does the node write to place.data()?");
   }
 
   @Test
@@ -125,7 +125,8 @@ class DiskFaultsTest extends SimulatedFaults {
             () -> nemesis(loseDisk(N1)).requireSupport(Lacking.of(world.cluster(), Storage.class)))
         .isInstanceOf(SetupFailure.class)
         .hasMessage(
-            "the simulated backend cannot lose the disks of nodes, as it cannot erase their data");
+            "the simulated backend cannot inject lose-disk, because it cannot erase the data of"
+                + " nodes");
   }
 
   static List<Fault> late() {
@@ -139,7 +140,7 @@ class DiskFaultsTest extends SimulatedFaults {
     world.write("n1", true);
     assertTold(World.inject(nemesis, fault, "a", world.cluster()))
         .containsEntry("bit", false)
-        .containsEntry("probe", "what it does to them is seen when it is healed");
+        .containsEntry("probe", "the effect is checked when the fault is healed");
     assertTold(World.takeBack(nemesis, fault, "a", world.cluster()))
         .containsEntry("nodes", List.of("n1"))
         .containsEntry("bit", false);
@@ -156,7 +157,7 @@ class DiskFaultsTest extends SimulatedFaults {
     var told = World.takeBack(nemesis, fault, "a", world.cluster());
     assertTold(told).containsEntry("bit", true);
     assertThat(((Map<?, ?>) told).get("probe").toString())
-        .matches("the disk of n1 (refused|slowed|failed|gave) [a-z ]+: 1");
+        .matches("the disk of n1 (rejected|slowed|failed|returned) [a-z ]+: 1");
     assertThat(world.alive()).hasSize(World.NAMES.size());
     world.pass(ofSeconds(1));
     int synced = world.received("n1");
@@ -247,7 +248,7 @@ class DiskFaultsTest extends SimulatedFaults {
       assertThatThrownBy(() -> nemesis(fault).requireSupport(without))
           .isInstanceOf(SetupFailure.class)
           .hasMessageStartingWith("the simulated backend cannot ")
-          .hasMessageEndingWith("since it lacks the capability Disks; build it with withDisks()");
+          .hasMessageEndingWith("without the Disks capability: add .withDisks() to the backend");
     }
   }
 

@@ -150,11 +150,10 @@ class EverythingTest {
       assertThat(plan.text()).isEqualTo("everything but leave one, slow-sync all 10 ms");
       assertThat(leftOut)
           .containsExactly(
-              "The fault leave one was left out: the simulated backend cannot remove nodes, as"
-                  + " nobody told it how: add .membership(...) to the backend.",
-              "The fault slow-sync all 10 ms was left out: the simulated backend cannot slow the"
-                  + " syncs of nodes, since it lacks the capability Disks; build it with"
-                  + " withDisks().");
+              "The fault leave one was left out: the simulated backend cannot remove nodes without"
+                  + " the Membership capability: add .membership(...) to the backend.",
+              "The fault slow-sync all 10 ms was left out: the simulated backend cannot slow down"
+                  + " fsync without the Disks capability: add .withDisks() to the backend.");
     }
   }
 

@@ -40,7 +40,7 @@ class FaultValuesTest extends SimulatedFaults {
         try {
           fault = fault(text);
         } catch (IllegalArgumentException rejected) {
-          assertThat(rejected).as(text).hasMessageStartingWith("the plan cannot be read at");
+          assertThat(rejected).as(text).hasMessageStartingWith("cannot parse the plan at");
           continue;
         }
         roundTripAndRun(fault);
@@ -106,7 +106,7 @@ class FaultValuesTest extends SimulatedFaults {
       value = {
         "kill|1|kill needs a value for 'targets'; write for example kill one",
         "bump-clock all|1|needs a value for 'offset'; write for example bump-clock one 2 s",
-        "bump-clock all 5|16|offset must be a time other than zero",
+        "bump-clock all 5|16|offset must be a non-zero time",
         "stall one 500 us|11|whole milliseconds, at most a year, but was '500 us'",
         "starve-memory one 10 MB|19|left must be a whole number of MiB",
         "skew-clock targets=one rate=1|29|rate must be a number above 0",

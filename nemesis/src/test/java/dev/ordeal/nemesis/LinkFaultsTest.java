@@ -110,8 +110,8 @@ class LinkFaultsTest extends SimulatedFaults {
         arguments(Fault.partition(Shape.HALVES), "cut links"),
         arguments(Fault.partition(Shape.CLIENTS, Cut.BLACKHOLE), "cut links"),
         arguments(Fault.partition(Shape.HALVES, Cut.REFUSE), ""),
-        arguments(Fault.slow(Shape.HALVES, LATE), "slow links"),
-        arguments(Fault.limitBandwidth(Shape.HALVES, 1_000), "narrow links"),
+        arguments(Fault.slow(Shape.HALVES, LATE), "add latency to links"),
+        arguments(Fault.limitBandwidth(Shape.HALVES, 1_000), "limit the bandwidth of links"),
         arguments(Fault.reset(Shape.HALVES), ""));
   }
 
@@ -134,7 +134,8 @@ class LinkFaultsTest extends SimulatedFaults {
     }
     assertThatThrownBy(() -> nemesis.requireSupport(cluster))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageStartingWith("the simulated backend cannot " + what + " and see it: ")
+        .hasMessageStartingWith(
+            "the simulated backend cannot " + what + " and confirm the effect: ")
         .hasMessageContaining("Question.none()")
         .hasMessageContaining(".probe(Question.saying(...).answered(...))");
   }

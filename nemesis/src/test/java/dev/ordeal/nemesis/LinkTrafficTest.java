@@ -66,7 +66,7 @@ class LinkTrafficTest extends SimulatedFaults {
     assertThat(told.get("probe"))
         .asString()
         .isEqualTo(
-            "n2 and n1 never spoke to each other: do they need to? If that is meant:"
+            "n2 and n1 never communicated: do they need to? If this is intended, use"
                 + " .withoutTraffic()");
   }
 
@@ -76,7 +76,9 @@ class LinkTrafficTest extends SimulatedFaults {
     world.tell("n1", "n2", 1);
     world.pass(Duration.ofSeconds(2));
     assertThat(inject(nemesis, PAIR).get("bit")).isEqualTo(false);
-    assertThat(heal(nemesis, PAIR).get("probe")).asString().contains("at other times");
+    assertThat(heal(nemesis, PAIR).get("probe"))
+        .asString()
+        .contains("but not shortly before or during the fault");
   }
 
   @Test
@@ -85,7 +87,7 @@ class LinkTrafficTest extends SimulatedFaults {
     inject(nemesis, PAIR);
     assertThat(nemesis.healAndTell(world.cluster()))
         .asString()
-        .contains("f=partition", "id=a", "bit=false", "n2 and n1 never spoke to each other");
+        .contains("f=partition", "id=a", "bit=false", "n2 and n1 never communicated");
   }
 
   @Test

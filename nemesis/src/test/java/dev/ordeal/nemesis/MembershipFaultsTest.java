@@ -126,7 +126,7 @@ class MembershipFaultsTest {
     var run = run(Fault.leave(named("n2")).once(ofSeconds(1)).after(ofSeconds(1)));
     assertThat(injection(run, "leave").get("bit")).isEqualTo(true);
     assertThat(injection(run, "leave").get("probe"))
-        .isEqualTo("n2 is no member, and says it is none");
+        .isEqualTo("n2 is not a member, and reports itself as a non-member");
     assertThat(Rehearsal.hits(run))
         .containsExactly("1.000 leave n2", "2.000 rejoin n2", "4.000 heal");
     assertThat(club.members()).containsExactlyInAnyOrder("n1", "n2", "n3");
@@ -151,7 +151,8 @@ class MembershipFaultsTest {
   void a_node_that_is_no_member_joins_and_leaves_again() {
     club.in.remove("n3");
     var run = run(Fault.join(all()).once(ofSeconds(1)).after(ofSeconds(1)));
-    assertThat(injection(run, "join").get("probe")).isEqualTo("n3 is a member, and says it is one");
+    assertThat(injection(run, "join").get("probe"))
+        .isEqualTo("n3 is a member, and reports itself as a member");
     assertThat(Rehearsal.hits(run))
         .containsExactly("1.000 join n3", "2.000 unjoin n3", "4.000 heal");
     assertThat(club.members()).containsExactlyInAnyOrder("n1", "n2");
@@ -184,7 +185,7 @@ class MembershipFaultsTest {
     assertThat(injection(run, change.inject()).get("bit")).isEqualTo(false);
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.verdict().evidence().gaps())
-        .anyMatch(gap -> gap.contains(change.inject() + " was never seen to bite"));
+        .anyMatch(gap -> gap.contains(change.inject() + " was never confirmed to take effect"));
   }
 
   @Test
@@ -225,10 +226,10 @@ class MembershipFaultsTest {
     assertThatThrownBy(() -> nemesis.requireSupport(Lacking.of(cluster, Membership.class)))
         .isInstanceOf(SetupFailure.class)
         .hasMessage(
-            "the simulated backend cannot remove nodes, as nobody told it how: add"
+            "the simulated backend cannot remove nodes without the Membership capability: add"
                 + " .membership(...) to the backend");
     var replace = Plan.of(Fault.replace(one())).nemesis();
     assertThatThrownBy(() -> replace.requireSupport(Lacking.of(cluster, Storage.class)))
-        .hasMessageContaining("cannot replace nodes, as it cannot erase their data");
+        .hasMessageContaining("cannot replace nodes, because it cannot erase their data");
   }
 }

@@ -94,7 +94,7 @@ class NodeFaultsTest extends SimulatedFaults {
     world.elect("nobody");
     var fault = pause(Targets.leader());
     assertThat(World.inject(nemesis(fault), fault, 0, world.cluster()))
-        .isEqualTo(Map.of("nodes", List.of(), "failed", "nobody to pause: leader"));
+        .isEqualTo(Map.of("nodes", List.of(), "failed", "no node matches 'leader'"));
     assertThat(world.answering()).isEqualTo(EVERYBODY);
   }
 
@@ -117,7 +117,7 @@ class NodeFaultsTest extends SimulatedFaults {
     world.cluster().capability(Processes.class).orElseThrow().kill(world.node("n1"));
     assertThat(nodes(World.inject(nemesis, fault, 0, world.cluster()))).containsExactly("n2");
     assertThat(World.inject(nemesis, fault, 0, world.cluster()))
-        .isEqualTo(Map.of("nodes", List.of(), "failed", "nobody to kill: n1,n2"));
+        .isEqualTo(Map.of("nodes", List.of(), "failed", "no node matches 'n1,n2'"));
   }
 
   @Test
@@ -175,7 +175,7 @@ class NodeFaultsTest extends SimulatedFaults {
     assertRefused(
         pause(Targets.leader()),
         Lacking.of(world.cluster(), Leadership.class),
-        "nobody told the simulated backend how to find it: add .leader(...)");
+        "the simulated backend does not know how to find it: add .leader(...)");
   }
 
   @Test
@@ -183,11 +183,12 @@ class NodeFaultsTest extends SimulatedFaults {
     assertRefused(
         kill(Targets.named("n2", "n9")),
         world.cluster(),
-        "a fault is aimed at node n9, but the nodes are [n1, n2, n3, n4, n5]");
+        "a fault targets unknown node n9; the nodes are [n1, n2, n3, n4, n5]");
     assertRefused(
         partition(Shape.oneOf(Shape.pair("n1", "n2"), Shape.pair("n2", "n9"))),
         world.cluster(),
-        "a fault is aimed at links of n9, but there are [n1, n2, n3, n4, n5, clients]");
+        "a fault targets the links of unknown node n9; the valid names are [n1, n2, n3, n4, n5,"
+            + " clients]");
   }
 
   @Test
@@ -205,7 +206,7 @@ class NodeFaultsTest extends SimulatedFaults {
         .containsExactlyInAnyOrder("kill", "restart", "partition", "heal-partition");
     assertThatThrownBy(() -> nemesis.invoke(Op.invoke("pause"), world.cluster()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("no fault answers to pause");
+        .hasMessageStartingWith("unknown nemesis operation pause");
   }
 
   private void assertRefused(Fault fault, Cluster cluster, String sentence) {

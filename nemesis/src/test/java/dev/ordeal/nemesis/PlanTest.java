@@ -36,6 +36,6 @@ class PlanTest {
   @Test
   void a_fault_cannot_last_longer_than_its_period() {
     assertThatThrownBy(() -> kill(Targets.all()).every(ofSeconds(2)).lasting(ofSeconds(2)))
-        .hasMessageContaining("2 s of every 2 s");
+        .hasMessageContaining("the period of 2 s, but was 2 s");
   }
 }

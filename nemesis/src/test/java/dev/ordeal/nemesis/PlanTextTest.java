@@ -137,7 +137,8 @@ class PlanTextTest {
     says(
         partition(Shape.HALVES).withoutTraffic().once(ofSeconds(1)),
         "partition halves blackhole without traffic, once for 1 s");
-    assertThatThrownBy(() -> kill(one()).withoutTraffic()).hasMessageContaining("faults of links");
+    assertThatThrownBy(() -> kill(one()).withoutTraffic())
+        .hasMessageContaining("only to network faults");
   }
 
   @Test
@@ -177,28 +178,29 @@ class PlanTextTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "``|1|a fault, as one of",
-        "pause leader, 1 sec of every 3 s|17|a unit of time (ns, us, ms, s, min or h) is wanted,"
-            + " not 'sec'",
-        "pause leader, 3 s of every 1 s|15|a fault cannot last 3 s of every 1 s",
-        "pause leader 1 s of every 3 s|14|the end of the fault pause is wanted, not '1'",
-        "partition thirds|11|no shape of a partition is called thirds",
+        "``|1|expected a fault (one of",
+        "pause leader, 1 sec of every 3 s|17|expected a time unit (ns, us, ms, s, min or h), but"
+            + " found 'sec'",
+        "pause leader, 3 s of every 1 s|15|shorter than the period of 1 s, but was 3 s",
+        "pause leader 1 s of every 3 s|14|expected the end of the fault pause, but found '1'",
+        "partition thirds|11|unknown shape 'thirds'",
         "partition halves rufuse|18|cut must be blackhole or refuse, but was 'rufuse'",
-        "pouse leader|1|no fault is called pouse; there are [partition,",
-        "kill one, once for 1 s; or pause one|23|'; and', '; then' or the end is wanted, not ';'",
-        "rolling kill one|1|a rolling kill one: aim it at all",
-        "swizzle kill leader, a step of 1 s every 9 s|1|a swizzle of kill leader",
-        "when ok: kill one|8|the function of an op, or * is wanted, not ':'",
+        "pouse leader|1|unknown fault 'pouse'; the built-in faults are [partition,",
+        "kill one, once for 1 s; or pause one|23|expected '; and', '; then' or the end of the text,"
+            + " but found ';'",
+        "rolling kill one|1|must target all, named nodes or isolate-one, but was kill one",
+        "swizzle kill leader, a step of 1 s every 9 s|1|other than 'leader', but was kill leader",
+        "when ok: kill one|8|expected an operation name or *, but found ':'",
         "when something: kill one|6|'there is a leader'",
-        "when leader logs \"x\": kill one|6|name the nodes, or all",
+        "when leader logs \"x\": kill one|6|must watch all or named nodes, but was leader",
         "when all logs \"(\": kill one|6|Unclosed group",
-        "when all logs \"(: kill one|15|these quotes are not closed",
-        "phases [calm: kill one]|13|a time, like 1200 ms or 2 s, is wanted, not ':'",
-        "phases [calm 0 s]|1|give it more than 0",
+        "when all logs \"(: kill one|15|the closing quote is missing",
+        "phases [calm: kill one]|13|expected a duration such as 1200 ms or 2 s, but found ':'",
+        "phases [calm 0 s]|1|the length of phase calm must be positive, but was 0 s",
         "script [ kill ]|10|write p0, p1, ... or nemesis",
-        "0 x kill one|1|give at least 1",
-        "kill one, once for 1 s & more|24|'&' stands for nothing here",
-        "kill one, every 400000 h|17|no plan lasts longer than a year",
+        "0 x kill one|1|the weight of kill one must be positive, but was 0",
+        "kill one, once for 1 s & more|24|'&' is not allowed here",
+        "kill one, every 400000 h|17|a duration must not exceed one year",
       })
   void what_cannot_be_read_is_told_with_its_place(String text, int character, String why) {
     assertThatThrownBy(() -> Plan.parse(text))

@@ -84,7 +84,7 @@ class RealClockFaultsTest {
               told ->
                   assertThat(((Map<?, ?>) told).get("probe").toString())
                       .startsWith("n2's clock ")
-                      .contains("read by a helper under the same library (date)"));
+                      .contains("read by date under the same libfaketime settings"));
     } finally {
       nemesis.heal(cluster);
     }
@@ -101,8 +101,8 @@ class RealClockFaultsTest {
       assertThatThrownBy(
               () -> Fault.skewClock(ONE, 2).every(period).nemesis().requireSupport(plain))
           .isInstanceOf(SetupFailure.class)
-          .hasMessageContaining("the processes backend cannot set clocks wrong")
-          .hasMessageContaining("give it withClocks()");
+          .hasMessageContaining("the processes backend cannot inject clock faults")
+          .hasMessageContaining("add .withClocks()");
     }
   }
 }

@@ -94,7 +94,7 @@ abstract class RealFaults {
       assertThat(World.inject(nemesis, fault, 0, cluster)).asString().contains("bit=false");
       assertThat(World.takeBack(nemesis, fault, cluster))
           .asString()
-          .contains("bit=false", "of at most", "did not run into the limit");
+          .contains("bit=false", "of at most", "did not reach the limit");
     } finally {
       nemesis.heal(cluster);
     }

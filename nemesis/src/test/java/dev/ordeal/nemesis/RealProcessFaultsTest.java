@@ -91,8 +91,8 @@ class RealProcessFaultsTest extends RealFaults {
             .on(backend().probe(Question.none()));
     assertThatThrownBy(trial::run)
         .isInstanceOf(SetupFailure.class)
-        .hasMessageStartingWith("the processes backend cannot cut links and see it: ")
-        .hasMessageContaining("have it ask what nodes answer");
+        .hasMessageStartingWith("the processes backend cannot cut links and confirm the effect: ")
+        .hasMessageContaining("Use a probe that gets a response");
   }
 
   @Test
@@ -121,7 +121,7 @@ class RealProcessFaultsTest extends RealFaults {
         .until(() -> probes.node(node(1)).answer() == Answer.ANSWERED);
     var told = (Map<?, ?>) World.takeBack(nemesis, fault, cluster());
     var stood =
-        Pattern.compile("n1 stood for (\\d+\\.\\d{3}) s at a safepoint, says its JVM")
+        Pattern.compile("n1 was stalled at a safepoint for (\\d+\\.\\d{3}) s, according to its JVM")
             .matcher(String.valueOf(told.get("stood")));
     assertThat(stood.matches()).as("%s", told).isTrue();
     assertThat(Double.parseDouble(stood.group(1))).isGreaterThan(0.5);

@@ -38,7 +38,7 @@ class RealTriggerTest {
         run.history().stream().filter(op -> op.f().equals("hit") && op.type() == Op.Type.INFO);
     assertThat(saw.map(op -> String.valueOf(op.value())))
         .anyMatch(value -> value.contains("saw=tick ") && value.contains("node=n1"))
-        .anyMatch(value -> value.contains("n2 leads"));
+        .anyMatch(value -> value.contains("n2 is the leader"));
     assertThat(run.verdict().evidence().gaps())
         .anyMatch(gap -> gap.contains("n2 logs \"nothing\""));
     await()

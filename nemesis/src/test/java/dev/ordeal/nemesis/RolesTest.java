@@ -128,11 +128,11 @@ class RolesTest {
   void what_nobody_is_is_refused_by_name() {
     assertThatThrownBy(() -> run(watched(), Fault.kill(Targets.oneOf("proxy"))))
         .isInstanceOf(SetupFailure.class)
-        .hasMessageContaining("nodes of the role proxy, but the roles are [sentinel, data]")
+        .hasMessageContaining("nodes with the role proxy, but the roles are [sentinel, data]")
         .hasMessageContaining(".role(\"proxy\", \"n1\", ...)");
     assertThatThrownBy(() -> run(watched().role("data", "n9"), Fault.kill(Targets.one())))
         .hasMessageContaining("n9 has the role data, but the nodes are [n1, n2, n3, n4, n5]");
     assertThatThrownBy(() -> run(watched().clientsAt("date"), Fault.kill(Targets.one())))
-        .hasMessageContaining("clients are to connect to date, which is neither one of the nodes");
+        .hasMessageContaining("clientsAt names date, which is neither one of the nodes");
   }
 }

@@ -129,7 +129,7 @@ class RunningSystemsTest {
         immune.readyWhen(node -> true).open(new Site(7, store, store.resolve("data")))) {
       assertThat(World.inject(fault.once(ofSeconds(1)).nemesis(), fault, 0, cluster))
           .asString()
-          .contains("bit=false", "was answered");
+          .contains("bit=false", "probe: answered");
     }
   }
 

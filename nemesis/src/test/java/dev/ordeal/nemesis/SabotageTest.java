@@ -106,8 +106,8 @@ class SabotageTest {
           .as("seed %d", seed)
           .singleElement()
           .asString()
-          .startsWith("The fault " + fault.inject() + " was never seen to bite: ");
-      assertThat(run.text()).contains("hint:        look at what the probe saw");
+          .startsWith("The fault " + fault.inject() + " was never confirmed to take effect: ");
+      assertThat(run.text()).contains("hint:        check what the probe observed");
     }
   }
 

@@ -107,7 +107,7 @@ class ScriptTest {
       assertThat(fromFile.text()).contains("-Dordeal.plan='@" + file + "'");
       System.setProperty(PlanReader.PROPERTY, "pause n1, sometimes");
       assertThatThrownBy(() -> rehearsal.trial(Plan.calm()))
-          .hasMessageContaining("-Dordeal.plan: the plan cannot be read at character 11");
+          .hasMessageContaining("-Dordeal.plan: cannot parse the plan at character 11");
     } finally {
       System.clearProperty(PlanReader.PROPERTY);
     }
@@ -124,6 +124,6 @@ class ScriptTest {
                       1.000s nemesis invoke restart
                     ]\
                     """))
-        .hasMessageContaining("goes back in time");
+        .hasMessageContaining("must be ordered by time");
   }
 }

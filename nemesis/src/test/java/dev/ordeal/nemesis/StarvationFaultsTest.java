@@ -102,7 +102,7 @@ class StarvationFaultsTest extends SimulatedFaults {
 
     assertThat(World.takeBack(nemesis, fault, cluster))
         .asString()
-        .contains("bit=" + reaches, reaches ? "of at most" : "leave it less, add load");
+        .contains("bit=" + reaches, reaches ? "of at most" : "lower the limit, add load");
   }
 
   @Test

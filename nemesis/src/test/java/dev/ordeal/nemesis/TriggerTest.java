@@ -129,9 +129,9 @@ class TriggerTest {
     var run = rehearsal.run(Plan.when(Trigger.logs(named("n1"), "elected"), KILL_IT));
     assertThat(gaps(run))
         .contains(
-            "What the plan waited for never happened: n1 logs \"elected\"; so this was not done:"
+            "The trigger \"n1 logs \"elected\"\" never fired, so this part of the plan did not run:"
                 + " kill it, once for 1 s.");
-    assertThatThrownBy(run::assertValid).hasMessageContaining("never happened");
+    assertThatThrownBy(run::assertValid).hasMessageContaining("never fired");
   }
 
   @Test

@@ -123,9 +123,9 @@ class TurnoverTest {
   @Test
   void an_election_takes_some_time() {
     assertThatThrownBy(() -> Plan.turnover(Duration.ZERO))
-        .hasMessage("a turnover within 0 s: give at least 1 ms");
+        .hasMessage("the election time of turnover must be at least 1 ms, but was 0 s");
     assertThatThrownBy(() -> Plan.shifts(Duration.ZERO))
-        .hasMessage("shifts within 0 s: give at least 1 ms");
+        .hasMessage("the election time of shifts must be at least 1 ms, but was 0 s");
   }
 
   @Test

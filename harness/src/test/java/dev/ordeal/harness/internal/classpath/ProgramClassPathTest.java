@@ -70,7 +70,7 @@ class ProgramClassPathTest {
     assertThat(ClassPathEntries.of(ProgramClassPath.without("h2", classPath)))
         .containsExactly(TESTS, MAIN, SERVER);
     assertThatThrownBy(() -> ProgramClassPath.without("h3", classPath))
-        .hasMessageContaining("there is no h3.jar nor h3-VERSION.jar on the class path")
+        .hasMessageContaining("neither h3.jar nor h3-VERSION.jar is on the class path")
         .hasMessageContaining("h2-2.2.224.jar");
   }
 }

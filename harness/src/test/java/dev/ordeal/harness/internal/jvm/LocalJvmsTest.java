@@ -36,9 +36,9 @@ class LocalJvmsTest {
     try {
       Jvms jvms = new LocalJvms(node -> List.of(sleeper.pid()));
       assertThat(jvms.obstacle(deed, N1))
-          .hasValueSatisfying(why -> assertThat(why).contains("n1 is no JVM"));
-      assertThatThrownBy(() -> jvms.stall(N1)).hasMessageContaining("n1 is no JVM");
-      assertThatThrownBy(() -> jvms.exhaustHeap(N1)).hasMessageContaining("n1 is no JVM");
+          .hasValueSatisfying(why -> assertThat(why).contains("n1 is not a JVM"));
+      assertThatThrownBy(() -> jvms.stall(N1)).hasMessageContaining("n1 is not a JVM");
+      assertThatThrownBy(() -> jvms.exhaustHeap(N1)).hasMessageContaining("n1 is not a JVM");
       assertThat(jvms.heap(N1)).isEmpty();
       assertThat(sleeper.isAlive()).isTrue();
     } finally {
@@ -126,7 +126,7 @@ class LocalJvmsTest {
   void a_node_whose_processes_are_elsewhere_is_named() {
     Jvms jvms = new LocalJvms(node -> List.of());
     assertThat(jvms.obstacle(Deed.STALL, N1))
-        .hasValueSatisfying(why -> assertThat(why).contains("n1 are not seen from here"));
+        .hasValueSatisfying(why -> assertThat(why).contains("n1 are not visible"));
   }
 
   private record Nowhere() implements Node {

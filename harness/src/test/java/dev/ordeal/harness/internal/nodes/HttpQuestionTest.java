@@ -60,7 +60,8 @@ class HttpQuestionTest {
   @Test
   void a_node_that_answers_404_to_everything_is_told_with_its_answer() {
     assertThat(ask("/actuator/health", server.getAddress()))
-        .isEqualTo("GET /actuator/health answers 404: {\"status\":404, \"error\":\"Not Found\"}");
+        .isEqualTo(
+            "GET /actuator/health returned status 404: {\"status\":404, \"error\":\"Not Found\"}");
   }
 
   @Test
@@ -69,13 +70,14 @@ class HttpQuestionTest {
     try (var closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       nobody = (InetSocketAddress) closed.getLocalSocketAddress();
     }
-    assertThat(ask("/health", nobody)).startsWith("GET /health gets no answer: ");
+    assertThat(ask("/health", nobody)).startsWith("GET /health received no response: ");
   }
 
   @Test
   void what_is_no_path_is_refused() {
     assertThatThrownBy(() -> new HttpQuestion("health"))
-        .hasMessageContaining("'health' is no path to ask a node for")
+        .hasMessageContaining(
+            "path must begin with a slash and contain no spaces, as in /health, but was 'health'")
         .hasMessageContaining("/health");
   }
 

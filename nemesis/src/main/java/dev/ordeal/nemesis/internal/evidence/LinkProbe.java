@@ -285,7 +285,7 @@ public final class LinkProbe {
     }
     var example =
         results.stream().filter(result -> !result.confirmed()).findFirst().orElse(results.get(0));
-    var others = results.size() == 1 ? "" : ", one of " + results.size();
+    var others = results.size() == 1 ? "" : " (one of " + results.size() + " links)";
     var rest =
         undisturbed
             .map(reply -> "; " + words(other.orElseThrow(), reply) + ", not targeted")
