@@ -130,8 +130,8 @@ public final class Progress implements Checker {
         .map(
             one ->
                 EndPhase.untold(
-                    "whether p%d, which asked %s for %s without success, ever gets it"
-                        .formatted(one.getKey(), times(one.getValue().number), what)))
+                    "p%d requested %s %s without success; whether it ever gets it"
+                        .formatted(one.getKey(), what, times(one.getValue().number))))
         .orElseGet(EndPhase::skipped);
   }
 

@@ -40,7 +40,7 @@ final class DecidedTransactions implements Checker {
   @Override
   public Verdict check(History history) {
     if (history.clientOps().noneMatch(op -> op.f().equals(DOUBTS))) {
-      String skipped = "the history has no doubts requests";
+      String skipped = "no client queried the nodes for in-doubt transactions";
       return Verdict.valid().withStats(Map.of("skipped", skipped));
     }
     var begin = EndPhase.begin(history);
@@ -50,7 +50,8 @@ final class DecidedTransactions implements Checker {
     Op heal = history.get(begin.getAsInt());
     var last = heardAfter(history, heal.index());
     if (last.isEmpty()) {
-      return Verdict.unknown("no doubts request succeeded after the final heal");
+      return Verdict.unknown(
+          "no query for in-doubt transactions (doubts) succeeded after the final heal");
     }
     return judge(history, heal, last);
   }

@@ -340,8 +340,7 @@ class LockCheckersTest {
                 + "3s p2 invoke acquire\n4s p2 fail acquire ! held\n");
     assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.parts().get("progress").reason())
-        .startsWith(
-            "whether p2, which asked 1 time for the lock without success, ever gets it can");
+        .startsWith("p2 requested the lock 1 time without success; whether it ever gets it can");
   }
 
   @Test

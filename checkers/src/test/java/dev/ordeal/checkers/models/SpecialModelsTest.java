@@ -216,13 +216,13 @@ class SpecialModelsTest {
         new FencedLock(),
         "stale-read",
         6,
-        "their tokens imply the opposite order",
+        "their tokens or values imply the opposite order",
         written + "p3 invoke read\np3 ok read token 2 value 6\n" + read.replace("p2", "p4"));
     forbids(
         new FencedLock(),
         "token-not-growing",
         2,
-        "their tokens imply the opposite order",
+        "their tokens or values imply the opposite order",
         "p0 invoke acquire\np0 ok acquire token 2\np1 invoke acquire\np1 ok acquire token 1");
   }
 }

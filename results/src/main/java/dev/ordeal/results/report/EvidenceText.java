@@ -1,8 +1,5 @@
 package dev.ordeal.results.report;
 
-import dev.ordeal.checkers.Availability.Spell;
-import dev.ordeal.checkers.Availability.Tries;
-import dev.ordeal.checkers.AvailabilityOf;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.FaultTally;
 import dev.ordeal.checkers.Evidence.Tally;
@@ -11,14 +8,11 @@ import dev.ordeal.checkers.Phase.Part;
 import dev.ordeal.checkers.TriggersOf;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Formats the evidence of a verdict, and the hints for closing its gaps. */
 final class EvidenceText {
@@ -42,34 +36,6 @@ final class EvidenceText {
               + (tally.info() == 0 ? "" : ", " + tally.info() + " info"));
     }
     return texts.isEmpty() ? "none" : String.join("; ", texts);
-  }
-
-  /**
-   * Formats the share of operations that succeeded while each kind of fault was active. Returns an
-   * empty string for a single kind, which the line {@code with faults:} already covers.
-   */
-  static String served(Evidence evidence, History history, Map<String, String> faultKinds) {
-    if (evidence.faults().size() < 2) {
-      return "";
-    }
-    var byKind = new LinkedHashMap<String, Tries>();
-    for (Spell spell : AvailabilityOf.history(history, faultKinds).spells()) {
-      byKind.merge(spell.kind(), spell.of(Set.of()), Tries::plus);
-    }
-    if (byKind.size() < 2) {
-      return "";
-    }
-    return byKind.entrySet().stream()
-        .filter(kind -> kind.getValue().tried() > 0)
-        .map(
-            kind ->
-                share(kind.getValue()) + " during " + ValueText.escape(kind.getKey(), NAME_WIDTH))
-        .collect(Collectors.joining(", "))
-        .replaceFirst(" during ", " of operations during ");
-  }
-
-  private static String share(Tries tries) {
-    return String.format(Locale.ROOT, "%.1f %%", 100.0 * tries.ok() / tries.tried());
   }
 
   /** Formats the triggers of the plan and when they fired; empty if the plan has none. */
@@ -180,7 +146,7 @@ final class EvidenceText {
           isUntried
               ? "make sure that the fault is injected, make it last longer, or raise the rate"
               : "if the system may be unavailable during that fault by design, do not require"
-                    + " success then";
+                  + " success then";
       case AFTER ->
           isUntried
               ? "heal the faults earlier, or run for longer"

@@ -161,7 +161,9 @@ final class PageData {
     conclusion.ifPresent(one -> one.suppressed().forEach(text -> fact(facts, "problem", text)));
     fact(facts, "operations", EvidenceText.operations(evidence));
     fact(facts, "faults", summary.text(evidence));
-    fact(facts, "succeeded", EvidenceText.served(evidence, history, info.faults().kinds()));
+    verdict()
+        .flatMap(Recovery::in)
+        .ifPresent(r -> fact(facts, "succeeded", RecoveryText.succeeded(r, summary::name)));
     fact(facts, "triggers", EvidenceText.triggers(history));
     return facts;
   }

@@ -117,6 +117,22 @@ public final class RecoveryText {
     return String.join("; ", texts);
   }
 
+  /**
+   * Formats, for each kind of fault, the share of the operations that began during it and
+   * succeeded. Returns an empty string for a single kind, which the line {@code with faults:}
+   * already covers.
+   */
+  static String succeeded(Recovery recovery, UnaryOperator<String> names) {
+    if (recovery.kinds().size() < 2) {
+      return "";
+    }
+    return recovery.kinds().entrySet().stream()
+        .filter(kind -> kind.getValue().storm().operations() > 0)
+        .map(kind -> share(kind.getValue().storm()) + " during " + names.apply(kind.getKey()))
+        .collect(Collectors.joining(", "))
+        .replaceFirst(" during ", " of operations during ");
+  }
+
   private static String share(Load load) {
     return load.share().isEmpty()
         ? "n/a"

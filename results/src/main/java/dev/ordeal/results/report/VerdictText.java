@@ -111,7 +111,8 @@ public final class VerdictText {
     closing(closing, info, conclusion, dir);
     int room = FailureText.LINES - closing.height();
     figures(screen, conclusion, summary, room);
-    String served = EvidenceText.served(verdict.evidence(), history, info.faults().kinds());
+    String served =
+        Recovery.in(verdict).map(r -> RecoveryText.succeeded(r, summary::name)).orElse("");
     part(screen, room, s -> s.paragraph("succeeded:   ", served, 2));
     return screen.text() + closing.text();
   }

@@ -121,6 +121,34 @@ class FaultReportTest {
   }
 
   @Test
+  void the_success_rate_of_a_short_fault_counts_its_failures() {
+    var ops =
+        """
+        0s p0 invoke read
+        5s p0 ok     read
+        5s nemesis invoke kill {id a}
+        5s nemesis info   kill {nodes [n1], bit true}
+        5.1s p0 invoke read
+        5.2s p0 fail   read ! refused
+        5.3s p0 invoke read
+        5.4s p0 ok     read
+        6s nemesis invoke restart {id a}
+        6s nemesis info   restart {id a}
+        """;
+
+    var kinds = Map.of("kill", "restart", "pause", "resume");
+    var pause =
+        """
+        7s nemesis invoke pause {id b}
+        7s nemesis info   pause {nodes [n1], bit true}
+        7.1s p0 invoke read
+        7.2s p0 ok     read
+        """;
+    assertThat(run(kinds, ops + pause + END.formatted(""), any -> Verdict.valid()))
+        .contains("succeeded: 50.0 % of operations during kill, 100.0 % during pause");
+  }
+
+  @Test
   void a_question_of_a_probe_gets_no_full_stop() {
     var ops = "1s nemesis invoke kill\n1s nemesis info kill {bit false, probe \"is it up?\"}\n";
     assertThat(run("kill", "restart", ops + END.formatted(""))).contains("is it up? ");

@@ -252,7 +252,7 @@ public final class TokenOrder implements Algorithm {
       int last = latest[blocked];
       var phrases = new Phrases(problem).apart(blocked, last);
       String because =
-          "%s ended before %s began, but their tokens imply the opposite order"
+          "%s ended before %s began, but their tokens or values imply the opposite order"
               .formatted(phrases.operation(blocked), phrases.operation(last));
       int[] some =
           IntStream.of(blocked, last)
