@@ -55,7 +55,7 @@ public sealed interface NamedPlan extends Plan permits Everything, Turnover, Shi
       var lack = lackFor(NamedPlans.fitted(fault, this, PlanSchedule.names(cluster)), cluster);
       if (lack.isPresent() && possible.faults().contains(fault)) {
         possible = possible.without(fault);
-        lacks.add("The fault " + fault.words() + " was left out: " + lack.get() + ".");
+        lacks.add("The fault '" + fault.words() + "' was left out: " + lack.get() + ".");
       }
     }
     if (possible.faults().isEmpty()) {

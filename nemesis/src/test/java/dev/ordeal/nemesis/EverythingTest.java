@@ -150,9 +150,9 @@ class EverythingTest {
       assertThat(plan.text()).isEqualTo("everything but leave one, slow-sync all 10 ms");
       assertThat(leftOut)
           .containsExactly(
-              "The fault leave one was left out: the simulated backend cannot remove nodes without"
-                  + " the Membership capability: add .membership(...) to the backend.",
-              "The fault slow-sync all 10 ms was left out: the simulated backend cannot slow down"
+              "The fault 'leave one' was left out: the simulated backend cannot remove nodes"
+                  + " without the Membership capability: add .membership(...) to the backend.",
+              "The fault 'slow-sync all 10 ms' was left out: the simulated backend cannot slow down"
                   + " fsync without the Disks capability: add .withDisks() to the backend.");
     }
   }

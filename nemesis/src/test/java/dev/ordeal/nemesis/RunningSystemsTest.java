@@ -50,6 +50,9 @@ class RunningSystemsTest {
           exchange.close();
         });
     server.start();
+    // The first request loads classes, which on a busy machine outlasts the clients' timeout.
+    var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/").toURL();
+    assertThat(((HttpURLConnection) url.openConnection()).getResponseCode()).isEqualTo(204);
   }
 
   @AfterEach
