@@ -30,7 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A user's own workload on two nodes, with one fault from 4 s to 5 s and the final heal at 7 s. */
+/**
+ * Tests the per-node liveness check. Each test runs a custom workload on two nodes, with one fault
+ * from 4 s to 5 s and the final heal at 7 s.
+ */
 class NodeLivenessTest {
   private static final long SECOND = 1_000_000_000L;
   private static final Generator POLLING =

@@ -41,13 +41,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** How a known stall after a healing is measured, and what a user can claim of it. */
+/**
+ * Tests the recovery metrics and assertions of a run, using nodes that stall for a known time after
+ * a fault is healed.
+ */
 class RecoveryTrialTest {
   private static final Duration STALL = ofSeconds(2);
 
   @TempDir private Path store;
 
-  /** Three nodes die at 4 s, are started at 5 s, and refuse everybody until 7 s; and again. */
+  /**
+   * Runs a trial in which all three nodes are killed at 4 s, restarted at 5 s, and then reject
+   * requests for {@code stall}. The outage then repeats.
+   */
   private Run stalled(Duration stall) {
     return trial(reads(RpcClient.connector(ofMillis(50))))
         .on(SimulatedBackend.of(3, StallingNode.stalling(stall)))
@@ -262,7 +268,7 @@ class RecoveryTrialTest {
     assertThat(trial.workload(exempt).run().outcome()).isEqualTo(Outcome.VALID);
   }
 
-  /** A busy machine makes everything later than planned, and on the record it is as it was. */
+  /** A busy machine delays every step, so the expected value is taken from the history. */
   @Test
   void a_stall_on_real_threads_is_measured_as_its_clients_saw_it() {
     var service = new Service();
@@ -296,7 +302,7 @@ class RecoveryTrialTest {
         .time();
   }
 
-  /** Stalls after it is started again. */
+  /** A service that stays unavailable for {@code STALL} after each restart. */
   private static final class Service {
     private static final long UP = Long.MIN_VALUE;
     private static final long DOWN = Long.MAX_VALUE;

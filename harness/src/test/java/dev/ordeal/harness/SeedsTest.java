@@ -21,7 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.TestAbortedException;
 
-/** Many seeds of one trial: which they are, and what must come of them. */
+/**
+ * Tests how {@link Seeds} parses and shards a set of seeds, and how it asserts the outcome of a
+ * trial across them.
+ */
 class SeedsTest {
   @TempDir private Path store;
 

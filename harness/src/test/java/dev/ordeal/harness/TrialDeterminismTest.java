@@ -12,7 +12,10 @@ import java.util.HashSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On the simulated backend, a seed is a history. */
+/**
+ * Tests that a trial on the simulated backend is deterministic: the same seed produces the same
+ * history, and different seeds produce different ones.
+ */
 class TrialDeterminismTest {
   private static final int SEEDS = 50;
 

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** However the main phase ends: faults are healed, it is on the record, and the end comes after. */
+/**
+ * Tests that faults are healed and the heal is recorded in the history however the main phase ends,
+ * and that the final phase starts only after the heal.
+ */
 class TrialHealingTest {
   private static final Generator BROKEN =
       context -> {

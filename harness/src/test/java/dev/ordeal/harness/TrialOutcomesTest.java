@@ -34,7 +34,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a trial comes to, and what is stored of it. */
+/**
+ * Tests each possible outcome of a trial (valid, invalid, inconclusive, setup failure, harness
+ * failure) and what is stored for it.
+ */
 class TrialOutcomesTest {
   private static final Generator BROKEN =
       context -> {
@@ -311,7 +314,7 @@ class TrialOutcomesTest {
     return Registers.workload(connector, main, Registers.everybodyReads());
   }
 
-  /** Its register is not the cluster's: so it begins empty in every run. */
+  /** Returns a workload that does not use the cluster's register, so runs share no state. */
   private static Workload readsAndWritesOfItsOwn() {
     Client client = Client.on("read", op -> op.ok()).on("write", op -> op.ok());
     return new Workload(
@@ -327,7 +330,7 @@ class TrialOutcomesTest {
     return catchThrowableOfType(SetupFailure.class, () -> trial().on(backend).run());
   }
 
-  /** Runs it, and checks that it is stored as the harness failure that it throws. */
+  /** Runs the trial, and asserts that it throws a harness failure and stores that failure. */
   private HarnessFailure harnessFailure(Trial trial) {
     var failure = catchThrowableOfType(HarnessFailure.class, trial::run);
     assertThat(failure).isNotNull();
@@ -341,7 +344,9 @@ class TrialOutcomesTest {
     return failure;
   }
 
-  /** Stored is what the run says, and judged again it is judged the same. */
+  /**
+   * Asserts that the stored run matches {@code run}, and that rechecking it gives the same verdict.
+   */
   private void assertStored(Run run) throws IOException {
     assertThat(run.directory())
         .isDirectoryContaining("glob:**/run.json")
@@ -362,7 +367,9 @@ class TrialOutcomesTest {
     assertThat(witness.runs()).containsExactly(run);
   }
 
-  /** Throws it, checked or not: a checker may break in any way. */
+  /**
+   * Throws {@code cause} if it is an {@link Error}; otherwise returns it for the caller to throw.
+   */
   private static RuntimeException sneaky(Throwable cause) {
     if (cause instanceof Error error) {
       throw error;

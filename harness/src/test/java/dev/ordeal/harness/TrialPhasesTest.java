@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What nodes print of the phases of their work, in the run that comes of it. */
+/**
+ * Tests that the phase timings and metrics that nodes log are stored with the run and shown in the
+ * verdict.
+ */
 class TrialPhasesTest {
   @TempDir private Path store;
 
@@ -48,7 +51,7 @@ class TrialPhasesTest {
                 + " [0-9.]+ ms\n");
   }
 
-  /** A node that says how long its start took. */
+  /** A node that logs a phase timing and a metric when it starts. */
   private record Telling(SimulatedNode node) implements SimulatedNode {
 
     @Override

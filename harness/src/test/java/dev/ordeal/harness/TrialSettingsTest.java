@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Where a trial has its seed from, and what it refuses. */
+/** Tests how a trial chooses its seed, and that it rejects invalid settings. */
 class TrialSettingsTest {
 
   @AfterEach

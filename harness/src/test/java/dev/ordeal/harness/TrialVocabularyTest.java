@@ -24,7 +24,9 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A trial in whose checker's words the clients do not speak. */
+/**
+ * Tests trials whose clients use operation names or value types that the checker does not expect.
+ */
 class TrialVocabularyTest {
   @TempDir private Path store;
 
@@ -68,11 +70,11 @@ class TrialVocabularyTest {
   }
 
   /**
-   * A register in memory.
+   * Returns a workload on an in-memory register.
    *
-   * @param read what its clients call a read
-   * @param parse what they make of an answer
-   * @param others what else they ask
+   * @param read the clients' name for the read operation
+   * @param parse converts the register's value to the result of a read
+   * @param others the names of further operations to invoke
    */
   private static Workload speaking(String read, UnaryOperator<Object> parse, String... others) {
     var register = new AtomicReference<Object>();

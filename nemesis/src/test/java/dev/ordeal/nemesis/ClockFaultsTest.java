@@ -16,7 +16,7 @@ import java.util.Map;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
-/** What faults of clocks do to simulated nodes. */
+/** Tests the clock faults (bump, strobe and skew) on simulated nodes. */
 class ClockFaultsTest extends SimulatedFaults {
   private static final Fault BACK = Fault.bumpClock(Targets.named("n2"), ofSeconds(-30));
 

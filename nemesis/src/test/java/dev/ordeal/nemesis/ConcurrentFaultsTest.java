@@ -29,7 +29,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The nemesis on real nodes. A restart is held up by an event in the history, never by a time. */
+/**
+ * Tests the scheduling of faults on real nodes, above all while a slow restart is in progress. The
+ * tests delay a restart until an event appears in the history, so they do not depend on timing.
+ */
 @EnabledOnOs(OS.LINUX)
 class ConcurrentFaultsTest {
   private static final Fault CUT = partition(Shape.CLIENTS, Cut.REFUSE).withoutTraffic();

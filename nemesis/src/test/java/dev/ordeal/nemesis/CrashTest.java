@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verdict on nodes that crash by themselves. */
+/** Tests the verdict on nodes that crash without being killed by the nemesis. */
 @Timeout(180)
 class CrashTest {
   private static final String WORK = "work";
@@ -65,7 +65,9 @@ class CrashTest {
         .recovery(ofSeconds(30));
   }
 
-  /** Runs one process, which the first operation of each of these functions crashes. */
+  /**
+   * Runs a trial of one process, which crashes at the first operation of each of these functions.
+   */
   private Run processes(String onRestart, String... crashing) {
     var due = new ArrayList<>(List.of(crashing));
     Client client =
@@ -144,7 +146,7 @@ class CrashTest {
     assertThat(run.text()).contains("n1 crashed by itself 2 times");
   }
 
-  /** The node's own words about a port do not make it a failure of the harness. */
+  /** A port error in the node's own log must not be mistaken for a harness failure. */
   @Test
   @Tag("long")
   void a_node_that_cannot_start_after_its_crash_failed_its_restart() {
@@ -152,7 +154,7 @@ class CrashTest {
     assertThat(failedRestart(processes("echo " + words + "; exit 1;", WORK))).endsWith(words);
   }
 
-  /** Runs one simulated node that throws 500 ms after its first start, if it is to. */
+  /** Runs a trial of one simulated node that, if {@code crashes}, throws 500 ms after it starts. */
   private Run simulated(boolean crashes, Plan plan) {
     var isDue = new AtomicBoolean(crashes);
     var node =

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** When the faults of a cycle come and go, whatever they meet. */
+/**
+ * Tests when a periodic plan injects and heals its faults, including when a fault finds no target
+ * or the nemesis is busy.
+ */
 class CycleScheduleTest {
   private static final Duration MOMENT = ofMillis(1);
 
@@ -26,7 +29,9 @@ class CycleScheduleTest {
         .schedule();
   }
 
-  /** Runs it for three seconds; what it does takes a moment, and hits somebody or not. */
+  /**
+   * Runs the schedule for three seconds. Each op takes 1 ms; a pause needs a leader as its target.
+   */
   private static List<String> run(Predicate<Duration> somebodyLeads) {
     var nobodyElse = ProcessSet.of(1, true);
     var done = new ArrayList<String>();
@@ -100,7 +105,7 @@ class CycleScheduleTest {
     }
   }
 
-  /** What a schedule of a second does all at once when the second is over. */
+  /** Returns the ops that the schedule emits if it is not polled between its start and 1 s. */
   private static List<String> askedLate(Generator schedule, long seed) {
     var free = ProcessSet.of(1, true);
     var done = new ArrayList<String>();

@@ -27,7 +27,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the faults of disks do, when they are known to have bitten, and what healing does. */
+/**
+ * Tests the disk faults on simulated nodes: their effects, when they count as confirmed, and how
+ * they are healed.
+ */
 class DiskFaultsTest extends SimulatedFaults {
   private static final Targets N1 = Targets.named("n1");
 

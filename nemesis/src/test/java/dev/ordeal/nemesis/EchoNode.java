@@ -12,14 +12,14 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node that says back each line it hears, and goes on when it can take no connection. It writes
- * down that it was here.
+ * A node process that echoes each line and survives failures to accept a connection. It writes a
+ * marker file to its data folder.
  */
 public final class EchoNode {
 
   private EchoNode() {}
 
-  /** Serves at this {@code HOST:PORT}, with its data in this folder, until it is ended. */
+  /** Serves until terminated. The arguments are {@code HOST:PORT} and the data folder. */
   public static void main(String[] args) throws Exception {
     int colon = args[0].lastIndexOf(':');
     try (var server = new ServerSocket()) {
@@ -54,7 +54,7 @@ public final class EchoNode {
         socket.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException lost) {
-      // Whoever was there is gone.
+      // The client has disconnected.
     }
   }
 }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The plan of all that a sound system withstands. */
+/** Tests {@link Plan#everything}, the plan of all faults that a correct system should tolerate. */
 class EverythingTest {
   private static final Fault SLOW_SYNC = Fault.slowSync(Targets.all(), Duration.ofMillis(10));
 
@@ -46,7 +46,7 @@ class EverythingTest {
 
   @Test
   void a_round_waits_until_the_main_functions_succeed_again() throws IOException {
-    // These nodes neither talk nor sync, so that the three faults would be repeated.
+    // These nodes neither send messages nor sync, so these three faults would be retried.
     var plan =
         Plan.everything()
             .without(SLOW_SYNC)
@@ -64,7 +64,7 @@ class EverythingTest {
                         : op.ok()));
 
     assertThat(healthy).anyMatch(time -> time > SECOND * 10 && time < SECOND * 11);
-    // Six seconds late, and three more without faults.
+    // Recovery takes six seconds, and three fault-free seconds follow.
     assertThat(slow)
         .noneMatch(time -> time > SECOND * 10 && time < SECOND * 19)
         .anyMatch(time -> time > SECOND * 19 && time < SECOND * 20);

@@ -10,9 +10,11 @@ import dev.ordeal.nemesis.internal.injection.FaultKind;
 import java.util.List;
 import java.util.Map;
 
-/** A fault of every kind that there is, so that tests need no list of their own. */
+/** Provides an example of every kind of fault, so that tests need no list of their own. */
 final class ExampleFaults {
-  /** A value for each key, such that a healthy system has enough to bite on. */
+  /**
+   * A value for each fault parameter, chosen so that the fault takes effect on a healthy system.
+   */
   private static final Map<String, String> VALUES =
       Map.ofEntries(
           Map.entry("targets", "all"),
@@ -44,7 +46,7 @@ final class ExampleFaults {
         kind.byKey(kind.keys().stream().map(VALUES::get).toArray(String[]::new)));
   }
 
-  /** Whether this cluster can do it. */
+  /** Returns whether the cluster supports the fault. */
   static boolean isSupported(Fault fault, Cluster cluster) {
     try {
       fault.every(ofSeconds(5)).nemesis().requireSupport(cluster);

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The verdict on nodes that cannot start again, and the setup hook. */
+/** Tests the verdict on nodes that fail to restart. Also tests the trial's setup hook. */
 @Timeout(180)
 class FailedRestartTest {
   private static final String CAUSE = "bad checksum in " + "a/very/long/path/".repeat(10) + "wal";
@@ -84,7 +84,7 @@ class FailedRestartTest {
         .recovery(ofSeconds(2));
   }
 
-  /** Three nodes that run {@code failure} at each restart. */
+  /** Returns a trial of three simulated nodes that run {@code failure} at each restart. */
   private Trial simulated(Plan plan, BiConsumer<SimulatedHost, Runnable> failure) {
     return trial(plan).on(SimulatedBackend.of(3, name -> new Fragile(failure)));
   }

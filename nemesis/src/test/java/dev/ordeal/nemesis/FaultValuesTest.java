@@ -21,9 +21,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plan text that parses also runs. */
+/**
+ * Tests the parsing of fault parameters: every value that parses must also print and run, and an
+ * invalid value is rejected with its position.
+ */
 class FaultValuesTest extends SimulatedFaults {
-  /** Each is tried for every key, whatever its type. */
+  /** Values to try for every parameter, whatever its type. */
   private static final List<String> SPELLINGS =
       List.of(
           ("0|1|7|0.5|1.5|-3|+3|99999999999|NaN|5 %|5%|150 %|0 s|1 s|1.5 s|50ms|500 us|60 min|1 h"

@@ -8,7 +8,10 @@ import dev.ordeal.nemesis.internal.faults.FaultKinds;
 import java.util.LinkedHashMap;
 import org.junit.jupiter.api.Test;
 
-/** Checkers see only the history, and must find the same faults in it as the verdict does. */
+/**
+ * Tests that the fault timeline can be inferred from the history alone. Checkers see only the
+ * history, and must find the same faults as the verdict reports.
+ */
 class InferredTimelineTest {
   @Test
   void the_timeline_of_all_fault_kinds_is_inferred_from_the_history_alone() {

@@ -14,7 +14,10 @@ import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
-/** What a stall does to simulated nodes, and who says that it cannot be. */
+/**
+ * Tests the JVM faults (stall and heap exhaustion) on simulated nodes, and the error for a backend
+ * that does not support them.
+ */
 class JvmFaultsTest extends SimulatedFaults {
   private static final Fault STALL = Fault.stall(Targets.named("n2"), ofSeconds(3));
 

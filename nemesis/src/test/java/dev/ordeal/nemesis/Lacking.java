@@ -5,7 +5,7 @@ import dev.ordeal.harness.cluster.ForwardingCluster;
 import java.util.Map;
 import java.util.Optional;
 
-/** A cluster some of whose capabilities are replaced by others, or by none. */
+/** A cluster wrapper that replaces or hides some capabilities. */
 final class Lacking extends ForwardingCluster {
   private final Map<Class<?>, Optional<?>> replaced;
 

@@ -27,7 +27,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What disturbed links do, what a probe sees of it, and what healing takes back. */
+/**
+ * Tests the network faults on simulated nodes: their effects, their confirmation by probes, and how
+ * they are healed.
+ */
 class LinkFaultsTest extends SimulatedFaults {
   private static final Duration LATE = Duration.ofMillis(120);
 
@@ -104,7 +107,10 @@ class LinkFaultsTest extends SimulatedFaults {
         .hasMessageContaining("at least 1");
   }
 
-  /** Each, and what the backend says of it if its probes have no bytes; nothing if they see it. */
+  /**
+   * Returns each fault with the expected error text for probes that send no bytes. The text is
+   * empty if such probes can confirm the fault.
+   */
   static Stream<Arguments> withoutBytes() {
     return Stream.of(
         arguments(Fault.partition(Shape.HALVES), "cut links"),
@@ -122,7 +128,7 @@ class LinkFaultsTest extends SimulatedFaults {
         new TcpProbes(
             Question.none(), link -> Optional.empty(), node -> new HostPort("127.0.0.1", 1));
     var cluster = new Lacking(world.cluster(), Map.of(Probes.class, Optional.of(probes)));
-    // Another fault of the same kind does not hide it.
+    // A supported fault of the same kind in the plan must not hide the error.
     var nemesis =
         Plan.together(
                 Fault.partition(Shape.BRIDGE, Cut.REFUSE).every(Duration.ofSeconds(5)),
@@ -150,7 +156,7 @@ class LinkFaultsTest extends SimulatedFaults {
     return told;
   }
 
-  /** A network to which nothing can be done. */
+  /** A network that ignores all faults. */
   private record Numb() implements Network {
     @Override
     public Imposed impose(Set<Link> links, Disturbance disturbance) {

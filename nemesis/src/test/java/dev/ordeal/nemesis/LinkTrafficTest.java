@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A fault of links bites only if the system itself speaks over one of them. */
+/**
+ * Tests that a network fault is confirmed only if the system under test sends traffic over an
+ * affected link.
+ */
 class LinkTrafficTest extends SimulatedFaults {
   private static final Fault PAIR = Fault.partition(Shape.pair("n1", "n2"));
 

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Another fault kills or pauses nodes between the two looks of a link probe. */
+/**
+ * Tests the confirmation of a network fault when another fault strikes the same nodes or links
+ * between the probes before and after the injection.
+ */
 class MaskedLinkProbeTest extends SimulatedFaults {
   private static final Fault PAIR = Fault.partition(Shape.pair("n1", "n2"));
 

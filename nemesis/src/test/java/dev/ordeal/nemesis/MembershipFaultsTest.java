@@ -39,13 +39,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Nodes that join and leave a club: three simulated nodes, and a change takes them 50 ms. */
+/**
+ * Tests the membership faults (leave, join and replace) on three simulated nodes, on which a
+ * membership change takes 50 ms.
+ */
 class MembershipFaultsTest {
   @TempDir private Path folder;
   private Club club;
   private Cluster cluster;
 
-  /** Who is in, as a system would know it, and the life of each node as it knows it itself. */
+  /** A fake system that tracks its members and each node's current incarnation. */
   private static final class Club implements Membership {
     private final Set<String> in = new TreeSet<>(Set.of("n1", "n2", "n3"));
     private final Map<String, SimulatedHost> hosts = new HashMap<>();

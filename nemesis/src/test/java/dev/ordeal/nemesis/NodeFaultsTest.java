@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What crashes and pauses do to the nodes of a cluster, and what healing does about it. */
+/**
+ * Tests the kill and pause faults on simulated nodes: which nodes they target, their effects, and
+ * how they are healed.
+ */
 class NodeFaultsTest extends SimulatedFaults {
 
   @BeforeEach
@@ -240,7 +243,7 @@ class NodeFaultsTest extends SimulatedFaults {
     return new Lacking(world.cluster(), Map.of(Processes.class, Optional.of(processes)));
   }
 
-  /** Processes some of which do not start. */
+  /** A process capability that fails to start the named nodes. */
   private record Stubborn(Cluster cluster, Set<String> names) implements Processes {
     private Processes real() {
       return cluster.capability(Processes.class).orElseThrow();

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Restarts of real nodes that depend on each other, and that overlap with other faults. */
+/**
+ * Tests restarts of real nodes that depend on each other, and restarts that overlap with other
+ * faults.
+ */
 @Timeout(120)
 class NodeLifecycleTest {
   private static final Fault KILL = Fault.kill(Targets.named("n1"));
@@ -47,7 +50,7 @@ class NodeLifecycleTest {
     return backend.open(new Site(1, logs, Files.createDirectory(folder.resolve("data"))));
   }
 
-  /** Members of a library that are ready only when all three run. */
+  /** Returns a backend of three in-process nodes that are ready only when all three are running. */
   private RunningBackend quorum() {
     up.addAll(List.of("n1", "n2", "n3"));
     return RunningBackend.inThisJvm(3)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What partitions do to the links of a cluster. */
+/** Tests that each partition shape cuts exactly its links, and that healing restores them. */
 class PartitionTest extends SimulatedFaults {
   private static final int DRAWS = 10;
 

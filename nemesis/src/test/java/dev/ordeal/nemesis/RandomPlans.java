@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** Plans of every kind, the same for the same seed. */
+/** Generates random plans of every kind, deterministically from a seed. */
 final class RandomPlans {
   private static final List<String> ODD =
       List.of(
@@ -46,7 +46,7 @@ final class RandomPlans {
     random = new SplittableRandom(seed);
   }
 
-  /** Any plan, of no more than so many levels. */
+  /** Returns a random plan that is nested at most {@code depth} levels deep. */
   Plan plan(int depth) {
     List<Supplier<Plan>> kinds =
         List.of(
@@ -108,7 +108,7 @@ final class RandomPlans {
     return new Rhythm.Steady(maybe(), lasting, lasting.plus(time()), bound());
   }
 
-  /** Exactly so long; of all sizes. */
+  /** Returns a random duration of any magnitude, not always a round number. */
   private Duration time() {
     long unit = one(List.of(1L, 1_000L, 1_000_000L, 1_000_000_000L, 60_000_000_000L));
     return Duration.ofNanos(Math.max(1_000_000, unit * (1 + random.nextInt(100))) + unit % 7);
@@ -160,7 +160,7 @@ final class RandomPlans {
     return Fault.partition(Shape.ISOLATE_ONE, Cut.REFUSE);
   }
 
-  /** A kind that only the one who runs it knows. */
+  /** Returns a custom fault with random names and parameters. */
   private Fault unknown() {
     var aim = new LinkedHashMap<String, String>();
     for (int i = 0; i < random.nextInt(4); i++) {

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What faults of clocks do to real processes that do not tell their own: a helper reads them. */
+/**
+ * Tests the clock faults on real processes that do not report their own time, so that a helper
+ * process must read their clocks.
+ */
 @RequiresFaketime
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealClockFaultsTest {

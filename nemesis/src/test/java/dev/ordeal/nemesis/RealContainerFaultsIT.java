@@ -12,7 +12,7 @@ class RealContainerFaultsIT extends RealFaults {
 
   @Override
   Backend backend() {
-    // Nobody misses it unseen: without an engine, the conformance of containers fails.
+    // Skipping hides nothing: without an engine, the container conformance tests fail.
     assumeThat(ContainerEngine.problem()).isEmpty();
     return ContainerBackend.of(3, JavaImage.holding(EchoNode.class).modules("java.instrument"))
         .command(

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What each fault of nodes does to real ones: seen to bite, and gone when healed. */
+/**
+ * Tests that each node fault is confirmed on real nodes, and that the nodes respond again after the
+ * heal. Subclasses supply the backend.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class RealFaults {
   @TempDir private static Path folder;
@@ -34,7 +37,7 @@ abstract class RealFaults {
 
   abstract Backend backend();
 
-  /** Faults that this backend has beside those that all have. */
+  /** Returns the faults that this backend supports in addition to the common ones. */
   abstract List<Fault> more();
 
   @BeforeAll

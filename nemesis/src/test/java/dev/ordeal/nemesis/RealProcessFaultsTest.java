@@ -46,7 +46,7 @@ class RealProcessFaultsTest extends RealFaults {
     return List.of(Fault.starveFiles(Targets.named("n3"), 0));
   }
 
-  /** Each connection takes a descriptor, and a thread with its stack. */
+  /** Each connection costs the node a file descriptor and a thread stack. */
   @ParameterizedTest
   @ValueSource(strings = {"starve-files n1 5", "starve-memory n1 16 MiB"})
   void a_limit_that_a_node_reaches_under_load_is_confirmed(String text) throws Exception {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Triggers in real time, on processes. */
+/** Tests log and leader triggers in real time, on child processes. */
 @Timeout(120)
 class RealTriggerTest {
   @TempDir private Path folder;

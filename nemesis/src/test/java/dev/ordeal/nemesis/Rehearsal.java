@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Whole trials in virtual time of ten seconds, in which clients do nothing but begin and end. */
+/**
+ * Runs a fault plan as a complete trial of ten seconds of virtual time, with clients whose
+ * operations do nothing and always succeed.
+ */
 record Rehearsal(Path folder, long seed, Consumer<World> events) {
 
   static Rehearsal in(Path folder) {
@@ -30,7 +33,9 @@ record Rehearsal(Path folder, long seed, Consumer<World> events) {
     return new Rehearsal(folder, another, events);
   }
 
-  /** With what happens by itself. */
+  /**
+   * Returns a copy that calls {@code others} before the run, to schedule events such as elections.
+   */
   Rehearsal with(Consumer<World> others) {
     return new Rehearsal(folder, seed, others);
   }
@@ -61,19 +66,19 @@ record Rehearsal(Path folder, long seed, Consumer<World> events) {
         .quiet();
   }
 
-  /** What the nemesis began. */
+  /** Returns the invocations of the nemesis. */
   static List<Op> ops(Run run) {
     return run.history().stream()
         .filter(op -> op.isNemesis() && op.type() == Op.Type.INVOKE)
         .toList();
   }
 
-  /** What the nemesis began and when, to the millisecond: {@code 1.500 kill}. */
+  /** Returns each nemesis invocation with its time in seconds, such as {@code 1.500 kill}. */
   static List<String> times(Run run) {
     return ops(run).stream().map(op -> seconds(op.time()) + " " + op.f()).toList();
   }
 
-  /** The same with whom it hit: {@code 1.500 kill n3}. */
+  /** Returns each nemesis invocation with its time and targets, such as {@code 1.500 kill n3}. */
   static List<String> hits(Run run) {
     var hits = new ArrayList<String>();
     for (Op op : ops(run)) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the faults that end nodes and start them again do, and what healing does about it. */
+/**
+ * Tests the faults that terminate and restart nodes (kill, stop, bounce, crash loop, rolling
+ * restart and power loss) on simulated nodes, and how they are healed.
+ */
 class RestartFaultsTest extends SimulatedFaults {
 
   static List<Fault> faults() {
@@ -154,7 +157,7 @@ class RestartFaultsTest extends SimulatedFaults {
         .containsEntry("nodes", List.of("n2", "n4"));
   }
 
-  /** Processes that obey nobody. */
+  /** A process capability that ignores every command. */
   private static final class Idle implements Processes {
     @Override
     public void kill(Node node) {}

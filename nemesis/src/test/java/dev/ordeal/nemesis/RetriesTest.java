@@ -23,15 +23,18 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 
-/** What did not bite is tried again, between the turns of the plan and while it lasts. */
+/**
+ * Tests that a fault that was not confirmed is retried between the plan's scheduled injections, for
+ * as long as the plan lasts.
+ */
 class RetriesTest {
   private static final Duration MOMENT = ofMillis(1);
   private static final BiPredicate<Long, Op> NEVER = (millis, op) -> false;
 
   /**
-   * Runs a plan for so long; what it injects takes a moment, and bites or not.
+   * Runs the plan's schedule for this long, and returns its ops. Each op takes 1 ms.
    *
-   * @param bites by the time in milliseconds and the injection
+   * @param bites decides from the time in milliseconds and the injection whether it is confirmed
    */
   private static List<Op> run(Plan plan, Duration length, BiPredicate<Long, Op> bites) {
     var free = ProcessSet.of(1, true);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When the faults of the richer plans come and go, and whom they hit. */
+/** Tests the timing and targets of Poisson, mixed, rolling, flapping, swizzle and phased plans. */
 class RhythmTest {
   @TempDir private Path folder;
   private Rehearsal rehearsal;

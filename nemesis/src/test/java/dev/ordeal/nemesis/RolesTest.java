@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters of which some nodes serve clients, and others watch over them. */
+/** Tests node roles and machines: which nodes clients connect to, and which nodes faults target. */
 class RolesTest {
   @TempDir private Path store;
   private final Set<String> asked = new ConcurrentSkipListSet<>();

@@ -34,12 +34,15 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Faults of systems that run already: what can be done to them, and what is refused by name. */
+/**
+ * Tests faults on systems that are already running: which faults work, and that the others are
+ * rejected with a hint before the trial.
+ */
 class RunningSystemsTest {
   @TempDir private Path store;
   private HttpServer server;
 
-  /** A service as a test of it has one, on a random port, and on another one each time. */
+  /** Starts an HTTP service on a new random port each time, as a user's test would. */
   @BeforeEach
   void begin() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);

@@ -12,12 +12,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clusters that do nothing of what they are told, whatever the capability: a verb that answers
- * nothing, a count of what it did, how it went, or the way back does not do it; a question, whose
- * answer is anything else, is answered truly.
+ * A backend wrapper that silently disables every fault mechanism. A capability method does nothing
+ * if it returns void, a count, an outcome enum or an undo handle. Every other method is a query and
+ * is passed to the real cluster.
  */
 final class Sabotage extends ForwardingBackend {
-  /** The capabilities that only look. */
+  /** The capabilities that only observe, and are therefore left intact. */
   private static final Set<String> TRUE =
       Set.of("Probes", "VirtualTime", "Leadership", "Deaths", "Logs", "Traffic");
 
@@ -57,7 +57,7 @@ final class Sabotage extends ForwardingBackend {
         });
   }
 
-  /** Something of a capability's own that can be done later. */
+  /** Returns whether this type is a capability's handle for undoing a fault. */
   private static boolean isWayBack(Class<?> answer) {
     return answer.isInterface() && answer.getEnclosingClass() != null && !isPlain(answer);
   }

@@ -39,14 +39,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * No green without a bite: where the mechanism of a fault does nothing, every trial under it is
- * inconclusive; where all mechanisms work and the system is healthy, none is.
+ * Tests that a trial cannot pass unless its faults take effect. If a fault's mechanism does
+ * nothing, every trial with that fault is inconclusive. If all mechanisms work and the system is
+ * healthy, no trial is inconclusive.
  */
 class SabotageTest {
   private static final int SEEDS = Integer.getInteger("ordeal.sabotage", 6);
   private static final int HEALTHY = Integer.getInteger("ordeal.healthy", 50);
 
-  /** Those that can come together; others hide each other: a slow link that is cut is not slow. */
+  /** Faults that can overlap. Others mask each other: a delay cannot be seen on a cut link. */
   private static final List<Fault> TOGETHER =
       List.of(
           partition(Shape.RANDOM_HALVES),
@@ -63,7 +64,7 @@ class SabotageTest {
   private static final String STARVED =
       "StarvationFaultsTest.pressure_that_does_nothing_is_seen_not_to_bite";
 
-  /** What no simulated cluster can do, and which test sabotages it. */
+  /** The faults that this simulated cluster does not support, and the test that sabotages each. */
   private static final Map<String, String> ELSEWHERE =
       Map.of(
           "leave", MEMBERS,
@@ -85,7 +86,7 @@ class SabotageTest {
     }
   }
 
-  /** One of every kind that a simulated cluster can do, and those that can come together. */
+  /** Returns the faults that can overlap, plus one of every other kind that can be simulated. */
   static List<Fault> faults() {
     var names = TOGETHER.stream().map(Fault::inject).toList();
     var others =
@@ -169,12 +170,14 @@ class SabotageTest {
         .run();
   }
 
-  /** Every node answers for itself, in whatever weather, and tells its peers of it. */
+  /**
+   * Returns a backend whose nodes respond independently under any fault, and notify their peers.
+   */
   private static Backend healthy() {
     return SimulatedBackend.of(5, name -> new Ping());
   }
 
-  /** Reads from its disk and writes to it, and syncs now and then. */
+  /** A node that reads and writes its disk on each ping, and syncs periodically. */
   private static final class Ping implements SimulatedNode {
     private static final int PINGS_A_SYNC = 8;
 

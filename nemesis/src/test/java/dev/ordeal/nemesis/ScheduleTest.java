@@ -22,7 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When the faults of a plan come and go, in whole trials in virtual time. */
+/** Tests when plans inject and heal their faults, in complete trials in virtual time. */
 class ScheduleTest {
   private static final long SEED = 7;
 
@@ -153,7 +153,7 @@ class ScheduleTest {
     return Rehearsal.in(folder).seed(seed).run(plan);
   }
 
-  /** What the nemesis began and when, to the millisecond. */
+  /** Returns each nemesis invocation with its time in seconds. */
   private static List<String> times(Run run) {
     var times = new ArrayList<String>();
     Rehearsal.ops(run).forEach(op -> times.add(time(op.time()) + " " + op.f()));
@@ -170,7 +170,7 @@ class ScheduleTest {
     return draws;
   }
 
-  /** Exact, but for what a nemesis op takes when two are due at once. */
+  /** Formats a time, asserting that it is exact but for the delay when ops are due together. */
   private static String time(long nanos) {
     var duration = Duration.ofNanos(nanos);
     assertThat(nanos % 1_000_000).as("%s is on time", duration).isIn(0L, 100_000L, 200_000L);

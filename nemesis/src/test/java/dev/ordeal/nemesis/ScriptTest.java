@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
-/** A plan that was stored with a run is run again. */
+/**
+ * Tests replaying the faults of a run from a script that is derived from its history, and
+ * overriding a trial's plan with {@code -Dordeal.plan}.
+ */
 class ScriptTest {
   private static final List<String> PLANS =
       List.of(

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What faults do to simulated nodes: five for each test, in a world of their own. */
+/**
+ * Base class for tests of faults on simulated nodes. Gives each test a new {@link World} of five
+ * nodes.
+ */
 abstract class SimulatedFaults {
   static final Set<String> EVERYBODY = Set.copyOf(World.NAMES);
 
@@ -27,7 +30,7 @@ abstract class SimulatedFaults {
     world.close();
   }
 
-  /** The nemesis of a plan that has only this fault. */
+  /** Returns the nemesis of a plan that has only this fault. */
   static Nemesis nemesis(Fault fault) {
     return fault.every(ofSeconds(5)).nemesis();
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A link probe that hangs in real time holds back neither the injection nor the heal. */
+/** Tests that a link probe that hangs in real time blocks neither the injection nor the heal. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SlowLinkProbeTest extends SimulatedFaults {
   private static final Fault CUT = Fault.partition(Shape.pair("n1", "n2")).withoutTraffic();

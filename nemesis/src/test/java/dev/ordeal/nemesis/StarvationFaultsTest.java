@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What it means for simulated nodes to be starved, and who says that they cannot be. */
+/**
+ * Tests the resource starvation faults (CPU, memory and file descriptors) on simulated nodes, and
+ * the error for a backend that does not support them.
+ */
 class StarvationFaultsTest extends SimulatedFaults {
   private static final Fault STARVE = Fault.starveCpu(Targets.named("n2"), 0.001);
 

@@ -6,7 +6,7 @@ import java.net.ServerSocket;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** A program that accepts connections, says nothing over them, and counts in its log. */
+/** A node process that accepts and closes connections, and logs a numbered tick every 20 ms. */
 final class Ticker {
 
   private Ticker() {}

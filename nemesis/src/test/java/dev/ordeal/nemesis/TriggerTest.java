@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plans that wait until something happens. */
+/** Tests plans that wait for a trigger: an operation, a log line or a leader change. */
 class TriggerTest {
   private static final Plan KILL_IT = kill(Targets.it()).once(ofSeconds(1));
 

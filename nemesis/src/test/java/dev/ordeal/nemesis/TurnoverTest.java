@@ -24,7 +24,9 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The plans for systems that have a leader, who comes and goes. */
+/**
+ * Tests {@link Plan#turnover} and {@link Plan#shifts}, the plans for systems that elect a leader.
+ */
 class TurnoverTest {
   private static final Turnover PLAN = Plan.turnover(Duration.ofMillis(600));
   private static final Fault LONE_DISK = Fault.slowSync(Targets.leader(), Duration.ofMillis(60));

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The verdict says what a backend could not test. */
+/**
+ * Tests that the verdict has a note when the backend lacks the capability to inject or verify a
+ * fault fully.
+ */
 class UntestedEffectsTest extends SimulatedFaults {
   @ParameterizedTest
   @ValueSource(strings = {"power-loss one, every 2 s", "everything"})

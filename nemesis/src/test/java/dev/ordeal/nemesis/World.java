@@ -27,9 +27,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Five simulated nodes that say who hears whom and who answers. */
+/**
+ * A simulated cluster of five nodes for fault tests. It reports which links deliver messages, which
+ * nodes are alive, and which nodes respond.
+ */
 final class World implements AutoCloseable {
-  /** When virtual time begins. */
+  /** The wall-clock time at which virtual time begins. */
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
   static final List<String> NAMES = List.of("n1", "n2", "n3", "n4", "n5");
@@ -92,29 +95,29 @@ final class World implements AutoCloseable {
     return cluster.nodes().get(NAMES.indexOf(name));
   }
 
-  /** How often a node was started. */
+  /** Returns the number of times the node was started. */
   int starts(String name) {
     return starts.getOrDefault(name, 0);
   }
 
-  /** Lets this node, and only this, believe that it leads. */
+  /** Makes this node the only one that reports itself as the leader. */
   void elect(String name) {
     leaders.clear();
     leaders.add(name);
   }
 
-  /** Lets a node say something to its log, after so long. */
+  /** Makes the node log this line after this delay. */
   void logAfter(Duration time, String name, String line) {
     after(time, () -> hosts.get(name).log(line));
   }
 
-  /** Lets something happen, after so long. */
+  /** Runs the task after this delay in virtual time. */
   void after(Duration delay, Runnable task) {
     var time = cluster.capability(VirtualTime.class).orElseThrow();
     time.at(time.now() + delay.toNanos(), task);
   }
 
-  /** Everybody speaks to everybody; the links over which somebody was heard. */
+  /** Sends a message over every link, and returns the links that delivered it. */
   Set<Link> heard() {
     heard.clear();
     for (String from : NAMES) {
@@ -126,31 +129,33 @@ final class World implements AutoCloseable {
     return heard;
   }
 
-  /** One node says something to another, so often. */
+  /** Sends this number of messages from one node to another. */
   void tell(String from, String to, int times) {
     for (int time = 0; time < times; time++) {
       hosts.get(from).send(to, Map.of("type", "hello"));
     }
   }
 
-  /** A node writes a record, synced or not; who syncs it counts one more received. */
+  /**
+   * Makes the node write a record, and optionally sync it. A sync adds one to {@link #received}.
+   */
   void write(String name, boolean synced) {
     String other = NAMES.get((NAMES.indexOf(name) + 1) % NAMES.size());
     hosts.get(other).send(name, Map.of("type", "write", "synced", synced));
     pass(Duration.ofMillis(100));
   }
 
-  /** What a node reads of it. */
+  /** Returns the value of the record that {@link #write} stores, or 0 if the node has none. */
   Object read(String name) {
     return hosts.get(name).disk().read("key").map(record -> record.get("value")).orElse(0L);
   }
 
-  /** How often a node was told something by another. */
+  /** Returns the number of peer messages that the node received, plus its completed syncs. */
   int received(String name) {
     return received.getOrDefault(name, 0);
   }
 
-  /** All links between the nodes. */
+  /** Returns all links between the nodes. */
   static Set<Link> links() {
     var links = new HashSet<Link>();
     for (String from : NAMES) {
@@ -159,7 +164,7 @@ final class World implements AutoCloseable {
     return links;
   }
 
-  /** The names of those whose process exists. */
+  /** Returns the names of the nodes whose process exists. */
   Set<String> alive() {
     var processes = cluster.capability(Processes.class).orElseThrow();
     var alive = new TreeSet<String>();
@@ -167,7 +172,7 @@ final class World implements AutoCloseable {
     return alive;
   }
 
-  /** The names of those that answer. */
+  /** Returns the names of the nodes that respond to a ping. */
   Set<String> answering() {
     var answering = new TreeSet<String>();
     for (Node node : cluster.nodes()) {
@@ -181,7 +186,7 @@ final class World implements AutoCloseable {
     return answering;
   }
 
-  /** Injects it with this draw, as a plan would; answers the value of the info. */
+  /** Injects the fault with this random draw, as a plan would, and returns the result. */
   static @Nullable Object inject(Nemesis nemesis, Fault fault, long draw, Cluster cluster)
       throws Exception {
     var value = new LinkedHashMap<String, Object>(fault.aim());
@@ -189,7 +194,7 @@ final class World implements AutoCloseable {
     return nemesis.invoke(Op.invoke(fault.inject(), value), cluster);
   }
 
-  /** Injects it under this name. */
+  /** Injects the fault with this id, and returns the result. */
   static @Nullable Object inject(Nemesis nemesis, Fault fault, String id, Cluster cluster)
       throws Exception {
     var value = new LinkedHashMap<String, Object>(fault.aim());
@@ -197,24 +202,24 @@ final class World implements AutoCloseable {
     return nemesis.invoke(Op.invoke(fault.inject(), value), cluster);
   }
 
-  /** Takes back what was injected under this name. */
+  /** Heals the injection with this id, and returns the result. */
   static @Nullable Object takeBack(Nemesis nemesis, Fault fault, String id, Cluster cluster)
       throws Exception {
     return nemesis.invoke(Op.invoke(fault.heal(), Map.of("id", id)), cluster);
   }
 
-  /** Takes it back, as a plan would; answers the value of the info. */
+  /** Heals the fault, as a plan would, and returns the result. */
   static @Nullable Object takeBack(Nemesis nemesis, Fault fault, Cluster cluster) throws Exception {
     return nemesis.invoke(Op.invoke(fault.heal()), cluster);
   }
 
-  /** What a node's program reads from its wall clock, as far as that is off the monotonic one. */
+  /** Returns how far the node's wall clock is ahead of its monotonic clock. */
   Duration wallAhead(String name) {
     var host = hosts.get(name);
     return Duration.between(BEGIN.plusNanos(host.now()), host.wallClock());
   }
 
-  /** Lets time pass. */
+  /** Advances virtual time by this duration. */
   void pass(Duration duration) {
     var time = cluster.capability(VirtualTime.class).orElseThrow();
     long limit = time.now() + duration.toNanos();

@@ -123,7 +123,7 @@ public final class InterpreterBench {
     }
   }
 
-  /** Answers ok after a millisecond of virtual time. */
+  /** A client that completes each operation as {@code ok} after 1 ms of virtual time. */
   private record Later(QueueTime time) implements AsyncClient {
     @Override
     public CompletionStage<Op> begin(Op op) {

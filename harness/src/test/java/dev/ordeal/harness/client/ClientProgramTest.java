@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClientProgramTest {
   @TempDir private Path folder;
 
-  /** A program that holds a lock, and echoes what it is told. */
+  /** Runs a client program that offers a lock and echoes values. */
   public static void main(String[] arguments) throws IOException {
     var lock = new ReentrantLock();
     ClientProgram.serve(

@@ -24,7 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A server of newline-delimited JSON that answers as it is told. */
+/** A test server for newline-delimited JSON whose responses each test configures. */
 final class LineServer implements AutoCloseable {
   private static final Gson JSON =
       new GsonBuilder()
@@ -52,7 +52,7 @@ final class LineServer implements AutoCloseable {
     return new InetSocketAddress(listener.getInetAddress(), listener.getLocalPort());
   }
 
-  /** The messages that came, oldest first. */
+  /** Returns the messages received, oldest first. */
   BlockingQueue<Map<String, Object>> messages() {
     return messages;
   }
@@ -61,7 +61,7 @@ final class LineServer implements AutoCloseable {
     behaviour = message -> send(message, answer.apply(body(message)));
   }
 
-  /** Answers a batch at a time, in random order. */
+  /** Collects {@code batch} requests at a time and responds to them in random order. */
   void answerShuffled(
       int batch, long seed, Function<Map<String, Object>, Map<String, Object>> answer) {
     var random = new Random(seed);
@@ -90,7 +90,7 @@ final class LineServer implements AutoCloseable {
     messages.take();
   }
 
-  /** Answers a message with a body. */
+  /** Sends a response to {@code message} with the given body. */
   void send(Map<String, Object> message, Map<String, Object> answer) {
     var body = new LinkedHashMap<String, Object>(answer);
     body.put("in_reply_to", body(message).get("msg_id"));
@@ -112,7 +112,7 @@ final class LineServer implements AutoCloseable {
   public void close() throws IOException {
     listener.close();
     try {
-      // What it accepted last is dropped as well.
+      // Wait for the acceptor, so that its last connection is dropped too.
       accepting.join();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** What the sockets of this JDK really throw, in the eyes of the table. */
+/**
+ * Tests that {@link Outcomes} correctly classifies the exceptions that the JDK's real sockets
+ * throw.
+ */
 class OutcomesOfSocketsTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final int SHORT_MILLIS = 100;

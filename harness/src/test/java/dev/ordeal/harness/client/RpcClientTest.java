@@ -99,7 +99,7 @@ class RpcClientTest {
     return server.messages().take().get("body");
   }
 
-  /** A system that shelves things in its own words. */
+  /** A custom message format, for a system that stores items on a shelf. */
   private static final class Shelf implements Wording {
     @Override
     public Map<String, Object> request(Op op) {

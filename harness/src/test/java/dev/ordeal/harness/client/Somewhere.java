@@ -3,7 +3,7 @@ package dev.ordeal.harness.client;
 import dev.ordeal.harness.cluster.Node;
 import java.net.InetSocketAddress;
 
-/** A node for clients that connect to nothing. */
+/** A stub node for clients that never open a connection. */
 record Somewhere() implements Node {
   @Override
   public String name() {

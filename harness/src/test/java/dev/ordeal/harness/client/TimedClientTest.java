@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Clients of libraries that never give up. */
+/** Tests the timeout that {@link Outcomes} imposes on clients whose libraries can block forever. */
 @Timeout(20)
 class TimedClientTest {
   private static final Op WRITE = Op.invoke("write", 1).withProcess(0);

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the clocks of every backend do alike, as the nodes themselves read them: test bodies to be
- * run against two nodes of the program {@link dev.ordeal.harness.cluster.testnode.TestNode}.
+ * Conformance tests for clock faults, as the nodes themselves observe them. Each backend runs them
+ * in a subclass, against two {@link dev.ordeal.harness.cluster.testnode.TestNode} nodes.
  */
 public abstract class ClockConformance extends Conformance {
   private static final Duration NEAR = Duration.ofSeconds(1);
@@ -18,7 +18,7 @@ public abstract class ClockConformance extends Conformance {
 
   private Clocks clocks;
 
-  /** With two nodes. */
+  /** Creates the tests for a cluster of two nodes. */
   protected ClockConformance() {
     super(2);
   }
@@ -36,7 +36,7 @@ public abstract class ClockConformance extends Conformance {
     return is.minus(expected).abs().compareTo(NEAR) < 0;
   }
 
-  /** A single reading may be late by what a busy machine takes. */
+  /** Polls until the node has the expected skew; a busy machine can delay a single reading. */
   private void assertOff(Node node, Duration expected) throws Exception {
     on.eventually(node.name() + " is off by " + expected, () -> near(skew(node), expected));
   }

@@ -16,8 +16,8 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives a cluster that runs the test program, in virtual time as in real time: waiting runs the
- * simulation's events, or waits.
+ * Sends requests to a cluster of test nodes and waits for results, in virtual or real time. In
+ * virtual time, waiting runs the simulation's events.
  */
 public final class ClusterDriver {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -29,29 +29,29 @@ public final class ClusterDriver {
   private final String prefix;
   private final @Nullable VirtualTime time;
 
-  /** Drives that cluster. */
+  /** Creates a driver for the cluster. */
   public ClusterDriver(Cluster cluster) {
     this(cluster, "");
   }
 
-  /** Drives that cluster, with keys and texts that begin so where the nodes see them. */
+  /** Creates a driver that adds {@code prefix} to the keys and texts that it sends to nodes. */
   ClusterDriver(Cluster cluster, String prefix) {
     this.cluster = cluster;
     this.prefix = prefix.isEmpty() ? "" : prefix + ": ";
     this.time = cluster.capability(VirtualTime.class).orElse(null);
   }
 
-  /** The i-th node, from 1. */
+  /** Returns the node with this number, counting from 1. */
   public Node node(int number) {
     return cluster.nodes().get(number - 1);
   }
 
-  /** Nanoseconds on the clock that this cluster lives by. */
+  /** Returns the cluster's current time, virtual or real, in nanoseconds. */
   public long now() {
     return time == null ? System.nanoTime() : time.now();
   }
 
-  /** What the stage completes with, once it does; fails as it does. */
+  /** Waits for the stage and returns its result, or throws the exception that it failed with. */
   public <T> T await(CompletionStage<T> stage) throws Exception {
     var future = stage.toCompletableFuture();
     if (time != null) {
@@ -68,7 +68,7 @@ public final class ClusterDriver {
     }
   }
 
-  /** Waits until a condition holds, asking again and again. */
+  /** Polls until the condition holds. */
   public void eventually(String what, Condition condition) throws Exception {
     if (time == null) {
       Awaitility.await(what).atMost(PATIENCE).pollInterval(POLL).until(condition::holds);
@@ -82,7 +82,7 @@ public final class ClusterDriver {
     }
   }
 
-  /** Begins a call over a connection of its own, which is closed when it is done. */
+  /** Starts a call on a new connection, which is closed when the call completes. */
   public CompletionStage<Map<String, @Nullable Object>> begin(
       Node node, Map<String, Object> body, Duration timeout) {
     var rpc = node.rpc();
@@ -97,12 +97,12 @@ public final class ClusterDriver {
     return own;
   }
 
-  /** Calls and waits for the answer. */
+  /** Sends a request and waits for the response. */
   public Map<String, @Nullable Object> call(Node node, Map<String, Object> body) throws Exception {
     return await(begin(node, body, TIMEOUT));
   }
 
-  /** How a call fails; it is an error if it does not. */
+  /** Returns the exception that the call fails with. Fails the test if the call succeeds. */
   public RpcException failure(CompletionStage<?> call) throws Exception {
     try {
       throw new AssertionError("answered " + await(call));
@@ -111,7 +111,7 @@ public final class ClusterDriver {
     }
   }
 
-  /** Whether a node answers a ping soon. */
+  /** Returns whether the node responds to a ping within a short timeout. */
   public boolean answers(Node node) throws Exception {
     try {
       var answer = await(begin(node, Map.of("type", "ping"), PROBE));
@@ -121,13 +121,13 @@ public final class ClusterDriver {
     }
   }
 
-  /** Makes a node tell a text to a peer; whether it arrives is another matter. */
+  /** Makes a node send a text to a peer, without waiting for it to arrive. */
   public void tell(Node from, Node to, String text) throws Exception {
     var answer = call(from, Map.of("type", "tell", "to", to.name(), "text", text));
     assertThat(answer).containsEntry("type", "tell_ok");
   }
 
-  /** What a node was told since its start. */
+  /** Returns the texts that the node has received since it last started. */
   public List<String> heard(Node node) throws Exception {
     var texts = (List<?>) Objects.requireNonNull(call(node, Map.of("type", "heard")).get("texts"));
     return texts.stream()
@@ -137,7 +137,9 @@ public final class ClusterDriver {
         .toList();
   }
 
-  /** Tells a text until it is heard: a transport may drop what it is given while it reconnects. */
+  /**
+   * Sends a text repeatedly until it arrives; a transport may drop messages while it reconnects.
+   */
   public void tellUntilHeard(Node from, Node to, String text) throws Exception {
     eventually(
         from.name() + " reaches " + to.name(),
@@ -147,11 +149,11 @@ public final class ClusterDriver {
         });
   }
 
-  /** Something that may come true. */
+  /** A condition to wait for. */
   @FunctionalInterface
   public interface Condition {
 
-    /** Whether it holds now. */
+    /** Returns whether the condition holds now. */
     boolean holds() throws Exception;
   }
 }

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Some nodes of the program {@link dev.ordeal.harness.cluster.testnode.TestNode}, open. */
+/**
+ * Base class of the backend conformance tests. Provides each test with an open cluster of {@link
+ * dev.ordeal.harness.cluster.testnode.TestNode} nodes.
+ */
 abstract class Conformance {
   static final Duration LONG = Duration.ofSeconds(50);
 
@@ -26,10 +29,10 @@ abstract class Conformance {
     this.size = size;
   }
 
-  /** The backend under test, with that many nodes that run the test program. */
+  /** Returns the backend under test, with this number of test nodes. */
   protected abstract Backend backend(int nodes);
 
-  /** The cluster that the tests take in turn; if there is none, each opens its own. */
+  /** Returns the cluster that the tests share. If empty, each test opens its own. */
   protected Optional<StandingCluster> standing() {
     return Optional.empty();
   }
@@ -46,7 +49,7 @@ abstract class Conformance {
     use(standing.get().driver());
   }
 
-  /** For a test that leaves no cluster to others: one of its own, unless it has one. */
+  /** Opens a private cluster for a test that cannot share one, unless it already has one. */
   final void openAlone() throws IOException {
     if (alone) {
       return;

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every backend with disks must do alike: one set of test bodies, run against two nodes of the
- * program {@link dev.ordeal.harness.cluster.testnode.TestNode}.
+ * Conformance tests for disk faults. Each backend that supports them runs these tests in a
+ * subclass, against two {@link dev.ordeal.harness.cluster.testnode.TestNode} nodes.
  */
 public abstract class DisksConformance extends Conformance {
   private final Map<Node, DiskEvidence> before = new HashMap<>();
   private Disks disks;
 
-  /** With two nodes. */
+  /** Creates the tests for a cluster of two nodes. */
   protected DisksConformance() {
     super(2);
   }
@@ -33,7 +33,7 @@ public abstract class DisksConformance extends Conformance {
     cluster.nodes().forEach(node -> before.put(node, disks.evidence(node)));
   }
 
-  /** Since this test began. */
+  /** Returns the node's disk evidence since this test began. */
   private DiskEvidence evidence(Node node) {
     return disks.evidence(node).since(before.get(node));
   }
@@ -135,10 +135,12 @@ public abstract class DisksConformance extends Conformance {
     }
   }
 
-  /** A program that notices may well refuse to start, or crash at what it reads. */
+  /**
+   * Restarts n1 and reads every key. A node that detects corruption may fail to start, or crash.
+   */
   private void restartAndReadAll() throws Exception {
     processes().kill(n1);
-    // A real node that refuses to start is launched again and again until the start timeout.
+    // A real node that fails to start is relaunched until the start timeout.
     Executor starter =
         cluster.capability(VirtualTime.class).isPresent()
             ? Runnable::run

@@ -11,11 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the links of every backend must do alike: one set of test bodies. */
+/**
+ * Conformance tests for network faults on the links between nodes. Each backend runs them in a
+ * subclass.
+ */
 public abstract class LinkConformance extends Conformance {
   private Node n3;
 
-  /** With three nodes. */
+  /** Creates the tests for a cluster of three nodes. */
   protected LinkConformance() {
     super(3);
   }

@@ -14,11 +14,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the nodes of every backend, and what is kept of them, must do alike. */
+/**
+ * Conformance tests for nodes: requests, process faults, logs and stored data. Each backend runs
+ * them in a subclass.
+ */
 public abstract class NodeConformance extends Conformance {
   private Node n3;
 
-  /** With three nodes. */
+  /** Creates the tests for a cluster of three nodes. */
   protected NodeConformance() {
     super(3);
   }
@@ -277,7 +280,7 @@ public abstract class NodeConformance extends Conformance {
     var logs = cluster.capability(Logs.class).orElseThrow();
     var lines = new CopyOnWriteArrayList<String>();
     var first = new CopyOnWriteArrayList<String>();
-    // One that answers has printed all of its first start.
+    // Once the node responds, it has printed all the output of its first start.
     assertThat(on.answers(n1)).isTrue();
     var following = logs.follow(n1, lines::add);
     var once = logs.follow(n1, first::add);

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Links between nodes that reach each other directly, cut packet by packet. */
+/**
+ * Conformance tests for backends whose nodes connect directly to each other and whose links are cut
+ * by a packet filter.
+ */
 public abstract class PacketConformance {
   private Cluster cluster;
   private ClusterDriver on;
@@ -36,7 +39,7 @@ public abstract class PacketConformance {
     standing().giveBack();
   }
 
-  /** Three nodes of the test program, for all tests. */
+  /** Returns the cluster of three test nodes that all tests share. */
   protected abstract StandingCluster standing();
 
   private Network network() {

@@ -14,20 +14,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that have one port for clients and another for peers. */
+/** Conformance tests for nodes that have one port for clients and another for peers. */
 public abstract class PortsConformance {
   private final Map<String, NodePlace> places = new ConcurrentHashMap<>();
 
-  /** Two nodes of the program, which tell their places. */
+  /** Returns a backend with two nodes whose command lines come from {@link #arguments}. */
   protected abstract Backend backend();
 
-  /** The command line of a node, whose place is noted. */
+  /** Records the node's {@link NodePlace} and returns its command-line arguments. */
   protected final List<String> arguments(NodePlace place) {
     places.put(place.name(), place);
     return TwoPortsMain.arguments(place);
   }
 
-  /** What n1 hears when it asks n2 at its port for peers. */
+  /** Returns the response that n1 gets from the peer port of n2. */
   private String heard(Cluster cluster) throws Exception {
     var address = cluster.nodes().get(0).address();
     try (var socket = new Socket(address.getAddress(), address.getPort())) {

@@ -10,9 +10,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that many tests take in turn, because a real one takes seconds to open. Each finds all
- * nodes alive and all links whole, and neither reads nor hears what was written and told in another
- * one's turn.
+ * A cluster that many tests share, one at a time, because a real cluster takes seconds to open.
+ * Each test starts with all nodes running and all links healed, and does not see the keys and
+ * messages of other tests.
  */
 public final class StandingCluster implements AutoCloseable {
   private final Backend backend;
@@ -21,12 +21,12 @@ public final class StandingCluster implements AutoCloseable {
   private @Nullable Cluster cluster;
   private int turns;
 
-  /** One of that backend, opened when it is first taken. */
+  /** Creates a cluster on this backend. It is opened on the first call of {@link #take}. */
   public StandingCluster(Backend backend) {
     this.backend = backend;
   }
 
-  /** Begins a turn. */
+  /** Starts a test's turn and returns the cluster, opening it if necessary. */
   public Cluster take() throws IOException {
     turns++;
     if (cluster == null) {
@@ -38,19 +38,19 @@ public final class StandingCluster implements AutoCloseable {
     return cluster;
   }
 
-  /** Where it stands. */
+  /** Returns the site of the open cluster. */
   public Site site() {
     return Objects.requireNonNull(site, "take it first");
   }
 
-  /** Drives it for this turn: keys and texts are this turn's own. */
+  /** Returns a driver whose keys and texts are private to the current turn. */
   public ClusterDriver driver() {
     return new ClusterDriver(Objects.requireNonNull(cluster, "take it first"), "turn " + turns);
   }
 
   /**
-   * Ends a turn: heals what can be healed, starts who is dead, and has every node sync something.
-   * Where that fails, the cluster is closed, and the next turn opens another one.
+   * Ends a turn: heals faults, restarts dead nodes, and makes every node sync a write. If that
+   * fails, the cluster is closed and the next turn opens a new one.
    */
   public void giveBack() throws Exception {
     var standing = cluster;

@@ -1,4 +1,4 @@
-/** What every backend must do alike, as tests. */
+/** Conformance tests that every backend must pass, and their helpers. */
 @NullMarked
 package dev.ordeal.harness.cluster;
 

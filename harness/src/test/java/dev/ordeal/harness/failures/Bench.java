@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** What a row may use: a folder, and things that hang until the row is over. */
+/**
+ * The fixture of one {@link Failure} case: a store folder, and actions that block until the case
+ * ends.
+ */
 final class Bench implements AutoCloseable {
   private final Path store;
   private final List<Runnable> atEnd = new ArrayList<>();
@@ -14,17 +17,17 @@ final class Bench implements AutoCloseable {
     this.store = store;
   }
 
-  /** Where the trial is stored. */
+  /** Returns the folder in which runs are stored. */
   Path store() {
     return store;
   }
 
-  /** Has this done when the row is over. */
+  /** Registers an action to run when the case ends. */
   void atEnd(Runnable end) {
     atEnd.add(end);
   }
 
-  /** Hangs whoever calls it, whatever interrupts it, until the row is over. */
+  /** Returns an action that blocks its caller, ignoring interrupts, until the case ends. */
   Runnable hang() {
     var over = new CountDownLatch(1);
     atEnd(over::countDown);
@@ -34,7 +37,7 @@ final class Bench implements AutoCloseable {
           over.await();
           return;
         } catch (InterruptedException deaf) {
-          // What it stands for does not listen.
+          // This simulates code that ignores interrupts.
         }
       }
     };

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Checkers and observers that break. */
+/** Tests the outcome of a trial whose checker or observer fails. */
 class CheckerFailuresTest extends Matrix {
 
   static Stream<Failure> failures() {
@@ -107,7 +107,7 @@ class CheckerFailuresTest extends Matrix {
     return deeper(depth + 1);
   }
 
-  @SuppressWarnings("NullAway") // What no checker may do.
+  @SuppressWarnings("NullAway") // Deliberately breaks the checker contract.
   private static Verdict nothing() {
     return null;
   }

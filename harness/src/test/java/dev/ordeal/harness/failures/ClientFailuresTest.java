@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-/** Clients and generators that break, in virtual and in real time. */
+/** Tests the outcome of a trial whose clients or generator fail, in virtual and in real time. */
 class ClientFailuresTest extends Matrix {
   private static final Generator BROKEN =
       context -> {
@@ -145,7 +145,7 @@ class ClientFailuresTest extends Matrix {
     throw new IllegalStateException(why);
   }
 
-  @SuppressWarnings("NullAway") // What no connector may do.
+  @SuppressWarnings("NullAway") // Deliberately breaks the connector contract.
   private static Client nothing() {
     return null;
   }
@@ -169,7 +169,7 @@ class ClientFailuresTest extends Matrix {
         RpcClient.connector(Duration.ofMillis(50)), main, Registers.everybodyReads());
   }
 
-  /** One register for all, in memory. */
+  /** Returns a workload on one in-memory register whose clients run {@code close} when closed. */
   private static Workload closing(Runnable close) {
     var client = new Local();
     return clients(

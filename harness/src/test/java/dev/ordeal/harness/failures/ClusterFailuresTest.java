@@ -10,7 +10,10 @@ import dev.ordeal.harness.trials.NoBackend;
 import dev.ordeal.harness.trials.Registers;
 import java.util.stream.Stream;
 
-/** Clusters that do not open, do not move, and do not close. */
+/**
+ * Tests the outcome of a trial whose cluster fails to open, breaks during the run, or fails to
+ * close.
+ */
 class ClusterFailuresTest extends Matrix {
 
   static Stream<Failure> failures() {

@@ -1,17 +1,17 @@
 package dev.ordeal.harness.failures;
 
-/** What a trial comes to when something of the harness fails. */
+/** The expected outcome of a trial in which a part of the harness fails. */
 enum Ending {
-  /** The verdict is valid, and nothing is said beside it. */
+  /** The verdict is valid, and no problem is reported. */
   VALID,
-  /** The verdict is valid, and the problem stands beside it. */
+  /** The verdict is valid, and the problem is reported with it. */
   VALID_AND_TOLD,
-  /** The violation stands, and the problem stands beside it. */
+  /** The verdict is invalid, and the problem is reported with it. */
   VIOLATION_AND_TOLD,
-  /** Nobody can tell. */
+  /** The verdict is inconclusive. */
   INCONCLUSIVE,
-  /** There was nothing to try. */
+  /** The trial could not start. */
   SETUP_FAILURE,
-  /** The trial broke; what was recorded by then is kept. */
+  /** The trial was aborted; the history recorded until then is kept. */
   HARNESS_FAILURE
 }

@@ -4,16 +4,16 @@ import dev.ordeal.harness.Trial;
 import java.util.List;
 
 /**
- * One row of the matrix.
+ * One test case of {@link Matrix}: an injected harness failure and its expected outcome.
  *
- * @param what breaks, and when
- * @param ending what it must come to
- * @param breaks breaks a sound trial
- * @param told what the message must name: the cause, and what to do
+ * @param what describes what fails, and when
+ * @param ending the expected outcome
+ * @param breaks injects the failure into a valid trial
+ * @param told texts that the message must contain, such as the cause and a hint
  */
 record Failure(String what, Ending ending, Breaks breaks, List<String> told) {
 
-  /** Breaks a trial that would be valid. */
+  /** Injects a failure into a trial that would otherwise be valid. */
   interface Breaks {
     Trial in(Trial sound, Bench bench) throws Exception;
   }

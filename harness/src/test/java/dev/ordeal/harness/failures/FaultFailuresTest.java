@@ -15,7 +15,7 @@ import dev.ordeal.harness.trials.Registers;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/** A nemesis that breaks as it injects, and as it heals. */
+/** Tests the outcome of a trial whose nemesis fails while injecting or healing a fault. */
 class FaultFailuresTest extends Matrix {
   private static final Duration SHORT = Duration.ofMillis(100);
 

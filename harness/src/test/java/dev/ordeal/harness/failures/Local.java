@@ -4,17 +4,17 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.history.Op;
 import org.jspecify.annotations.Nullable;
 
-/** A sound register in memory, which needs no cluster. */
+/** A client backed by a correct in-memory register, which needs no cluster. */
 final class Local implements Client {
   private @Nullable Object value;
   private int count;
 
-  /** How many calls there were. */
+  /** Returns the number of calls so far. */
   synchronized int count() {
     return count;
   }
 
-  /** Counts a call that never came here. */
+  /** Counts a call that failed before it reached the register. */
   synchronized void skip() {
     count++;
   }

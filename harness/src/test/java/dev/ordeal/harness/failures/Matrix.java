@@ -24,7 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each failure is classified right, told, stored with its history, and leaves nothing behind. */
+/**
+ * Base class of the harness failure tests. For each {@link Failure} that a subclass supplies, it
+ * tests that the failure is classified correctly, reported, and stored with its history, and that
+ * no resources leak.
+ */
 @Timeout(120)
 abstract class Matrix {
   @TempDir private Path folder;
@@ -71,7 +75,7 @@ abstract class Matrix {
       return;
     }
     assertThat(run.outcome()).as(run.text()).isEqualTo(outcome(failure.ending()));
-    // The screen leaves out the ends of long lines.
+    // The verdict text truncates long lines.
     var beside =
         String.join(" ", StoredRun.open(run.directory()).conclusion().orElseThrow().suppressed());
     assertThat(flat(run.text() + beside)).contains(failure.told());
@@ -80,7 +84,7 @@ abstract class Matrix {
     }
   }
 
-  /** Without the breaks that the screen put in. */
+  /** Collapses whitespace, to undo the line wrapping of the verdict text. */
   private static String flat(String text) {
     return text.replaceAll("\\s+", " ");
   }
@@ -95,7 +99,7 @@ abstract class Matrix {
     };
   }
 
-  /** The conclusion is stored, and the history is whole enough to be judged again. */
+  /** Asserts that the conclusion is stored and that the stored history can be rechecked. */
   private void assertStored(Failure failure, @Nullable Run run) {
     for (Path directory : witness.directories()) {
       if (!Files.isDirectory(directory)) {
@@ -115,7 +119,7 @@ abstract class Matrix {
     }
   }
 
-  /** No half-written file, and no data. */
+  /** Asserts that no partly written file and no data folder remains. */
   private void assertTidy() throws IOException {
     for (Path directory : witness.directories()) {
       if (Files.isDirectory(directory)) {

@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Child processes, and the proxies between them, that break. */
+/** Tests the outcome of a trial whose child processes or link proxies fail. */
 class ProcessFailuresTest extends Matrix {
   private static final Duration SHORT = Duration.ofMillis(100);
 
@@ -143,7 +143,7 @@ class ProcessFailuresTest extends Matrix {
     return JavaCommand.of(TestNodeMain.class).arguments(TestNodeCommand::arguments);
   }
 
-  /** A node that fails at its second start. */
+  /** Returns the command of a node that fails on its second start. */
   private static Function<NodePlace, List<String>> onlyOnce() {
     var script = "[ -e started ] && exec /no/such/server; touch started; exec \"$@\"";
     var node = node();
@@ -183,7 +183,7 @@ class ProcessFailuresTest extends Matrix {
         .stepTimeout(Duration.ofSeconds(30));
   }
 
-  /** One injection in all, and nothing to heal. */
+  /** Returns a plan with a single injection and nothing to heal. */
   private static OnePlan once(Consumer<Cluster> deed) {
     return OnePlan.doing(deed);
   }
@@ -209,7 +209,7 @@ class ProcessFailuresTest extends Matrix {
     return cluster.capability(Processes.class).orElseThrow();
   }
 
-  /** The server is the cluster's own business: nobody but a test takes it away. */
+  /** Closes the cluster's proxy server by reflection, because the server is private to it. */
   private static void closeProxies(Cluster cluster) {
     try {
       var field = cluster.getClass().getDeclaredField("server");

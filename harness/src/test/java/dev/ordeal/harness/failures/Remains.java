@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What this JVM holds of the machine: children, threads, ports on which it listens, mounts in a
- * folder of its own. The one loop that all its RPC clients share stays on purpose, as the reaper
- * does.
+ * A snapshot of the resources that this JVM holds, for detecting leaks: child processes, threads,
+ * listening ports, and mounts in a given folder. It excludes the reaper and the shared RPC event
+ * loop, which outlive a trial by design.
  */
 record Remains(Set<String> all) {
   private static final String LISTENING = "0A";
@@ -38,7 +38,7 @@ record Remains(Set<String> all) {
     return new Remains(all);
   }
 
-  /** Sockets of this process that listen: proc(5) names them by their inode. */
+  /** Adds this process's listening sockets, which proc(5) identifies by inode. */
   private static void addPorts(Set<String> all) throws IOException {
     var mine = new TreeSet<String>();
     try (var files = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
@@ -61,7 +61,7 @@ record Remains(Set<String> all) {
     }
   }
 
-  /** What there is now that was not there before. */
+  /** Returns the resources in this snapshot that are not in {@code before}. */
   Set<String> since(Remains before) {
     return all.stream().filter(one -> !before.all.contains(one)).collect(Collectors.toSet());
   }

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A backend that does something first as it opens, and something last as it closes. */
+/**
+ * A backend wrapper for injecting failures. It runs one action before a cluster opens and another
+ * after it closes, and can replace capabilities.
+ */
 final class SickBackend extends ForwardingBackend {
   private final Runnable open;
   private final Runnable close;
@@ -32,7 +35,7 @@ final class SickBackend extends ForwardingBackend {
     this.other = other;
   }
 
-  /** Its clock has events at all times, and never moves. */
+  /** Returns a backend whose virtual clock always has another event but never advances. */
   static SickBackend withoutTime(Backend inner) {
     var still =
         new VirtualTime() {
@@ -52,7 +55,7 @@ final class SickBackend extends ForwardingBackend {
     return new SickBackend(inner, () -> {}, () -> {}, Map.of(VirtualTime.class, still));
   }
 
-  /** A part of its clusters that is not the system has ended, nobody knows why. */
+  /** Returns a backend whose clusters report that their infrastructure, not a node, has failed. */
   static SickBackend withoutLinks(Backend inner, String told) {
     var deaths =
         new Deaths() {
@@ -69,7 +72,7 @@ final class SickBackend extends ForwardingBackend {
     return new SickBackend(inner, () -> {}, () -> {}, Map.of(Deaths.class, deaths));
   }
 
-  /** All its nodes run on one machine, since another one was down. */
+  /** Returns a backend whose clusters report that the machine {@code down} was unavailable. */
   static SickBackend withoutMachine(Backend inner, String down) {
     var machines =
         new Machines() {

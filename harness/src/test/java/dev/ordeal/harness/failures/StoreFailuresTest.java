@@ -21,10 +21,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A store that is missing, full, or taken away. */
+/** Tests the outcome of a trial whose run store is unwritable, full, or deleted during the run. */
 class StoreFailuresTest extends Matrix {
 
-  /** Room for the run's description, for the verdict, and for four pages of history. */
+  /** Enough space for the run's description, the verdict, and four disk pages of history. */
   private static final int ROOM_KILOBYTES = 84;
 
   static Stream<Failure> failures() {
@@ -146,7 +146,7 @@ class StoreFailuresTest extends Matrix {
         () -> {});
   }
 
-  /** A link to nowhere, in the journal's place. */
+  /** Puts a dangling symbolic link where the history file will be created. */
   private static void block(Path run) throws IOException {
     Files.createSymbolicLink(run.resolve("history.jsonl"), Path.of("/proc/ordeal"));
   }

@@ -1,4 +1,7 @@
-/** The matrix of injected harness failures: what each comes to, and that it leaves nothing. */
+/**
+ * Tests that inject failures into the harness itself, and check that each has the right outcome and
+ * leaks no resources.
+ */
 @NullMarked
 package dev.ordeal.harness.failures;
 

@@ -30,7 +30,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What each way to make and shape a generator does, seen in simulated histories. */
+/**
+ * Tests each generator factory and combinator by inspecting the history that it produces in a
+ * {@link Simulation}.
+ */
 class GeneratorsTest {
   private static final Simulation ONE = Simulation.perfect().clients(1);
 

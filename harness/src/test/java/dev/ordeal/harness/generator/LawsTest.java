@@ -26,16 +26,19 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What every generator keeps to, whatever it is made of: random trees of all combinators. */
+/**
+ * Tests the properties that every generator must have, such as determinism, on random trees of
+ * combinators.
+ */
 class LawsTest {
   private static final int TREES = 400;
 
-  /** The seeds to check with: one a law, or as many as {@code -Dordeal.law.seeds} says. */
+  /** Returns the seeds for each property: one by default, or {@code -Dordeal.law.seeds} of them. */
   static LongStream seeds() {
     return LongStream.rangeClosed(1, Long.getLong("ordeal.law.seeds", 1));
   }
 
-  /** A generator made of random combinators, up to a depth. */
+  /** Returns a random tree of combinators of at most this depth. */
   static Generator tree(SplittableRandom random, int depth) {
     if (depth == 0) {
       return leaf(random);
@@ -81,7 +84,7 @@ class LawsTest {
     void check(Simulation simulation, Generator generator);
   }
 
-  /** Generators end: what is longest-lived here is bounded by the number of invocations. */
+  /** Checks the property on random trees. Limits on time and invocations make every run end. */
   private static void forAll(long seed, Law law) {
     var random = new SplittableRandom(seed);
     for (int i = 0; i < TREES; i++) {
@@ -126,7 +129,8 @@ class LawsTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void only_free_processes_are_given_ops(long seed) {
-    // The simulation refuses others, and a history refuses two open operations of a process.
+    // The simulation rejects an op for a busy process, and a history rejects two in-flight
+    // operations of one process.
     forAll(
         seed,
         (simulation, generator) -> {
@@ -189,7 +193,7 @@ class LawsTest {
     return values;
   }
 
-  /** Checks that each question, put twice, is answered twice the same. */
+  /** Calls {@code next} twice each time, and asserts that both results are equal. */
   private record AskedTwice(Generator generator) implements Generator {
     @Override
     public Next next(Context context) {
@@ -213,7 +217,7 @@ class LawsTest {
     }
   }
 
-  /** Tells of a process that nobody knows, whenever something happens. */
+  /** Follows each event with a copy from a process that the generator does not know. */
   private record Disturbed(Generator generator) implements Generator {
     @Override
     public Next next(Context context) {

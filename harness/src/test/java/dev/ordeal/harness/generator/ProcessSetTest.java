@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A process set is a set of numbers, of any size. */
+/**
+ * Tests that {@link ProcessSet} behaves as a set of process numbers at any size, replaces retired
+ * processes, and picks uniformly.
+ */
 class ProcessSetTest {
 
   @ParameterizedTest

@@ -9,12 +9,12 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * Runs a generator without clients, clock or threads, as fast as it answers.
+ * Runs a generator without real clients, clocks or threads, and returns the history.
  *
- * @param latency how long each op takes, in nanoseconds
- * @param outcome how each op ends
- * @param impatient whether to ask the generator at every nanosecond
- * @param most after how many invocations to stop
+ * @param latency the duration of each op, in nanoseconds
+ * @param outcome maps each invocation to its completion
+ * @param impatient whether to poll the generator at every nanosecond
+ * @param most the maximum number of invocations
  */
 record Simulation(
     int concurrency,
@@ -26,12 +26,12 @@ record Simulation(
 
   private record Due(long time, Op completion) {}
 
-  /** Two clients and a nemesis; every op is ok at once. */
+  /** Returns a simulation of two clients and a nemesis in which every op succeeds immediately. */
   static Simulation quick() {
     return new Simulation(2, 1, 1_000, op -> 0, Op::ok, false);
   }
 
-  /** Two clients and a nemesis; every op is ok after ten nanoseconds. */
+  /** Returns a simulation of two clients and a nemesis in which every op succeeds after 10 ns. */
   static Simulation perfect() {
     return quick().taking(op -> 10);
   }
@@ -60,7 +60,7 @@ record Simulation(
     return new Simulation(concurrency, seed, most, latency, outcome, true);
   }
 
-  /** The invocations, as text: {@code 10 p0 read null}. */
+  /** Runs the generator and returns its invocations as text, such as {@code 10 p0 add 1}. */
   List<String> invocations(Generator generator) {
     return run(generator).stream()
         .filter(op -> op.type() == Op.Type.INVOKE)
@@ -73,7 +73,7 @@ record Simulation(
     return op.time() + " " + process + " " + op.f() + (op.value() == null ? "" : " " + op.value());
   }
 
-  /** All ops in order. */
+  /** Runs the generator and returns all ops in order. */
   List<Op> run(Generator generator) {
     return new Run().run(generator);
   }

@@ -9,8 +9,9 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * For tests that leave orphans on purpose: one class at a time, over all JVMs of a build, because
- * whoever starts a cluster ends the orphans of all.
+ * A JUnit extension that runs the annotated classes one at a time, across all JVMs of a build.
+ * Tests that leave orphan processes on purpose need it, because starting a cluster kills every
+ * orphan on the machine.
  */
 public final class Alone implements BeforeAllCallback, AfterAllCallback {
   private static final Path FILE =
@@ -24,7 +25,7 @@ public final class Alone implements BeforeAllCallback, AfterAllCallback {
     channel.lock();
   }
 
-  /** Closing the file gives the lock back. */
+  /** Closes the lock file, which releases the lock. */
   @Override
   public void afterAll(ExtensionContext context) throws IOException {
     var store = context.getStore(ExtensionContext.Namespace.create(Alone.class));

@@ -7,16 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A JVM of these classes that owns a cluster, started so that a terminal's signals reach it. */
+/**
+ * Helpers for a child JVM that owns a cluster and that a test can interrupt as a terminal would.
+ */
 public final class OwnerJvm {
 
   private OwnerJvm() {}
 
-  /** The command line of a main class. */
+  /** Returns the command line that runs this main class on the test class path. */
   public static List<String> command(Class<?> main, String... arguments) {
     var command = new ArrayList<String>();
     if (System.getProperty("os.name").startsWith("Linux")) {
-      // A build in the background ignores SIGINT, and whoever it starts would inherit that.
+      // A background build ignores SIGINT, and its child processes would inherit that.
       command.addAll(List.of("env", "--default-signal=INT"));
     }
     command.addAll(
@@ -32,7 +34,7 @@ public final class OwnerJvm {
     return command;
   }
 
-  /** Does what Ctrl-C does, and waits for the end. */
+  /** Sends SIGINT, as Ctrl-C does, and waits for the process to exit. */
   public static void interrupt(Process owner) throws Exception {
     var kill = new ProcessBuilder("kill", "-INT", Long.toString(owner.pid())).start();
     assertThat(kill.waitFor()).isZero();

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What interrupts do to waits: nothing, until these are over. */
+/**
+ * Tests that an interrupt does not cut short the waits of {@link Waiting}, and that the interrupt
+ * status is preserved.
+ */
 class WaitingTest {
   private static final long MOMENT = TimeUnit.MILLISECONDS.toNanos(20);
 

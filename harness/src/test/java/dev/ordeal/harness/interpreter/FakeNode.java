@@ -6,10 +6,10 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A node that nobody can reach: for clients that need none. */
+/** A node without an address, for clients that need no connection. */
 public record FakeNode(String name) implements Node {
 
-  /** Nodes n1, n2, ... */
+  /** Returns this number of nodes, named n1, n2, and so on. */
   public static List<Node> several(int number) {
     return IntStream.rangeClosed(1, number).<Node>mapToObj(i -> new FakeNode("n" + i)).toList();
   }

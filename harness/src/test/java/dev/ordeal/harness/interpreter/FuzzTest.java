@@ -25,7 +25,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Random generators on random clients always leave a well-formed history, and always end. */
+/**
+ * Tests that the interpreter always terminates with a well-formed history, given random generators
+ * and randomly behaving clients.
+ */
 @Timeout(120)
 class FuzzTest {
   private static final Duration LIMIT = Duration.ofMillis(40);
@@ -112,7 +115,7 @@ class FuzzTest {
     assertThat(ops).as("seed %d", seed).filteredOn(op -> op.f().equals("heal")).hasSize(2);
   }
 
-  /** Blocks, hangs, throws or answers. */
+  /** A client that randomly delays, hangs, throws or completes. */
   private static final class Moody implements Client {
     private final SplittableRandom random;
     private final CountDownLatch closed = new CountDownLatch(1);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What holds in real time and in virtual time alike. */
+/** Tests the interpreter's behaviour that is common to real time and virtual time. */
 class InterpreterTest {
   private final List<Op> journal = new ArrayList<>();
   private final QueueTime time = new QueueTime();
@@ -90,7 +90,7 @@ class InterpreterTest {
     assertThat(log.flushed()).hasSize(40).noneMatch(op -> op.type() == Op.Type.FAIL);
   }
 
-  /** Knows what was safe at the last flush. */
+  /** A log that remembers which ops had been added at the last flush. */
   private static final class FlushedLog implements OpLog {
     private final List<Op> added = new ArrayList<>();
     private volatile List<Op> flushed = List.of();

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * Virtual time over a plain queue of events; does not begin at zero, as no cluster's clock does.
+ * Virtual time backed by a simple event queue. Like a cluster's clock, it does not start at zero.
  */
 public final class QueueTime implements VirtualTime {
   private record Event(long time, long number, Runnable task) {}

@@ -8,7 +8,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Takes its time, and ends operations in every way that a client may. */
+/**
+ * A client that, after a random delay in virtual time, ends each operation with a random outcome or
+ * exception, or never completes it.
+ */
 final class RandomClient implements AsyncClient {
   private static final long LONGEST_NANOS = 5_000_000;
 
@@ -29,7 +32,7 @@ final class RandomClient implements AsyncClient {
     }
     if (kind > 1) {
       time.at(time.now() + random.nextLong(LONGEST_NANOS), () -> end(op, kind, stage));
-    } // else it is never answered
+    } // Otherwise the operation never completes.
     return stage;
   }
 

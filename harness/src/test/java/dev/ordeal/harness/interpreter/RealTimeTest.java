@@ -26,10 +26,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What blocks, hangs and is interrupted, where threads run clients. */
+/**
+ * Tests how the real-time interpreter, which runs clients on threads, handles blocking calls, hangs
+ * and interrupts.
+ */
 @Timeout(60)
 class RealTimeTest {
-  /** Only what hangs takes so long, even where a busy machine lets nobody else go on. */
+  /** Long enough that only a hung operation exceeds it, even on a busy machine. */
   private static final Duration STRAGGLERS = Duration.ofSeconds(1);
 
   private final List<Op> journal = new ArrayList<>();

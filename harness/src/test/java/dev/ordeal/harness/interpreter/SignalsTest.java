@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What somebody sees happen gets into the history as an op of the nemesis. */
+/** Tests that {@link Signals} records observed events in the history as nemesis ops. */
 @Timeout(60)
 class SignalsTest {
   private final List<Op> journal = new ArrayList<>();
   private final QueueTime time = new QueueTime();
   private final AtomicReference<Signals> signals = new AtomicReference<>(Signals.NONE);
 
-  /** A nemesis that tells of each of its ops that it has seen it. */
+  /** Returns a setup whose nemesis sends a signal for each of its ops. */
   private Setup telling(Client client) {
     return Setup.of(node -> client, FakeNode.several(1), 2, 42, journal::add)
         .withNemesis(

@@ -2,7 +2,7 @@ package dev.ordeal.harness.interpreter;
 
 import dev.ordeal.harness.cluster.VirtualTime;
 
-/** The two paces, for tests that must hold in both. */
+/** The interpreter's two time modes, for tests that must pass in both. */
 enum World {
   REAL {
     @Override

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command that runs a test again, by who runs it now. */
+/** Tests the command that is printed to rerun a failed test, for Maven, Gradle and IDEs. */
 class BuildTest {
   private static final TestName TEST = new TestName(BuildTest.class, "fails", "");
   private static final TestName NESTED = new TestName(Inner.class, "fails", "2");
@@ -141,7 +141,7 @@ class BuildTest {
   }
 }
 
-/** A class that is named for Failsafe. */
+/** A class whose name matches Failsafe's naming convention. */
 final class ClockIT {
 
   private ClockIT() {}

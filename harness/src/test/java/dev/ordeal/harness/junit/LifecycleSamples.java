@@ -25,11 +25,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Test classes as users write them, with all that JUnit has; tests of the extension run them. */
+/**
+ * Sample test classes that use the extension with JUnit's lifecycle features. {@link LifecycleTest}
+ * runs them.
+ */
 final class LifecycleSamples {
   private static final Duration SHORT = Duration.ofMillis(500);
 
-  /** Which trials ran, and where. */
+  /** The names of the trials that ran. */
   static final Set<String> SEEN = new ConcurrentSkipListSet<>();
 
   private LifecycleSamples() {}
@@ -39,7 +42,7 @@ final class LifecycleSamples {
     SEEN.add(trial.name());
   }
 
-  /** Tests that others inherit. */
+  /** A base class with an inherited test. */
   abstract static class Contract {
     @RegisterExtension
     static final OrdealExtension ORDEAL = OrdealExtension.on(Registers.backend());

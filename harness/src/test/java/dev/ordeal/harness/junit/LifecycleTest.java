@@ -16,7 +16,10 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** Whatever JUnit makes a test of: each has a trial, a run and a cluster of its own. */
+/**
+ * Tests that the extension gives every kind of JUnit test (inherited, nested, parameterized,
+ * repeated, dynamic, parallel) its own trial, run and cluster.
+ */
 class LifecycleTest {
   private static final String STORE = "ordeal.results";
 

@@ -29,7 +29,10 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.EventType;
 import org.junit.platform.testkit.engine.Events;
 
-/** What a user's tests do with the extension, seen from outside. */
+/**
+ * Tests {@link OrdealExtension} by running the classes in {@link Samples} and inspecting the
+ * results that JUnit reports.
+ */
 class OrdealExtensionTest {
   private static final String STORE = "ordeal.results";
 
@@ -209,7 +212,7 @@ class OrdealExtensionTest {
         .testEvents();
   }
 
-  /** Where the files go that tests attach to their report. */
+  /** Provides the folder for files that tests attach to their report. */
   private final class Published implements OutputDirectoryCreator {
     @Override
     public Path getRootDirectory() {

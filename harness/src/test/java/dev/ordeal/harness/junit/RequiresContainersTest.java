@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-/** When a test that needs containers runs. Whether an engine runs here does not matter. */
+/** Tests when {@link RequiresContainers} runs or skips a test. Needs no container engine. */
 class RequiresContainersTest {
   private static final Supplier<Optional<String>> ENGINE = Optional::empty;
   private static final Supplier<Optional<String>> NO_ENGINE =

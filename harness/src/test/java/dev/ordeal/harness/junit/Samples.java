@@ -23,7 +23,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Test classes as users write them; the tests of the extension run them. */
+/**
+ * Sample test classes, written as a user would write them. {@link OrdealExtensionTest} runs them;
+ * many fail on purpose.
+ */
 final class Samples {
   private static final Duration SHORT = Duration.ofMillis(500);
 
@@ -129,7 +132,9 @@ final class Samples {
     }
   }
 
-  /** Both orders of the parameters; a fresh cluster for each method, closed whatever happens. */
+  /**
+   * Declares the parameters in both orders. Each method gets a new cluster, which is always closed.
+   */
   @TestInstance(TestInstance.Lifecycle.PER_CLASS)
   static final class BothParameters {
     static final OddBackend BACKEND = OddBackend.counting(Registers.backend());
@@ -158,7 +163,9 @@ final class Samples {
       assertThat(cluster.nodes()).hasSize(3);
     }
 
-    /** The trial runs on that very cluster if its clients see that cluster's nodes. */
+    /**
+     * Runs a trial that is valid only if its clients are connected to the nodes of {@code cluster}.
+     */
     private static void run(Trial trial, Cluster cluster) {
       var workload =
           new Workload(

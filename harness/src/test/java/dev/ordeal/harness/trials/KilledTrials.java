@@ -14,14 +14,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whatever ends a trial with disks and clocks in its storm, nothing of it is left. What there was
- * before, each backend knows.
+ * Tests that a trial with disk and clock faults leaves nothing behind when a signal ends it during
+ * a fault window. A subclass for each backend lists the resources to check.
  */
 @Timeout(300)
 @RequiresFaketime
 @ExtendWith(Alone.class)
 public abstract class KilledTrials {
-  /** For the runs of the trial. */
+  /** The folder in which the trial's runs are stored. */
   @TempDir protected Path folder;
 
   @BeforeEach
@@ -41,6 +41,6 @@ public abstract class KilledTrials {
     assertNothingIsLeftAfter(signal);
   }
 
-  /** Starts a trial, sees what there is of it, and ends it with this signal. */
+  /** Starts a trial, ends it with this signal, and asserts that all its resources are released. */
   protected abstract void assertNothingIsLeftAfter(String signal) throws Exception;
 }

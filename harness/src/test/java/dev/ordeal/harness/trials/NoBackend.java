@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Site;
 
-/** A backend that never opens a cluster, and why. */
+/** A backend that throws the given exception instead of opening a cluster. */
 public record NoBackend(RuntimeException why) implements Backend {
 
   @Override

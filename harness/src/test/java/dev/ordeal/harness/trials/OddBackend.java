@@ -8,7 +8,10 @@ import dev.ordeal.harness.cluster.Site;
 import java.util.Optional;
 import java.util.Set;
 
-/** A backend that counts what it opens and closes, and that can lack a capability or fail. */
+/**
+ * A backend wrapper that counts opened and closed clusters, and can hide a capability or fail on
+ * close.
+ */
 public final class OddBackend extends ForwardingBackend {
   private final Set<Class<?>> lacking;
   private final boolean closes;
@@ -21,27 +24,27 @@ public final class OddBackend extends ForwardingBackend {
     this.closes = closes;
   }
 
-  /** It only counts. */
+  /** Returns a backend that only counts. */
   public static OddBackend counting(Backend inner) {
     return new OddBackend(inner, Set.of(), true);
   }
 
-  /** Its clusters lack a capability. */
+  /** Returns a backend whose clusters lack this capability. */
   public static OddBackend without(Class<?> capability, Backend inner) {
     return new OddBackend(inner, Set.of(capability), true);
   }
 
-  /** Closing its clusters fails, once all is closed. */
+  /** Returns a backend whose clusters throw from {@code close} after they have closed. */
   public static OddBackend thatCannotClose(Backend inner) {
     return new OddBackend(inner, Set.of(), false);
   }
 
-  /** How many clusters were opened. */
+  /** Returns the number of clusters opened. */
   public int opened() {
     return opened;
   }
 
-  /** How often a cluster was closed. */
+  /** Returns the number of times a cluster was closed. */
   public int closed() {
     return closed;
   }

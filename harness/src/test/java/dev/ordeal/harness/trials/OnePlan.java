@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** A plan of one harmless fault, whose nemesis needs a capability and heals as it is told. */
+/**
+ * A fault plan with a single injection, which is harmless by default. A test can set the capability
+ * that it requires, its injection or its healing.
+ */
 public final class OnePlan implements FaultPlan, Nemesis {
   private final Class<?> need;
   private final Healing healing;
@@ -26,28 +29,28 @@ public final class OnePlan implements FaultPlan, Nemesis {
     this.healing = healing;
   }
 
-  /** Does the n-th healing, from 1. */
+  /** The action that heals the fault. */
   public interface Healing {
-    /** Heals, or fails to. */
+    /** Performs the heal attempt with this number, counting from 1. */
     void heal(int number) throws Exception;
   }
 
-  /** It needs this of the cluster. */
+  /** Returns a plan that requires this capability of the cluster. */
   public static OnePlan needing(Class<?> capability) {
     return new OnePlan(capability, cluster -> {}, number -> {});
   }
 
-  /** It heals like this. */
+  /** Returns a plan that heals with this action. */
   public static OnePlan healing(Healing healing) {
     return new OnePlan(Object.class, cluster -> {}, healing);
   }
 
-  /** Its one injection does this. */
+  /** Returns a plan whose single injection performs this action. */
   public static OnePlan doing(Consumer<Cluster> deed) {
     return new OnePlan(Object.class, deed, number -> {});
   }
 
-  /** How often it was told to heal. */
+  /** Returns the number of heal attempts so far. */
   public int healings() {
     return healings.get();
   }

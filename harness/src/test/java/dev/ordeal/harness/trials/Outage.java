@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Everything goes down after a calm, and up again: data, and two ways to do it. */
+/**
+ * A fault plan that repeats an outage: it waits for {@code calm}, runs {@code down}, waits for
+ * {@code lasting}, and runs {@code up}.
+ */
 public record Outage(Duration calm, Duration lasting, Consumer<Cluster> down, Consumer<Cluster> up)
     implements FaultPlan, Nemesis {
 

@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register: {@code read} and {@code write {value}}. A sound one lives on node n1, which the
- * others ask; a broken one lives on every node, and no two of them talk.
+ * A simulated node that serves a register with {@code read} and {@code write {value}}. In the
+ * correct variant, n1 holds the register and the other nodes forward requests to it. In the buggy
+ * variant, each node has its own unreplicated copy.
  */
 public final class RegisterNode implements SimulatedNode {
   private static final String HOME = "n1";
@@ -22,12 +23,12 @@ public final class RegisterNode implements SimulatedNode {
     this.sound = sound;
   }
 
-  /** Makes nodes of one register for all. */
+  /** Returns a factory of correct nodes, which share one register. */
   public static Factory sound() {
     return name -> new RegisterNode(true);
   }
 
-  /** Makes nodes that keep a register each. */
+  /** Returns a factory of buggy nodes, which each keep their own register. */
   public static Factory broken() {
     return name -> new RegisterNode(false);
   }

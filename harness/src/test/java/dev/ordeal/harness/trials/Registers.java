@@ -19,33 +19,36 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-/** Trials of a register on three simulated nodes, and parts to make others from. */
+/**
+ * Builds a trial of a register on three simulated nodes, and provides its parts so that tests can
+ * vary them.
+ */
 public final class Registers {
   private static final String CHECKER = "linearizable-register";
 
   private Registers() {}
 
-  /** Three nodes that keep one register. */
+  /** Returns a backend of three correct nodes, which share one register. */
   public static SimulatedBackend backend() {
     return SimulatedBackend.of(3, RegisterNode.sound());
   }
 
-  /** Three nodes that each keep one. */
+  /** Returns a backend of three buggy nodes, which each keep their own register. */
   public static SimulatedBackend brokenBackend() {
     return SimulatedBackend.of(3, RegisterNode.broken());
   }
 
-  /** Reads and writes, and in the end a read by everybody. */
+  /** Returns a workload of reads and writes, with a final read by every process. */
   public static Workload workload() {
     return workload(RpcClient.connector(Duration.ofMillis(50)), operations(), everybodyReads());
   }
 
-  /** The same promise with other parts. */
+  /** Returns a workload with these clients and generators that is checked for linearizability. */
   public static Workload workload(Client.Connector connector, Generator main, Generator end) {
     return workload(connector, main, end, Checkers.named(CHECKER).orElseThrow());
   }
 
-  /** The same workload, judged by this checker. */
+  /** Returns the default register workload with this checker. */
   public static Workload judgedBy(Checker checker) {
     var connector = RpcClient.connector(Duration.ofMillis(50));
     return workload(connector, operations(), everybodyReads(), checker);
@@ -56,18 +59,18 @@ public final class Registers {
     return new Workload("register", connector, main, end, CHECKER, checker);
   }
 
-  /** Endless reads and writes, 5 ms apart on average. */
+  /** Returns a generator of endless reads and writes, 5 ms apart on average. */
   public static Generator operations() {
     return mix(invoke("read").repeat(), forEach(i -> Op.invoke("write", Map.of("value", i))))
         .stagger(Duration.ofMillis(5));
   }
 
-  /** A read by every process. */
+  /** Returns a generator of one read by each process. */
   public static Generator everybodyReads() {
     return eachProcess(invoke("read"));
   }
 
-  /** A second of five clients on the sound register, stored below this folder. */
+  /** Returns a one-second trial of five clients on the correct register, stored in this folder. */
   public static Trial trial(Path store) {
     return Trial.named("register")
         .on(backend())

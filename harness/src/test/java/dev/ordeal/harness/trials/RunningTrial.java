@@ -20,19 +20,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A trial in a JVM of its own, and what there is of it on this machine. */
+/**
+ * Runs a {@link TrialOwner} in a child JVM, and lists the processes, mounts and files that its
+ * trial has on this machine.
+ */
 public final class RunningTrial implements AutoCloseable {
-  /** How long its end may take, and what is cleaned up after it. */
+  /** The timeout for the trial to inject its faults, to exit, and to be cleaned up. */
   public static final Duration PATIENCE = Duration.ofSeconds(90);
 
   private static final Path PROC = Path.of("/proc");
   private static final Path SHARED = Path.of("/dev/shm");
   private static final Pattern FAKETIME = Pattern.compile("faketime_[a-z]+_(\\d{1,10})");
 
-  /** Of what lies in the folder of a run, below that of all runs. */
+  /** The depth of a run's files below the root of the store. */
   private static final int DEPTH = 3;
 
-  /** All that it starts inherits this, but for what runs in containers. */
+  /** An environment variable that marks all the trial's processes, except those in containers. */
   private static final String MARK = "ORDEAL_TEST_OF_KILLED_TRIALS";
 
   private final String mark = MARK + "=" + UUID.randomUUID();
@@ -42,9 +45,9 @@ public final class RunningTrial implements AutoCloseable {
   private final Set<Long> seen = new TreeSet<>();
 
   /**
-   * Starts it.
+   * Starts the trial.
    *
-   * @param world as {@link TrialOwner} has it
+   * @param world the backend, as {@link TrialOwner} names it
    */
   public RunningTrial(String world, Path folder) throws IOException {
     this.folder = folder;
@@ -63,12 +66,12 @@ public final class RunningTrial implements AutoCloseable {
     return folder.resolve("owner.log");
   }
 
-  /** The label that its containers and networks have. */
+  /** Returns the owner label of the trial's containers and networks. */
   public String label() {
     return label;
   }
 
-  /** Returns when its journal says that its faults are injected. */
+  /** Waits until the trial's history shows that its faults have been injected. */
   public void awaitStorm() {
     await()
         .atMost(PATIENCE)
@@ -77,11 +80,11 @@ public final class RunningTrial implements AutoCloseable {
   }
 
   private boolean storms() throws IOException {
-    // Some of its processes are gone before its storm.
+    // Record the PIDs now: some processes exit before the faults are injected.
     addProcesses(new TreeSet<>());
     for (Path journal : below(folder.resolve("runs"), "history.jsonl")) {
       if (!Files.isRegularFile(journal)) {
-        continue; // What could not be looked at yet.
+        continue; // The folder could not be searched yet.
       }
       for (String line : Files.readAllLines(journal)) {
         if (line.contains("\"" + TrialOwner.STORM + "\"") && line.contains("\"info\"")) {
@@ -99,12 +102,12 @@ public final class RunningTrial implements AutoCloseable {
     try (Stream<Path> files = Files.find(folder, DEPTH, (file, any) -> file.endsWith(name))) {
       return files.toList();
     } catch (UncheckedIOException unreadable) {
-      // What cannot be looked at is there: a mount whose server is gone.
+      // An unreadable entry still exists: it is a mount whose server has died.
       return List.of(folder);
     }
   }
 
-  /** Sends it a signal, and waits for its end. */
+  /** Sends this signal to the trial's JVM, and waits for it to exit. */
   public void end(String signal) throws Exception {
     var pid = Long.toString(owner.pid());
     assertThat(new ProcessBuilder("kill", "-" + signal, pid).start().waitFor()).isZero();
@@ -113,7 +116,7 @@ public final class RunningTrial implements AutoCloseable {
         .isTrue();
   }
 
-  /** Its processes, mounts, and files beside the record of the run. */
+  /** Returns the trial's processes, mounts and files, other than the stored run. */
   public Set<String> traces() throws IOException {
     var traces = new TreeSet<String>();
     addProcesses(traces);
@@ -141,7 +144,7 @@ public final class RunningTrial implements AutoCloseable {
             traces.add("process " + pid + " " + command.replace('\0', ' '));
           }
         } catch (IOException goneOrForeign) {
-          // Then it is none of it.
+          // The process has exited or belongs to another user.
         }
       }
     }

@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts one node off or kills it, as the seed says, and heals it again; remembers each healing. */
+/**
+ * A fault plan that alternately isolates and kills a random node, healing each fault in turn. It
+ * records every action.
+ */
 public final class Shaking implements FaultPlan, Nemesis {
   private final List<String> done = new ArrayList<>();
 
@@ -101,7 +104,7 @@ public final class Shaking implements FaultPlan, Nemesis {
     done.add("heal");
   }
 
-  /** What it did, in order. */
+  /** Returns the names of the actions performed, in order. */
   public List<String> done() {
     return done;
   }

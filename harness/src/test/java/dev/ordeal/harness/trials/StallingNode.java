@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses everybody for a while after each start but the first. */
+/** A simulated node that rejects all requests for a fixed time after each restart. */
 public final class StallingNode implements SimulatedNode {
   private final Duration stall;
   private @Nullable SimulatedHost host;
@@ -16,7 +16,7 @@ public final class StallingNode implements SimulatedNode {
     this.stall = stall;
   }
 
-  /** Nodes that stall for this long when they are started again. */
+  /** Returns a factory of nodes that stall for this long after a restart. */
   public static Factory stalling(Duration stall) {
     return name -> new StallingNode(stall);
   }

@@ -29,9 +29,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A JVM that runs a trial until it is ended: {@code TrialOwner WORLD STORE}; the world is {@code
- * processes}, {@code containers} or {@code swarm=CONTEXT}. In its storm a node is dead, one is
- * paused, one is cut off, and all that its backend can do besides is done to it.
+ * Runs a trial until its JVM is terminated. Usage: {@code TrialOwner WORLD STORE}, where WORLD is
+ * {@code processes}, {@code containers} or {@code swarm=CONTEXT}. The trial kills one node, pauses
+ * another and isolates the third. If the backend supports it, the third node also gets clock skew
+ * and slow syncs.
  */
 public final class TrialOwner {
   static final String STORM = "down";
@@ -39,7 +40,7 @@ public final class TrialOwner {
 
   private TrialOwner() {}
 
-  /** Runs it. */
+  /** Runs the trial. */
   public static void main(String[] args) {
     var pings =
         new Workload(

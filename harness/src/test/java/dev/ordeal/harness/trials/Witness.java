@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Remembers what a trial told its observer, and opens what it stored. */
+/** A trial observer that records the runs that it is notified of, and opens their stored form. */
 public final class Witness implements Trial.Observer {
   private final List<Path> directories = new ArrayList<>();
   private final List<Run> runs = new ArrayList<>();
@@ -23,22 +23,22 @@ public final class Witness implements Trial.Observer {
     runs.add(run);
   }
 
-  /** The folders of the runs that began. */
+  /** Returns the folders of the runs that started. */
   public List<Path> directories() {
     return directories;
   }
 
-  /** The runs that came to a verdict. */
+  /** Returns the runs that reached a verdict. */
   public List<Run> runs() {
     return runs;
   }
 
-  /** The last run that began, as it is stored. */
+  /** Opens the stored form of the last run that started. */
   public StoredRun stored() {
     return StoredRun.open(directories.get(directories.size() - 1));
   }
 
-  /** How the last run that began is stored to have ended. */
+  /** Returns the stored conclusion of the last run that started. */
   public Conclusion conclusion() {
     return stored().conclusion().orElseThrow();
   }

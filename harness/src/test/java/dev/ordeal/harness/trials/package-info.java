@@ -1,4 +1,4 @@
-/** Small trials on a simulated cluster, from which the tests of the harness are made. */
+/** Fixtures for the harness tests: small trials, nodes, backends and fault plans. */
 @NullMarked
 package dev.ordeal.harness.trials;
 

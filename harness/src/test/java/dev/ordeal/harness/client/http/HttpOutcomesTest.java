@@ -35,7 +35,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Missing data is a result, and an applied write is never recorded as a failure. */
+/**
+ * Tests how HTTP responses map to operation outcomes: missing data is a successful result, and a
+ * write that may have been applied is never recorded as a failure.
+ */
 class HttpOutcomesTest {
   private static final Op WRITE = Op.invoke("write", List.of(7, 1)).withProcess(0);
   private static final Op READ = Op.invoke("read", Arrays.asList(7, null)).withProcess(0);

@@ -41,15 +41,15 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each row of the table of {@link Http}, against a server that does so. */
+/** Tests each row of the outcome table of {@link Http} against a scripted server. */
 class HttpTest {
   private static final Op WRITE = Op.invoke("write", 7).withProcess(0);
   private static final Op READ = Op.invoke("read").withProcess(0);
 
-  /** Long enough for a busy machine to answer. */
+  /** A timeout that is long enough for a server on a busy machine. */
   private static final Http HTTP = Http.within(Duration.ofSeconds(20));
 
-  /** Short, for servers that never answer. */
+  /** A short timeout, for servers that never respond. */
   private static final Http HASTY = Http.within(Duration.ofMillis(150));
 
   @Test
@@ -62,7 +62,7 @@ class HttpTest {
     }
   }
 
-  /** A label that is longer than DNS allows: no server is asked for it. */
+  /** The label is longer than DNS allows, so no name server is queried. */
   @Test
   void a_name_without_address_has_failed() throws Exception {
     var nowhere = InetSocketAddress.createUnresolved("n".repeat(64) + ".localhost", 80);
@@ -311,13 +311,16 @@ class HttpTest {
     assertThatThrownBy(() -> HTTP.through(following)).hasMessageContaining("Redirect.NEVER");
   }
 
-  /** A change ends so; a read is answered, or has failed. */
+  /**
+   * Asserts that a write ends as {@code ofChange} when the server acts as {@code deed}, and that a
+   * read succeeds if the write does and fails otherwise.
+   */
   private static void hasEndings(Http http, Op.Type ofChange, Deed deed) throws Exception {
     // The JDK sends a GET again if its connection was lost.
     try (var server = new ScriptedServer(deed, deed, deed)) {
       Op change = write(http, server.address());
       while (server.requests().isEmpty()) {
-        // On a busy machine a hasty client may give up before it sent anything.
+        // On a busy machine, a short timeout may expire before the request is sent.
         change = write(http, server.address());
       }
       assertThat(change.type()).isEqualTo(ofChange);
@@ -337,7 +340,7 @@ class HttpTest {
     return ended(client(http, node, session -> one -> call.apply(session).complete(one)), op);
   }
 
-  /** As the interpreter ends it. */
+  /** Invokes {@code op} and maps exceptions to outcomes, as the interpreter does. */
   private static Op ended(Client client, Op op) throws Exception {
     return Outcomes.standard().around(client).invoke(op);
   }

@@ -13,17 +13,20 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A server on loopback that reads whole requests, and does to each what it was told. */
+/**
+ * An HTTP server on loopback that reads complete requests and handles each with the next action of
+ * a script.
+ */
 final class ScriptedServer implements AutoCloseable {
-  /** What becomes of a connection once a request was read from it. */
+  /** An action that the server performs on a connection after reading a request from it. */
   interface Deed {
     void to(Socket connection) throws IOException;
   }
 
-  /** Says nothing, and keeps the connection. */
+  /** Sends no response and keeps the connection open. */
   static final Deed SILENCE = connection -> {};
 
-  /** Closes the connection as if all were said. */
+  /** Closes the connection normally. */
   static final Deed CLOSE = Socket::close;
 
   /** Resets the connection. */
@@ -45,31 +48,31 @@ final class ScriptedServer implements AutoCloseable {
     acceptor = start(this::accept);
   }
 
-  /** Answers with this status and body. */
+  /** Returns an action that responds with this status and body. */
   static Deed answer(int status, String body) {
     return say(
         "HTTP/1.1 %d Said\r\nContent-Length: %d\r\n\r\n%s"
             .formatted(status, body.getBytes(StandardCharsets.UTF_8).length, body));
   }
 
-  /** Answers with this status, nothing else. */
+  /** Returns an action that responds with this status and an empty body. */
   static Deed status(int status) {
     return status == 204 ? say("HTTP/1.1 204 Said\r\n\r\n") : answer(status, "");
   }
 
-  /** Sends the client elsewhere. */
+  /** Returns an action that redirects the client to {@code location}. */
   static Deed redirect(int status, String location) {
     return say(
         "HTTP/1.1 %d Said\r\nLocation: %s\r\nContent-Length: 0\r\n\r\n"
             .formatted(status, location));
   }
 
-  /** Begins an answer that it does not end. */
+  /** Returns an action that sends the headers and only part of the body. */
   static Deed half(int status) {
     return say("HTTP/1.1 %d Said\r\nContent-Length: 100\r\n\r\nhalf".formatted(status));
   }
 
-  /** Answers in chunks with a trailer after them, as a gateway to gRPC does. */
+  /** Returns an action that sends a chunked response with a trailer, as a gRPC gateway does. */
   static Deed trailed(int status) {
     return say(
         ("HTTP/1.1 %d Said\r\nTrailer: T\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -77,7 +80,7 @@ final class ScriptedServer implements AutoCloseable {
             .formatted(status));
   }
 
-  /** One after the other. */
+  /** Returns an action that performs {@code first} and then {@code second}. */
   static Deed both(Deed first, Deed second) {
     return connection -> {
       first.to(connection);
@@ -96,7 +99,7 @@ final class ScriptedServer implements AutoCloseable {
     return (InetSocketAddress) server.getLocalSocketAddress();
   }
 
-  /** What was read, each with its head and body. */
+  /** Returns the requests received, each with its headers and body. */
   List<String> requests() {
     return requests;
   }
@@ -111,7 +114,7 @@ final class ScriptedServer implements AutoCloseable {
     }
   }
 
-  /** How many connections there were. */
+  /** Returns the number of connections accepted. */
   int connections() {
     return connections.size();
   }
@@ -144,11 +147,11 @@ final class ScriptedServer implements AutoCloseable {
         (deed == null ? SILENCE : deed).to(connection);
       }
     } catch (IOException gone) {
-      // The client has hung up, or this server has.
+      // The client or this server has closed the connection.
     }
   }
 
-  /** A request with its body; empty at the end of the connection. */
+  /** Reads a request with its body. Returns an empty string at the end of the stream. */
   private static String read(InputStream in) throws IOException {
     var head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A process with a cluster of two nodes, one of them paused: {@code ClusterOwnerMain FOLDER}. It
- * prints the number of its reaper, and then waits to be killed.
+ * Opens a container cluster of two nodes, pauses one, prints the PID of its reaper, and waits to be
+ * killed. Usage: {@code ClusterOwnerMain FOLDER}.
  */
 public final class ClusterOwnerMain {
   private ClusterOwnerMain() {}

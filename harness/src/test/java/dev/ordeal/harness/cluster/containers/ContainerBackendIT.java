@@ -28,7 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What containers have that other backends have not: images, engines, and ports. */
+/**
+ * Tests behaviour specific to the container backend, such as mapped ports, container logs and
+ * startup failures.
+ */
 @RequiresContainers
 class ContainerBackendIT {
   private static final String DIRECT = "ordeal.containers.direct";
@@ -73,7 +76,7 @@ class ContainerBackendIT {
     assertThat(log)
         .containsSubsequence(
             "--- start 1 of n1", "--- kill n1", "--- start 2 of n1", "--- pause n1");
-    // What a node says reaches the log a little later than what is done to it.
+    // A node's output reaches the log slightly later than the harness's own entries.
     assertThat(log).containsSubsequence("--- start 1 of n1", "serving");
     assertThat(log).containsSubsequence("--- start 2 of n1", "serving");
     assertThat(log).filteredOn("serving"::equals).hasSize(2);

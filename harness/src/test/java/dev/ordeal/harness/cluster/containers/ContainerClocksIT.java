@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.MountableFile;
 
-/** The clocks of containers go wrong as every clock does. */
+/** Runs the clock conformance tests on the container backend. */
 @RequiresContainers
 @RequiresFaketime
 class ContainerClocksIT extends ClockConformance {

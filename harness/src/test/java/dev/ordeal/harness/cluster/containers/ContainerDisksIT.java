@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** The disks of containers. */
+/** Runs the disk conformance tests on the container backend. */
 @RequiresContainers
 class ContainerDisksIT extends DisksConformance {
   private static final StandingCluster STANDING =

@@ -22,7 +22,7 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.DockerImageName;
 
-/** Of what nodes in containers are made. */
+/** Tests the images, user-defined containers and files from which container nodes are created. */
 @RequiresContainers
 class ContainerImagesIT {
   @TempDir private Path folder;
@@ -43,7 +43,7 @@ class ContainerImagesIT {
     }
   }
 
-  /** Like the original's: the API on port 8474 of all addresses, without being told. */
+  /** Builds an image that, like Toxiproxy's, serves the API on 0.0.0.0:8474 by default. */
   private void makeToxiproxyImage(String image) throws IOException {
     var engine = ContainerEngine.find();
     var server = JavaImage.holding(ToxiproxyMain.class, Gson.class).build(engine);

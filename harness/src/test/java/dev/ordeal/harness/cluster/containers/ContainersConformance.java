@@ -7,13 +7,16 @@ import dev.ordeal.harness.cluster.StandingCluster;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 
-/** What holds of every backend, for containers wherever they run. */
+/**
+ * Runs the link and node conformance tests on containers. Subclasses choose where the containers
+ * run.
+ */
 abstract class ContainersConformance {
 
-  /** The backend under test, with that many nodes that run the test program. */
+  /** Returns the backend under test, with this number of test nodes. */
   abstract Backend backend(int nodes);
 
-  /** One of three nodes, which most tests take in turn. */
+  /** Returns the three-node cluster that most tests share. */
   abstract StandingCluster standing();
 
   @Nested

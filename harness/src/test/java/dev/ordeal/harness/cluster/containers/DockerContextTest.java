@@ -10,7 +10,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** As {@code docker context create box --docker host=tcp://box:2375} leaves it. */
+/**
+ * Tests that the current Docker context is read from files like those that {@code docker context
+ * create box --docker host=tcp://box:2375} writes.
+ */
 class DockerContextTest {
   /** The SHA-256 hash of "box". */
   private static final String FOLDER =

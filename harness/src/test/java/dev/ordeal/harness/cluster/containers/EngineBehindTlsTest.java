@@ -25,11 +25,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is said of an engine behind TLS, before Testcontainers speaks to it. */
+/**
+ * Tests the diagnosis of a container engine that is configured for TLS, which runs before
+ * Testcontainers connects.
+ */
 class EngineBehindTlsTest {
   private static final char[] PASSWORD = "of-a-test".toCharArray();
 
-  /** A folder with certificates; which ones is decided by who reads them. */
+  /** A folder of empty certificate files; each test supplies the actual TLS configuration. */
   @TempDir private static Path folder;
 
   private static SSLContext own;
@@ -73,7 +76,7 @@ class EngineBehindTlsTest {
     return KeyStore.getInstance(file.toFile(), PASSWORD);
   }
 
-  /** Shows these keys, and trusts who has them. */
+  /** Returns a TLS context that presents these keys and trusts peers that have them. */
   private static SSLContext context(KeyStore keys) throws Exception {
     var shown = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     shown.init(keys, PASSWORD);

@@ -33,7 +33,7 @@ class EngineDiagnosisTest {
     return new EngineDiagnosis(settings, sockets, Optional.empty());
   }
 
-  /** An engine that answers one request, as the version it is given. */
+  /** Starts a fake engine that sends this response to every request, and returns its address. */
   static String engine(String answer) throws IOException {
     var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
     var thread =

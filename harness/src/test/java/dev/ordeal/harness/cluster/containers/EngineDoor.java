@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A socket in front of an engine's: while it is shut, the engine is away for who comes by it. */
+/**
+ * A Unix socket proxy in front of a container engine. Shutting it makes the engine unreachable for
+ * clients of the proxy.
+ */
 final class EngineDoor implements AutoCloseable {
   private static final int BUFFER = 64 * 1024;
 
@@ -80,7 +83,7 @@ final class EngineDoor implements AutoCloseable {
               try {
                 work.run();
               } catch (IOException shut) {
-                // Then nobody goes through any more.
+                // The proxy was shut, so forwarding stops.
               }
             },
             "engine-door");

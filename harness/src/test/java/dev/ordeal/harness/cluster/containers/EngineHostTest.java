@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Where ports of containers are published, for a test that runs in a container itself. */
+/**
+ * Tests how the host of published container ports is found when the test itself runs in a
+ * container.
+ */
 class EngineHostTest {
   private static final List<String> ROUTES =
       List.of(

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Against an engine that has some images, and may be able to pull others. */
+/**
+ * Tests that the helper images of Testcontainers are pulled when needed, and that a failed pull is
+ * explained. Uses a {@link FakeEngine}.
+ */
 class EnginePreparationTest {
   private static final Map<String, String> NO_CLEANER =
       Map.of("TESTCONTAINERS_RYUK_DISABLED", "true");

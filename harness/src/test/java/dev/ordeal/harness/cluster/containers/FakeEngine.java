@@ -14,12 +14,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 
-/** An engine that has some images, and may be able to pull others. */
+/**
+ * A fake container engine that serves only image inspection and pulls. Pulls can be made to fail.
+ */
 final class FakeEngine implements AutoCloseable {
-  /** What it has. */
+  /** The images that the engine has. */
   final Set<String> images = ConcurrentHashMap.newKeySet();
 
-  /** What it was asked to pull. */
+  /** The images that clients tried to pull. */
   final List<String> pulls = new CopyOnWriteArrayList<>();
 
   private final boolean canPull;
@@ -59,7 +61,7 @@ final class FakeEngine implements AutoCloseable {
     exchange.close();
   }
 
-  /** As the product sees it. */
+  /** Returns a {@link ContainerEngine} that is connected to this fake. */
   ContainerEngine found() {
     var host = URI.create("tcp://127.0.0.1:" + server.getAddress().getPort());
     var client =

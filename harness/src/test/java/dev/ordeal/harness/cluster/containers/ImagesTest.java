@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
-/** Which images an engine is asked for. */
+/** Tests how image names are resolved (default tag, registry mirror) and when images are pulled. */
 class ImagesTest {
   private static final String MIRROR = "hub.image.name.prefix";
 
@@ -21,7 +21,7 @@ class ImagesTest {
     TestcontainersConfiguration.getInstance().getUserProperties().remove(MIRROR);
   }
 
-  /** As a line in ~/.testcontainers.properties. */
+  /** Configures a registry mirror, as a line in ~/.testcontainers.properties would. */
   private static void useMirror() {
     TestcontainersConfiguration.getInstance()
         .getUserProperties()

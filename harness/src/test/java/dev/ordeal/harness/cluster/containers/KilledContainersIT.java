@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A trial in containers with disks and clocks, whose packets are dropped, ended in its storm. */
+/**
+ * Tests that a container trial with disk, clock and packet faults leaves nothing behind when a
+ * signal ends it during a fault window.
+ */
 @RequiresContainers
 class KilledContainersIT extends KilledTrials {
   @Override
@@ -83,7 +86,10 @@ class KilledContainersIT extends KilledTrials {
     return Files.readSymbolicLink(process.resolve("ns/net")).toString();
   }
 
-  /** Rules go with their namespace, and a namespace with its last process. */
+  /**
+   * Returns all network namespaces in use. Filter rules disappear with their namespace, and a
+   * namespace disappears with its last process.
+   */
   private static Set<String> namespaces() throws IOException {
     var all = new TreeSet<String>();
     try (var processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
@@ -91,7 +97,7 @@ class KilledContainersIT extends KilledTrials {
         try {
           all.add(namespace(process));
         } catch (IOException gone) {
-          // It is in none.
+          // The process has exited.
         }
       }
     }

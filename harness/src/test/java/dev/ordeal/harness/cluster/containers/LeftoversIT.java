@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of the containers of a test that was killed. */
+/**
+ * Tests that the containers and the network of a killed test process are removed, by its reaper or
+ * by a later sweep.
+ */
 @RequiresContainers
 @ExtendWith(Alone.class)
 class LeftoversIT {
@@ -75,7 +78,7 @@ class LeftoversIT {
     return containers().isEmpty() && networks().isEmpty();
   }
 
-  /** {@link KilledContainersIT} checks the same of a whole trial in every build. */
+  /** {@link KilledContainersIT} covers this for a whole trial in every build. */
   @Test
   @Tag("long")
   void the_reaper_of_a_killed_process_removes_its_containers_and_its_network() {

@@ -5,7 +5,7 @@ import dev.ordeal.harness.cluster.StandingCluster;
 import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.AfterAll;
 
-/** Links between containers cut packet by packet. */
+/** Runs the packet filter conformance tests on the container backend. */
 @RequiresContainers
 class PacketNetworkIT extends PacketConformance {
   private static final StandingCluster STANDING =

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.dockerjava.api.model.HostConfig;
 import org.junit.jupiter.api.Test;
 
-/** What an engine is told when a node is starved of processor time, and afterwards. */
+/**
+ * Tests the CPU limits that are sent to the container engine to starve a node and to restore it.
+ */
 class ProcessorLimitTest {
 
   private static void becomes(HostConfig before, double share, String pressed, String restored) {

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A test that needs the two engines that {@code .ci/swarm.sh up} starts, and the name of the
- * context that leads to them: {@code -Dordeal.swarm=ordeal-swarm}.
+ * Marks a test that needs the two-engine swarm that {@code .ci/swarm.sh up} starts. The test runs
+ * only if the swarm's Docker context is given: {@code -Dordeal.swarm=ordeal-swarm}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
@@ -19,6 +19,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
     disabledReason = "no swarm: start one by .ci/swarm.sh up, and say -Dordeal.swarm=ordeal-swarm")
 @Tag("containers")
 @interface RequiresSwarm {
-  /** The property with the name of the context. */
+  /** The system property that names the Docker context. */
   String CONTEXT = "ordeal.swarm";
 }

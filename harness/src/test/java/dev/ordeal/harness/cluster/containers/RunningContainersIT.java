@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A container that the project has, and starts by itself. */
+/** Tests fault injection into a container that the user's project starts itself. */
 @RequiresContainers
 class RunningContainersIT {
 

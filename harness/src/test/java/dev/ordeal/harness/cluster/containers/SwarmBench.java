@@ -11,8 +11,8 @@ import java.nio.file.Files;
 import java.util.Arrays;
 
 /**
- * Measures what the proxies add to a link between two machines of a swarm: main(CONTEXT). Each
- * round trip carries 64 bytes there and back.
+ * Measures the latency that the proxies add to a link between two machines of a swarm. The argument
+ * is the Docker context. Each round trip carries 64 bytes each way.
  */
 public final class SwarmBench {
   private static final int ROUNDS = 7;
@@ -21,7 +21,7 @@ public final class SwarmBench {
 
   private SwarmBench() {}
 
-  /** Starts a node on each machine, and has the first ask the second. */
+  /** Starts a node on each machine, and has the first measure round trips to the second. */
   public static void main(String[] args) throws Exception {
     var folder = Files.createTempDirectory("bench");
     var site = new Site(1, folder, Files.createDirectory(folder.resolve("data")));
@@ -40,11 +40,11 @@ public final class SwarmBench {
     System.exit(0);
   }
 
-  /** A node that says each line back, and measures how long others take to do so. */
+  /** A node that echoes each line and, on request, measures the round-trip time to a peer. */
   public static final class Peer {
     private Peer() {}
 
-    /** Takes where it listens, and two ways to a peer. */
+    /** Takes the listen address and two addresses of one peer: direct and through the proxy. */
     public static void main(String[] args) throws IOException {
       try (var server = new ServerSocket(Integer.parseInt(args[0].split(":")[1]))) {
         while (true) {

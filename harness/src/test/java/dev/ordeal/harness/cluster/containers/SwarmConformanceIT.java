@@ -5,7 +5,7 @@ import dev.ordeal.harness.cluster.StandingCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 
-/** What holds on one engine holds on two that are joined as a swarm. */
+/** Runs the container conformance tests on a swarm of two engines. */
 @RequiresSwarm
 @Tag("long")
 class SwarmConformanceIT extends ContainersConformance {

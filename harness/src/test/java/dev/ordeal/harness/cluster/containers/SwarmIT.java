@@ -30,19 +30,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What several machines have that one has not: places, and ways to go away. */
+/**
+ * Tests behaviour specific to a swarm: node placement, the loss of a machine, cleanup on every
+ * engine, and connection errors.
+ */
 @RequiresSwarm
 @Tag("long")
 class SwarmIT {
   private static final String CONTEXT = System.getProperty(RequiresSwarm.CONTEXT, "");
 
-  /** The sockets of the same engines: a way that leads to one machine only. */
+  /** The sockets of the swarm's engines. Each reaches only one machine. */
   private static final List<String> SOCKETS =
       List.of("unix:///var/lib/ordeal-swarm/e1/sock", "unix:///var/lib/ordeal-swarm/e2/sock");
 
   @TempDir private Path folder;
 
-  /** What is there on all engines of this owner's. */
+  /** Returns this owner's containers and networks on all engines. */
   private static List<String> left(String owner) {
     var left = new ArrayList<String>();
     try (var engines = SwarmEngines.connect(List.of(CONTEXT))) {

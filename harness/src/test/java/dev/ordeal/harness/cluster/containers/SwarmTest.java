@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** On which machine of a swarm a node is put. */
+/** Tests how nodes are assigned to the machines of a swarm. */
 class SwarmTest {
   private static final List<String> NODES =
       IntStream.rangeClosed(1, 5).mapToObj(i -> "n" + i).toList();

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The test program in containers. */
+/** Helpers for running the test node program in containers. */
 final class TestNodes {
   static final JavaImage IMAGE =
       JavaImage.holding(TestNodeMain.class, ErrorCodes.class, Gson.class);
@@ -27,12 +27,12 @@ final class TestNodes {
     return ContainerBackend.of(nodes, IMAGE).command(TestNodeCommand::withClass);
   }
 
-  /** The one that {@link RequiresSwarm} asks for. */
+  /** Returns the swarm that the {@link RequiresSwarm} property names. */
   static Swarm swarm() {
     return Swarm.of(System.getProperty(RequiresSwarm.CONTEXT, "default"));
   }
 
-  /** Whether links can be cut, nodes killed, and both mended. */
+  /** Asserts that a link can be cut and healed, and that a node can be killed and restarted. */
   static void judge(Cluster cluster) throws Exception {
     var on = new ClusterDriver(cluster);
     var n1 = on.node(1);

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a file system should hold, told from the list of all that was ever done to it: seen is all
- * of it; durable is, of each file, what was done before its last sync, and of the names, what was
- * done before the last one that a sync was asked to make durable.
+ * A reference model of a file system, computed from the log of all operations on it. The visible
+ * state reflects every operation. The durable state has each file's content as of its last sync,
+ * and all directory changes up to the last one that a sync covered.
  */
 final class DurabilityModel {
   static final int ROOT = 0;
@@ -21,7 +21,7 @@ final class DurabilityModel {
 
   private sealed interface Step {}
 
-  /** Several names get new meanings at once, or none. */
+  /** An atomic change to one or more directory entries. */
   private record Names(List<Name> names) implements Step {}
 
   private record Name(int folder, String name, int inode) {}
@@ -32,7 +32,7 @@ final class DurabilityModel {
 
   private record Sync(int inode) implements Step {}
 
-  /** A tree as it looks from outside: a path and the content, or null for a folder. */
+  /** A snapshot of a file tree. Maps each path to its content, or to null for a folder. */
   record Tree(TreeMap<String, byte[]> entries) {
     static String describe(Map<String, byte[]> entries) {
       var text = new StringBuilder();
@@ -82,7 +82,7 @@ final class DurabilityModel {
     return folders.get(inode);
   }
 
-  /** The names in each folder that is seen. */
+  /** Returns the visible entries of each folder. */
   Map<Integer, TreeMap<String, Integer>> seenNames() {
     return namesAfter(steps.size());
   }
@@ -128,7 +128,7 @@ final class DurabilityModel {
     return 0;
   }
 
-  /** The number of steps behind which no change of names is durable. */
+  /** Returns the length of the prefix of the log whose directory changes are durable. */
   private int durableNames() {
     int durable = 0;
     for (int i = 0; i < steps.size(); i++) {
@@ -155,7 +155,9 @@ final class DurabilityModel {
     return tree(namesAfter(durableNames()), file -> contentAfter(file, lastSync(file)));
   }
 
-  /** Forgets all that was not durable, so that the durable is what is seen. */
+  /**
+   * Discards everything that is not durable, so that the visible state equals the durable state.
+   */
   void losePower() {
     int names = durableNames();
     var syncs = new HashMap<Integer, Integer>();
@@ -175,7 +177,7 @@ final class DurabilityModel {
     }
     steps.clear();
     steps.addAll(kept);
-    // What survived is durable, and no later sync has to say so again.
+    // Everything that survived is durable without a further sync.
     for (int inode = 0; inode <= made; inode++) {
       steps.add(new Sync(inode));
     }

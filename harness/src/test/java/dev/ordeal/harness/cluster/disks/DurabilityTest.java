@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever is done to it, the file system holds what a model of it holds, also after a power loss.
+ * Tests that the FUSE file system matches {@link DurabilityModel} under random operations, both
+ * before and after a power loss.
  */
 @Timeout(300)
 class DurabilityTest {
@@ -33,7 +34,7 @@ class DurabilityTest {
   private DurabilityModel model;
   private Random random;
 
-  /** Something that has a name now. */
+  /** A file or folder that currently exists. */
   private record Entry(int folder, String name, int inode, Path path) {}
 
   @Test

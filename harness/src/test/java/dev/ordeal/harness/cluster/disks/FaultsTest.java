@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each fault does what it says, ends when it is healed, and is counted where it bit. */
+/**
+ * Tests that each disk fault has its documented effect, ends when it is healed, and is counted when
+ * it takes effect.
+ */
 @Timeout(60)
 class FaultsTest {
   private static final StandardOpenOption[] ANEW = {
@@ -44,7 +47,7 @@ class FaultsTest {
     var point = Files.createDirectory(folder.resolve("mount"));
     node = new FakeNode("n1");
     other = new FakeNode("n2");
-    // The nodes are this test: it closes its files before it cuts the power.
+    // There are no processes to kill: the test closes its files before a power loss.
     disks = FuseDisks.open(point, List.of("n1", "n2"), nodes -> {});
     data = point.resolve("n1");
   }

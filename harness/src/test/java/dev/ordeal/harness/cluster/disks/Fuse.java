@@ -3,12 +3,15 @@ package dev.ordeal.harness.cluster.disks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** Whether tests that mount can run here. */
+/** Checks whether tests that mount a FUSE file system can run on this machine. */
 public final class Fuse {
 
   private Fuse() {}
 
-  /** Skips a test where nothing can be mounted, and says why; where all is required, it fails. */
+  /**
+   * Skips the test, with the reason, if mounting is impossible. With {@code
+   * -Dordeal.containers=required}, fails it instead.
+   */
   public static void required() {
     var problem = FuseSupport.problem();
     if ("required".equals(System.getProperty("ordeal.containers"))) {

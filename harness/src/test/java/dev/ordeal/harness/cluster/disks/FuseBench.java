@@ -9,7 +9,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 
-/** What the faulty disks cost while nothing is wrong, beside plain folders: {@code FOLDER...}. */
+/**
+ * Measures the overhead of the FUSE disks while no fault is active. The arguments are plain folders
+ * to compare them with.
+ */
 final class FuseBench {
   private static final int SYNCS = 3_000;
   private static final int TOTAL_BYTES = 128 << 20;

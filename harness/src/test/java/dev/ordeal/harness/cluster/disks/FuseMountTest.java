@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A file system like any other, as long as nothing is wrong with it. */
+/** Tests that the FUSE mount behaves like an ordinary file system while no fault is active. */
 @Timeout(60)
 class FuseMountTest {
   @TempDir private Path folder;

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cluster.disks;
 
-/** Prints what keeps this process from mounting. */
+/** Prints the reason why this process cannot mount a FUSE file system, or "nothing". */
 final class FuseSupportMain {
 
   private FuseSupportMain() {}

@@ -1,2 +1,2 @@
-/** Tests of the faulty disks, which mount a file system: root and FUSE are needed. */
+/** Tests of disk fault injection. They mount a file system, so they need root and FUSE. */
 package dev.ordeal.harness.cluster.disks;

@@ -13,7 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A node that keeps what it hears, and says each line back on the same connection. */
+/** A test peer that records each line it receives and echoes it on the same connection. */
 final class EchoPeer implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
   private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
@@ -50,7 +50,7 @@ final class EchoPeer implements AutoCloseable {
         dialogue.say(line);
       }
     } catch (IOException closed) {
-      // Either side has ended it.
+      // One side has closed the connection.
     }
   }
 
@@ -68,7 +68,7 @@ final class EchoPeer implements AutoCloseable {
     thread.start();
   }
 
-  /** Lines to and from a socket. */
+  /** A line-based connection over a socket. */
   static final class Dialogue implements AutoCloseable {
     private final Socket socket;
     private final BufferedReader reader;
@@ -93,7 +93,7 @@ final class EchoPeer implements AutoCloseable {
       socket.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The next line; null at the end. */
+    /** Returns the next line, or null at the end of the stream. */
     String next() throws IOException {
       return reader.readLine();
     }

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Somebody who looks at the server all the time sees a partition, or none, but never a part. */
+/**
+ * Tests that a partition is applied and healed atomically: a client that polls the proxy server
+ * sees all of it or none of it.
+ */
 @Timeout(60)
 class JointChangeTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
@@ -41,7 +44,7 @@ class JointChangeTest {
     server.close();
   }
 
-  /** How many things of ours are in force: toxics, and proxies that are disabled. */
+  /** Returns the number of active toxics plus the number of disabled proxies. */
   private int inForce() throws IOException {
     var url = URI.create("http://127.0.0.1:" + server.port() + "/proxies").toURL();
     int inForce = 0;

@@ -1,6 +1,9 @@
 package dev.ordeal.harness.cluster.links;
 
-/** All that holds of links holds too where the server changes them one after the other. */
+/**
+ * Runs the tests of {@link LinkMeshTest} with a proxy server that changes links one at a time
+ * instead of atomically.
+ */
 class LinkMeshOneByOneTest extends LinkMeshTest {
   @Override
   boolean jointly() {

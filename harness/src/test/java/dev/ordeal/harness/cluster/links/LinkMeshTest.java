@@ -31,14 +31,14 @@ import org.junit.jupiter.api.Timeout;
 class LinkMeshTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 
-  /** Long enough for what would come to come, over a proxy on loopback. */
+  /** How long to wait before concluding that nothing arrives through a loopback proxy. */
   private static final int QUIET_MILLIS = 300;
 
   private final Map<String, EchoPeer> peers = new LinkedHashMap<>();
   private ToxiproxyServer server;
   private LinkMesh mesh;
 
-  /** Whether several links are changed at once, as they are on our own server. */
+  /** Returns whether several links are changed atomically, as on Ordeal's own proxy server. */
   boolean jointly() {
     return true;
   }

@@ -4,9 +4,9 @@ import dev.ordeal.harness.cluster.HostPort;
 import java.util.function.Function;
 
 /**
- * Proxies that listen on loopback, at ports that are free.
+ * A link layout whose proxies listen on free loopback ports.
  *
- * @param upstreams where they lead to, by the name of the node
+ * @param upstreams maps a node's name to the address that its proxies forward to
  */
 record LoopbackLayout(Function<String, HostPort> upstreams) implements LinkLayout {
   @Override

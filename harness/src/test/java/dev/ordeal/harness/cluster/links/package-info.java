@@ -1,2 +1,2 @@
-/** The mesh of proxies, against the embedded server and plain sockets. */
+/** Tests of the proxy mesh and its probes, using the embedded proxy server and plain sockets. */
 package dev.ordeal.harness.cluster.links;

@@ -22,7 +22,7 @@ class ArchiveCacheTest {
     cache = new ArchiveCache(folder);
   }
 
-  /** A folder that a JVM has used which is gone. */
+  /** Creates a cache folder that was last used this long ago by a JVM that has since exited. */
   private void left(String name, Duration ago) throws IOException {
     var left = Files.createDirectory(folder.resolve(name));
     Files.writeString(left.resolve("classes.jsa"), name);

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A JVM that opens a cluster, with disks or packets if a second argument says so, pauses a node and
- * cuts another off, says which processes it started, and waits.
+ * Opens a process cluster, pauses one node, isolates another, prints the PIDs of its child
+ * processes, and waits. An optional second argument enables packet filtering or disk faults.
  */
 final class ClusterOwner {
 

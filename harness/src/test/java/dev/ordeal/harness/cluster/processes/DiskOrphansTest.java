@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whichever process is killed, no mount is left, and nobody who serves one. */
+/** Tests that no FUSE mount or disk server is left behind, whichever process is killed. */
 @Timeout(180)
 @ExtendWith(Alone.class)
 class DiskOrphansTest {
@@ -116,7 +116,7 @@ class DiskOrphansTest {
           owner.destroyForcibly();
           server.onExit().get();
           await().atMost(Duration.ofSeconds(60)).until(() -> !mounted());
-          // Nobody else is left to end them.
+          // The owner and the reaper are dead, so the test must kill the nodes.
           nodes.forEach(ProcessHandle::destroyForcibly);
         });
   }

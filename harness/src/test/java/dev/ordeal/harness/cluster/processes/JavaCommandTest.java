@@ -40,7 +40,7 @@ class JavaCommandTest {
     }
   }
 
-  /** Archives are remembered by command: a flag makes this one new to this JVM. */
+  /** Returns a command with a unique flag, because this JVM caches class archives by command. */
   private static JavaCommand fresh() {
     return TestNodes.command().flags(freshFlag(), "-Xlog:class+load");
   }

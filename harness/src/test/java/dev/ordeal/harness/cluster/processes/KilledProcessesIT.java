@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 import dev.ordeal.harness.trials.KilledTrials;
 import dev.ordeal.harness.trials.RunningTrial;
 
-/** A trial on processes with disks and clocks, ended in its storm. */
+/**
+ * Tests that a process trial with disk and clock faults leaves nothing behind when a signal ends it
+ * during a fault window.
+ */
 class KilledProcessesIT extends KilledTrials {
   @Override
   protected void assertNothingIsLeftAfter(String signal) throws Exception {

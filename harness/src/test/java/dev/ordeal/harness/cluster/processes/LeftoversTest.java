@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeftoversTest {
   @TempDir private Path folder;
 
-  /** Prints the files that it creates, and also maps one that exists. */
+  /** A node that creates temporary files, prints their paths, and also maps an existing file. */
   public static final class Litterer {
     private static final List<MappedByteBuffer> MAPPED = new ArrayList<>();
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a child process stands, and ends, that is asked to. */
+/** Tests stopping, pausing and resuming a node's child process. */
 @DisabledOnOs(OS.WINDOWS)
 class NodeProcessTest {
   @TempDir private Path folder;

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever way the JVM ends that owns a cluster, no node of it is left: not even a paused one. */
+/**
+ * Tests that no node, not even a paused one, outlives the JVM that owns its cluster, however that
+ * JVM ends.
+ */
 @Timeout(180)
 @ExtendWith(Alone.class)
 class OrphansTest {

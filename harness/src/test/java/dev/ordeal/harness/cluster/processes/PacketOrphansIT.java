@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of the network of a test that was killed. */
+/**
+ * Tests that the network interfaces of a cluster with packet filtering are removed when its JVM is
+ * killed.
+ */
 @Tag("long")
 class PacketOrphansIT {
 

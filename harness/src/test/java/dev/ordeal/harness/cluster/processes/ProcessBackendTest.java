@@ -144,7 +144,7 @@ class ProcessBackendTest {
                   try {
                     new CountDownLatch(1).await();
                   } catch (InterruptedException end) {
-                    // The same as no.
+                    // An interrupt counts as not ready.
                   }
                   return false;
                 });
@@ -171,7 +171,7 @@ class ProcessBackendTest {
     }
   }
 
-  /** A cluster of test nodes that first print this, but only when they start for the first time. */
+  /** Returns a backend whose test nodes print {@code what} on their first start only. */
   private static ProcessBackend onceSaying(String what, int nodes) {
     var script = "[ -e started ] || { touch started; echo " + what + "; }; exec \"$@\"";
     return ProcessBackend.of(

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * Measures a cluster of five child processes: main(rounds). Prints milliseconds, best and median.
+ * Measures startup, fault injection and request latency on a cluster of five child processes, and
+ * prints the best and median times. The argument is the number of rounds.
  */
 final class ProcessBench {
   private static final Grudge HALVES =

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The clocks of child processes go wrong as every clock does. */
+/** Runs the clock conformance tests on the process backend. */
 @RequiresFaketime
 class ProcessClocksTest extends ClockConformance {
   private static final StandingCluster STANDING =

@@ -5,7 +5,7 @@ import dev.ordeal.harness.cluster.LinkConformance;
 import dev.ordeal.harness.cluster.NodeConformance;
 import org.junit.jupiter.api.Nested;
 
-/** Child processes behave as every cluster does. */
+/** Runs the link and node conformance tests on the process backend. */
 class ProcessConformanceTest {
 
   @Nested

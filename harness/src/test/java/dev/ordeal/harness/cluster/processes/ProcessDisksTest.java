@@ -6,7 +6,7 @@ import dev.ordeal.harness.cluster.disks.Fuse;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 
-/** The disks of child processes. */
+/** Runs the disk conformance tests on the process backend. */
 @Timeout(180)
 class ProcessDisksTest extends DisksConformance {
 

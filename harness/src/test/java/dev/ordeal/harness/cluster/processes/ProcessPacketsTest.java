@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Child processes with addresses of their own, links between which are cut packet by packet. */
+/**
+ * Runs the packet filter conformance tests on child processes that each have their own network
+ * address.
+ */
 class ProcessPacketsTest extends PacketConformance {
   private static final StandingCluster STANDING =
       new StandingCluster(ProcessBackend.of(3, TestNodes.command()).packets());

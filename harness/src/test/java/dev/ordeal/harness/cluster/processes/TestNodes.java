@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.cluster.testnode.TestNodeMain;
 import java.util.ArrayList;
 
-/** The command line of the conformance suite's program. */
+/** Commands that run the test node program as a child process. */
 final class TestNodes {
 
   private TestNodes() {}
@@ -19,7 +19,7 @@ final class TestNodes {
             });
   }
 
-  /** Does not end by itself when its parent does. */
+  /** Returns a command for a node that keeps running when its parent exits. */
   static JavaCommand deafToStdin() {
     return JavaCommand.of(TestNodeMain.class).arguments(TestNodeCommand::arguments);
   }

@@ -1,2 +1,2 @@
-/** How child processes live, fail to start, and end. */
+/** Tests of the process backend: startup, startup failures, faults and cleanup. */
 package dev.ordeal.harness.cluster.processes;

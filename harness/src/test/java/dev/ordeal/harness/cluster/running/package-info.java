@@ -1,2 +1,2 @@
-/** How systems are found that were there before. */
+/** Tests of the backend for systems that are already running. */
 package dev.ordeal.harness.cluster.running;

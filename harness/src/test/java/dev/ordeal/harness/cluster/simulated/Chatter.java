@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A chatty program under random faults, and the trace of all that happened to it. */
+/**
+ * A simulated gossip node for determinism tests. {@link #trace} runs a cluster of these nodes under
+ * random faults and records everything that happens.
+ */
 final class Chatter implements SimulatedNode {
   private static final Duration RUN = Duration.ofSeconds(3);
 
@@ -63,7 +66,7 @@ final class Chatter implements SimulatedNode {
     }
   }
 
-  /** Runs a seed and answers its whole trace: every node's log, then what the clients saw. */
+  /** Runs one seed and returns its trace: every node's log, then the clients' results. */
   static String trace(long seed, Path folder) throws IOException {
     var site = new Site(seed, Files.createDirectories(folder), folder.resolve("data"));
     var clients = new StringBuilder();

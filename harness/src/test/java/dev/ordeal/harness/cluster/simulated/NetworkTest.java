@@ -25,7 +25,7 @@ class NetworkTest {
         1, folder, backend -> options.apply(backend.latency(LatencyDistribution.constant(TEN))));
   }
 
-  /** What n2 takes of a hundred numbers that n1 sends one after the other. */
+  /** Sends 100 numbers in order from n1 to n2, and returns those that n2 receives. */
   private List<Object> hundred(UnaryOperator<SimulatedBackend> options) throws Exception {
     try (var nodes = new Recorder(1, folder, options)) {
       IntStream.range(0, 100).forEach(number -> nodes.send("n1", "n2", number));

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of nodes that do nothing but remember, so that a test can act in their place. */
+/**
+ * A simulated cluster whose nodes record the messages that they receive, so that a test can act on
+ * their behalf.
+ */
 final class Recorder implements AutoCloseable {
   private final Map<String, SimulatedHost> hosts = new HashMap<>();
   private final Map<String, List<Object>> seen = new HashMap<>();
@@ -66,7 +69,9 @@ final class Recorder implements AutoCloseable {
     return hosts.get(name);
   }
 
-  /** The texts of the messages that a node took since its start; a test may add its own marks. */
+  /**
+   * Returns the texts that a node has received since it started. Tests may add markers to the list.
+   */
   List<Object> seen(String name) {
     return seen.get(name);
   }

@@ -11,16 +11,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the simulation: events and client operations per second of wall time, for five nodes
- * where each operation takes two rounds with every peer, and each round a sync on every node, as a
- * quorum register's does.
+ * Measures simulated events and client operations per second of wall time on five nodes. As in a
+ * quorum register, each operation takes two rounds with every peer, and each round takes a sync on
+ * every node.
  */
 public final class SimulatedBench {
   private static final int CLIENTS = 10;
 
   private SimulatedBench() {}
 
-  /** Runs for as many rounds of a million events as the first argument says, 10 by default. */
+  /** Runs rounds of a million events. The argument is the number of rounds; the default is 10. */
   public static void main(String[] args) throws IOException {
     int rounds = args.length > 0 ? Integer.parseInt(args[0]) : 10;
     var folder = Files.createTempDirectory("simulated-bench");
@@ -56,7 +56,7 @@ public final class SimulatedBench {
             });
   }
 
-  /** Asks every node twice, and answers when a majority did. */
+  /** A node that responds to a write after two rounds of majority votes. */
   private static final class Quorum implements SimulatedNode {
     private record Round(String client, Object id, int phase, int[] votes) {}
 

@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.ClockConformance;
 import dev.ordeal.harness.cluster.testnode.TestNode;
 
-/** Simulated clocks go wrong as real ones do. */
+/** Runs the clock conformance tests on the simulated backend. */
 class SimulatedClocksTest extends ClockConformance {
 
   @Override

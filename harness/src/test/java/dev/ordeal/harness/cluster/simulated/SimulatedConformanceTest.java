@@ -6,7 +6,7 @@ import dev.ordeal.harness.cluster.NodeConformance;
 import dev.ordeal.harness.cluster.testnode.TestNode;
 import org.junit.jupiter.api.Nested;
 
-/** The simulation behaves as real clusters do. */
+/** Runs the link and node conformance tests on the simulated backend. */
 class SimulatedConformanceTest {
 
   @Nested

@@ -18,7 +18,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Simulated disks fail as real ones do, and the same at each run of a seed. */
+/**
+ * Runs the disk conformance tests on the simulated backend, and tests that its disk faults are
+ * deterministic for a given seed.
+ */
 class SimulatedDisksTest extends DisksConformance {
   @TempDir private Path folder;
 
@@ -27,7 +30,7 @@ class SimulatedDisksTest extends DisksConformance {
     return SimulatedBackend.of(nodes, name -> new TestNode());
   }
 
-  /** What a node holds after its writes were torn and its records flipped. */
+  /** Returns the values that a node holds after a torn write and flipped bytes. */
   private String survivors(long seed, String run) throws Exception {
     var logs = Files.createDirectories(folder.resolve(run));
     var site = new Site(1, logs, Files.createDirectories(folder.resolve(run + " data")));

@@ -1,4 +1,4 @@
-/** What the simulation promises beyond what all backends promise. */
+/** Tests of the simulated backend, including guarantees that only it gives, such as determinism. */
 @NullMarked
 package dev.ordeal.harness.cluster.simulated;
 

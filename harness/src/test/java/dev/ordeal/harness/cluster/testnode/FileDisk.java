@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A disk that appends each record as a line to one file, and forces it at a sync. */
+/**
+ * A {@link SimulatedDisk} backed by a real file. It appends each record as a line, and forces the
+ * file to disk on each sync.
+ */
 final class FileDisk implements SimulatedDisk {
   static final Gson JSON =
       new GsonBuilder()
@@ -42,8 +45,8 @@ final class FileDisk implements SimulatedDisk {
   }
 
   /**
-   * A last line that a crash cut short was never synced, so it counts for nothing, and nothing may
-   * be written behind it; how many bytes do count.
+   * Loads the complete lines and returns their length in bytes. A last line that a crash truncated
+   * was never synced, so it is ignored, and nothing may be appended after it.
    */
   private int replay(String text) {
     int start = 0;

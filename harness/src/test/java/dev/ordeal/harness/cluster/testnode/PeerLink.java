@@ -9,8 +9,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The one outgoing connection to a peer: only sent on, reopened at the next send after a loss. What
- * cannot be sent is dropped.
+ * A send-only connection from a test node to a peer. A lost connection is reopened on the next
+ * send. Messages that cannot be sent are dropped.
  */
 final class PeerLink {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -62,12 +62,12 @@ final class PeerLink {
     return true;
   }
 
-  /** A peer never speaks here; the end of the stream is how a lost connection shows. */
+  /** Closes the socket at the end of its stream. The peer never writes, so that signals a loss. */
   private static void closeAtEnd(Socket socket) {
     try (socket) {
       while (socket.getInputStream().read() >= 0) {}
     } catch (IOException lost) {
-      // Closed either way.
+      // The socket is closed in either case.
     }
   }
 
@@ -75,7 +75,7 @@ final class PeerLink {
     try {
       socket.close();
     } catch (IOException ignored) {
-      // A new one is opened at the next send.
+      // The next send opens a new socket.
     }
   }
 }

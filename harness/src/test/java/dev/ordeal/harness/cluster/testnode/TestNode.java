@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Echo and gossip: the program that the conformance suite knows. {@code ping}, {@code put} (synced
- * before the answer), {@code write} (not synced), {@code get}, {@code tell} (passes a text on to a
- * peer), {@code heard} (what peers told since the start).
+ * The node program that the conformance tests run. Its requests include {@code ping}, {@code put}
+ * (synced before the response), {@code write} (not synced), {@code get}, {@code tell} (forwards a
+ * text to a peer) and {@code heard} (returns the texts received since the node started).
  */
 public final class TestNode implements SimulatedNode {
   private final List<String> heard = new ArrayList<>();

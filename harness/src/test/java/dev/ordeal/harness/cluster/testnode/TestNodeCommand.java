@@ -4,12 +4,12 @@ import dev.ordeal.harness.cluster.NodePlace;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The command line of {@link TestNodeMain}. */
+/** Builds the command line of {@link TestNodeMain}. */
 public final class TestNodeCommand {
 
   private TestNodeCommand() {}
 
-  /** What it is told of its place. */
+  /** Returns the arguments that give a node its name, address, peers and data folder. */
   public static List<String> arguments(NodePlace place) {
     return List.of(
         "--name",
@@ -22,7 +22,7 @@ public final class TestNodeCommand {
         place.data());
   }
 
-  /** The same after the name of the class. */
+  /** Returns the name of the main class followed by {@link #arguments}. */
   public static List<String> withClass(NodePlace place) {
     return Stream.concat(Stream.of(TestNodeMain.class.getName()), arguments(place).stream())
         .toList();

@@ -57,7 +57,7 @@ public final class TestNodeMain implements SimulatedHost {
     this.nodes = List.copyOf(all);
   }
 
-  /** Serves until it is killed, or its standard input ends if so told. */
+  /** Serves until killed or, with {@code --until-stdin-ends}, until standard input is closed. */
   public static void main(String[] args) throws IOException {
     var options = Arrays.asList(args);
     if (options.contains("--until-stdin-ends")) {
@@ -83,7 +83,7 @@ public final class TestNodeMain implements SimulatedHost {
     try {
       while (System.in.read() >= 0) {}
     } catch (IOException closed) {
-      // The same as its end.
+      // Treat a read error as the end of the input.
     }
     Runtime.getRuntime().halt(0);
   }
@@ -130,7 +130,7 @@ public final class TestNodeMain implements SimulatedHost {
     }
   }
 
-  /** A program that throws has crashed. */
+  /** Runs the task, and halts the process if it throws, as a crash would. */
   private static void guarded(Runnable task) {
     try {
       task.run();

@@ -12,25 +12,25 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node that peers know by another port than clients: at the first it is asked for a peer's
- * address and says what that answers, at the second it says its name.
+ * A test node with separate client and peer ports. On the client port, it reads a peer's address,
+ * contacts that peer and returns its response. On the peer port, it responds with its own name.
  */
 public final class TwoPortsMain {
   private static final int ANSWER_MILLIS = (int) TimeUnit.SECONDS.toMillis(20);
 
   private TwoPortsMain() {}
 
-  /** What is said to a line. */
+  /** Computes the response to a line. */
   private interface Answer {
     String to(String line);
   }
 
-  /** The command line of a node. */
+  /** Returns the command-line arguments of a node. */
   public static List<String> arguments(NodePlace place) {
     return List.of(place.name(), place.listen().toString(), place.listen("peer").toString());
   }
 
-  /** Takes its name, and the addresses for clients and for peers. */
+  /** Runs a node. The arguments are its name, its client address and its peer address. */
   public static void main(String[] args) throws IOException {
     var peers = new Thread(() -> serve(args[2], line -> args[0]));
     peers.start();
@@ -55,7 +55,7 @@ public final class TwoPortsMain {
     }
   }
 
-  /** Says a line to an address, and hears one; nobody, if there is none to hear. */
+  /** Sends a line to the address and returns the response, or "nobody" if the connection fails. */
   public static String ask(String address) {
     int colon = address.lastIndexOf(':');
     try (var socket =
@@ -68,13 +68,13 @@ public final class TwoPortsMain {
     }
   }
 
-  /** Of the lines that come in. */
+  /** Returns a reader for the socket's incoming lines. */
   public static BufferedReader reader(Socket socket) throws IOException {
     return new BufferedReader(
         new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
   }
 
-  /** Says a line. */
+  /** Writes a line to the socket. */
   public static void say(Socket socket, String line) throws IOException {
     socket.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
   }

@@ -1,4 +1,4 @@
-/** The tiny echo-and-gossip program that the conformance suite runs on every backend. */
+/** The small node programs that the conformance tests run on every backend. */
 @NullMarked
 package dev.ordeal.harness.cluster.testnode;
 

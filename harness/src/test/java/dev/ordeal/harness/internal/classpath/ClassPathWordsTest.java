@@ -43,7 +43,7 @@ class ClassPathWordsTest {
     return OwnClassPath.home(null, Hello.class.getName()).orElseThrow();
   }
 
-  /** Is found, or not. */
+  /** A main class that shows whether the class path works. */
   static final class Hello {
 
     private Hello() {}

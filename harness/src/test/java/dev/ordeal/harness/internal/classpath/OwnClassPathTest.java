@@ -31,7 +31,7 @@ class OwnClassPathTest {
     folder = Files.createDirectory(temp.resolve("über uns"));
   }
 
-  /** A class is known by its name here: nobody loads it. */
+  /** Creates a class folder with an empty class file; the class is looked up but never loaded. */
   private Path classes() throws IOException {
     var classes = folder.resolve("classes");
     var file = classes.resolve(CLASS.replace('.', '/') + ".class");

@@ -1,4 +1,4 @@
-/** Tests of the class path that nodes get. */
+/** Tests of how the class path of a Java node is built. */
 @NullMarked
 package dev.ordeal.harness.internal.classpath;
 

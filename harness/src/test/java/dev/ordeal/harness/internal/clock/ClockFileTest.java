@@ -8,7 +8,10 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In a locale with decimal commas, the C library reads a number only up to its point. */
+/**
+ * Tests that the libfaketime clock file contains no decimal points. In a locale with decimal
+ * commas, the C library would stop parsing a number at the point.
+ */
 class ClockFileTest {
   @TempDir private Path folder;
 

@@ -13,12 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the library does to a JVM beside its wall clock: nothing. */
+/**
+ * Tests that libfaketime does not affect a JVM's timed waits, whatever the clock's offset and rate.
+ */
 @RequiresFaketime
 class FaketimeTest {
   private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  /** Without this, a node with a clock of its own took all of a processor. */
+  /** If timed waits returned early, a node with a skewed clock would use a whole CPU core. */
   @ParameterizedTest
   @ValueSource(strings = {"+0 x1", "+3600 x1", "-3600 x1", "+0 x3", "+0 x0.5"})
   void who_waits_sleeps_whatever_the_clock_says(String clock, @TempDir Path folder)
@@ -42,7 +44,7 @@ class FaketimeTest {
     return Path.of(source.getPath()).toString();
   }
 
-  /** Waits for a while, and prints how often it had to. */
+  /** Parks for a fixed time, and prints how many calls that took. */
   static final class Waiting {
     private Waiting() {}
 

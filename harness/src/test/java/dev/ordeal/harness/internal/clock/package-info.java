@@ -1,4 +1,4 @@
-/** Tests of how clocks are made wrong. */
+/** Tests of clock skew injection. */
 @NullMarked
 package dev.ordeal.harness.internal.clock;
 

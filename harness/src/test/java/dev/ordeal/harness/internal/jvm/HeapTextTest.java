@@ -8,7 +8,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What JVMs of a heap of 64 MiB print, of JDK 17 and 25 where these differ. */
+/**
+ * Tests the parsing of each garbage collector's heap summary. The samples are from a 64 MiB heap on
+ * JDK 17, and on JDK 25 where its output differs.
+ */
 class HeapTextTest {
 
   private static Stream<Arguments> heaps() {

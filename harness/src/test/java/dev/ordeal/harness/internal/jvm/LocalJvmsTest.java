@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is no JVM is left alone: the signal that calls one would end it. */
+/**
+ * Tests stalling a local JVM, and that a process that is not a JVM is left alone, because the
+ * attach signal would kill it.
+ */
 @EnabledOnOs(OS.LINUX)
 class LocalJvmsTest {
   private static final Node N1 = new Nowhere();
@@ -84,7 +87,7 @@ class LocalJvmsTest {
             .atMost(Duration.ofMinutes(1))
             .until(() -> Files.size(ticks) > before);
         var held = jvms.stall(N1);
-        // One tick may have been on its way to the kernel.
+        // One write may already have been in flight.
         assertThat(ticksSeen(ticks, Duration.ofMillis(50))).as("stall %s", stall).isLessThan(2);
         held.release();
       }
@@ -93,7 +96,7 @@ class LocalJvmsTest {
     }
   }
 
-  /** How many there are during that time; a ticker that runs has some hundreds of them. */
+  /** Counts the ticks during this time, stopping at two. A running ticker writes hundreds. */
   private static long ticksSeen(Path ticks, Duration time) throws IOException {
     long first = Files.size(ticks);
     long end = System.nanoTime() + time.toNanos();

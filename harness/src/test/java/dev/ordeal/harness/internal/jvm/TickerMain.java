@@ -5,14 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
-/** A process that writes a byte to a file, again and again, as long as its threads run. */
+/**
+ * A process that keeps appending bytes to a file, so that a test can see whether its threads are
+ * running.
+ */
 final class TickerMain {
   private static final int BETWEEN_NANOS = 50_000;
   private static final int TICKS_MAX = 10_000_000;
 
   private TickerMain() {}
 
-  /** Ticks into the file of that name. */
+  /** Writes to the file that the first argument names. */
   public static void main(String[] args) throws IOException {
     try (var ticks = Files.newOutputStream(Path.of(args[0]))) {
       for (int tick = 0; tick < TICKS_MAX; tick++) {

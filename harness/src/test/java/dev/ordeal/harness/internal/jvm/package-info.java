@@ -1,4 +1,4 @@
-/** Tests of what is done to JVMs from outside. */
+/** Tests of the faults that are injected into a JVM from outside. */
 @NullMarked
 package dev.ordeal.harness.internal.jvm;
 

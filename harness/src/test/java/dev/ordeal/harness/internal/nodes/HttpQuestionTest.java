@@ -44,7 +44,9 @@ class HttpQuestionTest {
         });
   }
 
-  /** Whether a node is ready that listens there; or else what is told. */
+  /**
+   * Returns "ready" if the node at this address is ready, and otherwise the reason why it is not.
+   */
   private static String ask(String path, InetSocketAddress address) {
     var question = new ReadyQuestion(new At(address), new HttpQuestion(path));
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);

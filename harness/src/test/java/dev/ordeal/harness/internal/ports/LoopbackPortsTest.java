@@ -38,7 +38,7 @@ class LoopbackPortsTest {
     }
   }
 
-  /** The kernel does not tell two of one JVM from two of two. */
+  /** Two allocators in one JVM look the same to the kernel as allocators in two JVMs. */
   @Test
   void who_takes_ports_at_the_same_time_takes_others() throws Exception {
     var seen = new HashSet<Integer>();

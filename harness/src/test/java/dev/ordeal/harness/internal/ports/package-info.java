@@ -1,2 +1,2 @@
-/** That no two clusters get one port. */
+/** Tests that no two clusters are given the same port. */
 package dev.ordeal.harness.internal.ports;

@@ -8,9 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A process that owns a child, a folder, and a file in it, all entrusted to its reaper in this
- * order: {@code OwnerMain FILE}. It prints {@code CHILD REAPER}, the numbers of both, then obeys:
- * {@code forget} lets go of the child, {@code end} ends in an orderly way.
+ * A process that registers a child process, a folder and a file in that folder with its reaper, in
+ * this order. Usage: {@code OwnerMain FILE}. It prints the PIDs of the child and the reaper, and
+ * then reads commands: {@code forget} unregisters the child and the file, and {@code end} exits
+ * normally.
  */
 public final class OwnerMain {
 
@@ -24,7 +25,7 @@ public final class OwnerMain {
 
   private OwnerMain() {}
 
-  /** Starts the child and waits for orders. */
+  /** Starts the child and reads commands from standard input. */
   public static void main(String[] args) throws IOException {
     var child = Jvm.start(SleeperMain.class);
     child.inputReader().readLine();

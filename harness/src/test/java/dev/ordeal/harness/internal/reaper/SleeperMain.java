@@ -2,7 +2,7 @@ package dev.ordeal.harness.internal.reaper;
 
 import java.util.concurrent.CountDownLatch;
 
-/** A process that says {@code awake} and then does nothing until it is killed. */
+/** A process that prints {@code awake} and then waits until it is killed. */
 public final class SleeperMain {
   private SleeperMain() {}
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class FuseStructsTest {
   private static final int INIT_EXT = 1 << 30;
 
-  /** {@code struct fuse_init_in}, which had four words once. */
+  /** Returns a request with a {@code struct fuse_init_in}, which has four fields in old kernels. */
   private static Request init(int... words) {
     var body = ByteBuffer.allocate(4 * words.length).order(ByteOrder.LITTLE_ENDIAN);
     for (int word : words) {

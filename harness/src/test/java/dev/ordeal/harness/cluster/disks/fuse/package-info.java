@@ -1,4 +1,4 @@
-/** Tests of what the file system and the kernel tell each other. */
+/** Tests of the FUSE protocol messages between the file system and the kernel. */
 @NullMarked
 package dev.ordeal.harness.cluster.disks.fuse;
 
