@@ -21,7 +21,14 @@ import java.util.Set;
 public record Crash(NodeCrash report, long time, Optional<AppliedFault> cause) {
   /** A node may exit while one of these faults is active. */
   private static final Set<String> WHILE_ACTIVE =
-      Set.of("full-disk", "slow-sync", "MEMORYKINDS", "leave", "replace");
+      Set.of(
+          "full-disk",
+          "slow-sync",
+          "exhaust-heap",
+          "starve-memory",
+          "starve-files",
+          "leave",
+          "replace");
 
   /**
    * A node may exit at any time after these faults: it detects the damage late, or is not a member.
