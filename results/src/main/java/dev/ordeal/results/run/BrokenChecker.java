@@ -21,7 +21,7 @@ public final class BrokenChecker extends RuntimeException {
     if (cause instanceof OutOfMemoryError) {
       long heap = Runtime.getRuntime().maxMemory() / MEBIBYTE;
       return ("nothing was checked: out of memory with a heap of %d MB; raise it, for example with"
-                  + " -Xmx%dm, or check a shorter history")
+              + " -Xmx%dm, or check a shorter history")
           .formatted(heap, 4 * heap);
     }
     if (cause instanceof StackOverflowError) {

@@ -148,7 +148,7 @@ final class RaftNode extends StoreNode {
   @Override
   protected String vocabulary() {
     return "Raft supports read, write, cas, add, session, join, leave, members, leader, role and"
-               + " ping";
+        + " ping";
   }
 
   @Override

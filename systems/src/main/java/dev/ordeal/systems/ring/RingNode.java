@@ -225,7 +225,7 @@ abstract class RingNode extends ServiceNode {
   @Override
   protected final String vocabulary() {
     return "a ring supports read, write, cas (ring-atomic only), join, leave, members, placement,"
-               + " holds, role and ping";
+        + " holds, role and ping";
   }
 
   @Override

@@ -125,7 +125,7 @@ record EngineDiagnosis(
     var user = host.getUserInfo() == null ? "" : host.getUserInfo() + "@";
     var port = host.getPort() < 0 ? "" : "-p " + host.getPort() + " ";
     return " uses SSH, which Testcontainers does not support: forward the engine's socket (ssh -nNT"
-               + " -L /tmp/docker.sock:/var/run/docker.sock "
+        + " -L /tmp/docker.sock:/var/run/docker.sock "
         + port
         + user
         + host.getHost()

@@ -169,7 +169,7 @@ final class LinksContainer implements LinkLayout {
                 + ended.orElseGet(
                     () ->
                         ("did not respond at %s within %d s: check that this JVM can reach the"
-                             + " ports")
+                                    + " ports")
                                 .formatted(control(), START.toSeconds())
                             + " of that machine")
                 + "; its log ends with: "

@@ -118,7 +118,7 @@ public final class Swarm {
     }
     return new SetupFailure(
         ("no machine of the swarm is eligible for %s (%s) among %s: add a machine, label one"
-             + " (docker node update")
+                    + " (docker node update")
                 .formatted(
                     node,
                     String.join(", ", rules),

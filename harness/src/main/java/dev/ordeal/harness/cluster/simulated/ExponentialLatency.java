@@ -23,7 +23,7 @@ final class ExponentialLatency implements LatencyDistribution {
     if (least.isNegative() || tail.isNegative() || tail.toHours() > 1) {
       throw new IllegalArgumentException(
           ("least must not be negative and tail must be between 0 and 1 hour, but they were %s and"
-               + " %s")
+                  + " %s")
               .formatted(least, tail));
     }
     this.least = least.toNanos();

@@ -71,7 +71,7 @@ final class AtomicChange {
     if (change.listen().filter(wanted -> !existing.listensLike(wanted)).isPresent()) {
       throw Refusal.badRequest(
           ("the listen address of proxy %s cannot be changed in an atomic change: use POST"
-               + " /proxies/%s")
+                  + " /proxies/%s")
               .formatted(change.name(), change.name()));
     }
     return new Planned(existing, change, false, toxics);
