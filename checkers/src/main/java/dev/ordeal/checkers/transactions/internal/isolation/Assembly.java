@@ -7,7 +7,7 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * Builds the committed {@dependency Transactions} from the {@dependency Steps} of a history. A
+ * Builds the committed {@link Transactions} from the {@dependency Steps} of a history. A
  * transaction is committed if it completed with ok, or if it is indeterminate and one of its writes
  * was read. Other indeterminate transactions have no observable effect, so they are treated like
  * failed ones.

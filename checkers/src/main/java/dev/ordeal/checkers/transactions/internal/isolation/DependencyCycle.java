@@ -18,10 +18,10 @@ record DependencyCycle(List<Step> steps) {
   /**
    * A dependency that orders one transaction before the next.
    *
-   * @param key the key that causes it, or {@dependency #NONE}
-   * @param earlier the version that was overwritten or read, {@dependency Transactions#INITIAL}, or
-   *     {@dependency #NONE}
-   * @param later the version that overwrote it, or {@dependency #NONE}
+   * @param key the key that causes it, or {@link #NONE}
+   * @param earlier the version that was overwritten or read, {@link Transactions#INITIAL}, or
+   *     {@link #NONE}
+   * @param later the version that overwrote it, or {@link #NONE}
    */
   record Step(int from, int to, Dependency dependency, int key, int earlier, int later) {}
 

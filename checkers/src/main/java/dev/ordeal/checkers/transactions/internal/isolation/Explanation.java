@@ -18,10 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Renders a {@dependency Finding} as an anomaly, with an explanation and the operations that show
- * it.
- */
+/** Renders a {@link Finding} as an anomaly, with an explanation and the operations that show it. */
 final class Explanation {
   private static final int MOST_TOLD = 20;
   private static final int TOLD_AT_ONCE = 4;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the {@dependency Flaw}s of a history, keeping the first of each name. */
+/** Collects the {@link Flaw}s of a history, keeping the first of each name. */
 final class Flaws {
   private final History history;
   private final Map<String, Flaw> found = new LinkedHashMap<>();

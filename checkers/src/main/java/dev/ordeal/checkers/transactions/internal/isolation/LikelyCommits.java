@@ -16,9 +16,8 @@ final class LikelyCommits {
   /**
    * Prepares a guess for the given transactions.
    *
-   * @param rule the rule that they are assumed to satisfy: {@dependency Rule#SERIAL}, or
-   *     {@dependency Rule#COMMITTED}, under which a transaction may commit after a write that it
-   *     missed
+   * @param rule the rule that they are assumed to satisfy: {@link Rule#SERIAL}, or {@link
+   *     Rule#COMMITTED}, under which a transaction may commit after a write that it missed
    */
   LikelyCommits(Transactions txns, Rule rule) {
     this.txns = txns;

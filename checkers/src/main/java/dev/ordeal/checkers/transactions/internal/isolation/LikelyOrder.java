@@ -74,7 +74,7 @@ final class LikelyOrder {
    * Returns the transactions in the guessed commit order, omitting those on or after a cycle.
    * Versions are first ordered per key, and then across all keys.
    *
-   * @param rule the rule that they are assumed to satisfy; see {@dependency LikelyCommits}
+   * @param rule the rule that they are assumed to satisfy; see {@link LikelyCommits}
    */
   int[] commits(Rule rule) {
     for (int key = 0; key < versions.length; key++) {

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /**
  * Encodes the unobserved parts of the version order as SAT variables. Each variable (a
  * <i>choice</i>) states which of two versions came first. Contradictory combinations are added to
- * the {@dependency SatSolver} as they are found.
+ * the {@link SatSolver} as they are found.
  */
 final class OrderChoices {
 

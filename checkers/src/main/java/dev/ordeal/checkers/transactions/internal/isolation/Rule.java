@@ -29,13 +29,13 @@ public enum Rule {
    */
   PREFIX,
   /**
-   * Parallel snapshot isolation: {@dependency #CAUSAL}, and of two transactions that write the same
-   * key, one sees the other.
+   * Parallel snapshot isolation: {@link #CAUSAL}, and of two transactions that write the same key,
+   * one sees the other.
    */
   PARALLEL,
   /**
-   * Snapshot isolation: {@dependency #PREFIX}, and of two transactions that write the same key, one
-   * sees the other.
+   * Snapshot isolation: {@link #PREFIX}, and of two transactions that write the same key, one sees
+   * the other.
    */
   SNAPSHOT,
   /** Serializability: each transaction sees all that committed before it. */

@@ -103,7 +103,7 @@ final class SatSolver {
     return (literal & 1) == 0 ? value[literal >> 1] : -value[literal >> 1];
   }
 
-  /** Returns whether a choice is true in the assignment that {@dependency #solve} found. */
+  /** Returns whether a choice is true in the assignment that {@link #solve} found. */
   boolean isKept(int choice) {
     return value[choice] == 1;
   }

@@ -21,8 +21,7 @@ final class Saturation implements Visibility.Teller {
   private final Digraph graph;
 
   /**
-   * For each inferred edge, the reader that implies it; {@dependency #NOBODY} for a direct
-   * dependency.
+   * For each inferred edge, the reader that implies it; {@link #NOBODY} for a direct dependency.
    */
   private final IntArrayList tellers = new IntArrayList();
 

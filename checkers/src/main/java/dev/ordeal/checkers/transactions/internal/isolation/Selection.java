@@ -12,7 +12,7 @@ final class Selection {
   private final Transactions all;
   private final int[] some;
 
-  /** Per version its new number; {@dependency #LEFT_OUT} if it has none. */
+  /** Per version its new number; {@link #LEFT_OUT} if it has none. */
   private final int[] versions;
 
   /** The remaining keys, indexed by their new numbers. */

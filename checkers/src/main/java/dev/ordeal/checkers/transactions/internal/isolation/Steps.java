@@ -41,8 +41,8 @@ final class Steps {
   final IntArrayList written = new IntArrayList();
 
   /**
-   * The offsets of each transaction's reads. A read has a key and a version, which may be
-   * {@dependency Transactions#INITIAL}.
+   * The offsets of each transaction's reads. A read has a key and a version, which may be {@link
+   * Transactions#INITIAL}.
    */
   final IntArrayList reads = new IntArrayList();
 

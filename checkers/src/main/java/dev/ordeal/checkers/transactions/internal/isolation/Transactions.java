@@ -9,17 +9,17 @@ import java.util.stream.IntStream;
  *
  * <p>A <i>version</i> is the state in which a transaction leaves a key: a register's value, or a
  * whole list including all earlier appends. Versions are numbered in the order of their writers.
- * List reads reveal the order of the {@dependency #known} versions, and all other versions of the
- * key come after those. Register reads do not reveal a version order.
+ * List reads reveal the order of the {@link #known} versions, and all other versions of the key
+ * come after those. Register reads do not reveal a version order.
  *
  * @param places the history position of each transaction's invocation
  * @param sessions the process of each transaction
  * @param begin the invocation time of each transaction
- * @param end the completion time of each transaction, or {@dependency Long#MAX_VALUE} if it is
+ * @param end the completion time of each transaction, or {@link Long#MAX_VALUE} if it is
  *     indeterminate
  * @param reads transaction t's reads are the entries of {@code readKeys} and {@code readVersions}
  *     from {@code reads[t]} to {@code reads[t + 1]}, in order
- * @param readVersions the version that each read returned, or {@dependency #INITIAL}
+ * @param readVersions the version that each read returned, or {@link #INITIAL}
  * @param writes transaction t's versions are those from {@code writes[t]} to {@code writes[t + 1]}
  * @param writeKeys the key of each version
  * @param known for each key, the versions whose order was observed, oldest first
@@ -91,7 +91,7 @@ record Transactions(
     return known.length;
   }
 
-  /** Per version the last of those that are known to be older, or {@dependency #INITIAL}. */
+  /** Per version the last of those that are known to be older, or {@link #INITIAL}. */
   int[] knownBefore() {
     int[] before = new int[writeKeys.length];
     for (int version = 0; version < before.length; version++) {
@@ -106,7 +106,7 @@ record Transactions(
     return before;
   }
 
-  /** The version that a transaction wrote of a key, or {@dependency #INITIAL} if it wrote none. */
+  /** The version that a transaction wrote of a key, or {@link #INITIAL} if it wrote none. */
   int versionOf(int txn, int key) {
     for (int version = writes[txn]; version < writes[txn + 1]; version++) {
       if (writeKeys[version] == key) {
@@ -117,7 +117,7 @@ record Transactions(
   }
 
   /**
-   * Returns, for each version, the version of its key that its writer read, or {@dependency
+   * Returns, for each version, the version of its key that its writer read, or {@link
    * DependencyCycle#NONE}.
    */
   int[] updated() {

@@ -11,7 +11,7 @@ final class VersionOrder {
   private final int[] first;
   private final int[] next;
 
-  /** Each version's position in the observed order of its key, or {@dependency #NONE}. */
+  /** Each version's position in the observed order of its key, or {@link #NONE}. */
   private final int[] knownPlace;
 
   VersionOrder(Transactions txns) {
@@ -36,8 +36,7 @@ final class VersionOrder {
   }
 
   /**
-   * Returns the version that overwrote the given one, which may be {@dependency
-   * Transactions#INITIAL}.
+   * Returns the version that overwrote the given one, which may be {@link Transactions#INITIAL}.
    */
   int after(int key, int version) {
     return version == Transactions.INITIAL ? first[key] : next[version];
