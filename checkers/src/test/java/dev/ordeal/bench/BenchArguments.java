@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** What the command line of {@link CheckerBench} asks for. */
+/** The parsed command-line arguments of {@link CheckerBench}. */
 final class BenchArguments {
   static final String USAGE =
       """

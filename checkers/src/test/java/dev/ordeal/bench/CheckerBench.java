@@ -21,21 +21,22 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * How long the judgement of generated histories takes, and how much memory: a row per size.
+ * Measures the time and memory needed to check generated histories, and prints one row per history
+ * size.
  *
- * <p>{@code cold} is the first check in this row, and of the first row the first in this JVM; then
- * follow rounds of warm-up for two seconds at least, the timed rounds, of which the best, the
- * median and the worst are shown, and two rounds in which memory is measured, with garbage ({@code
- * peak}) and without ({@code live}), see {@link Peak}. What is timed is the whole check, from the
- * history to the verdict.
+ * <p>The column {@code cold} is the first check of a row; in the first row, it is also the first
+ * check in this JVM. It is followed by at least two seconds of warm-up and then by the timed
+ * rounds, whose best, median and worst times are shown. Two more rounds measure memory including
+ * garbage ({@code peak}) and excluding it ({@code live}); see {@link Peak}. The times cover the
+ * whole check, from history to verdict.
  */
 public final class CheckerBench {
   private static final long WARM_UP_NANOS = 2_000_000_000L;
 
-  /** A check that takes longer is not repeated: its first time is all its times. */
+  /** A check that takes longer than this is timed only once, in the cold round. */
   private static final long LONG_NANOS = 20_000_000_000L;
 
-  /** How often the heap is collected while what is reachable is measured. */
+  /** The approximate number of garbage collections while live memory is measured. */
   private static final int COLLECTIONS = 25;
 
   private final BenchArguments asked;
@@ -127,7 +128,7 @@ public final class CheckerBench {
     }
   }
 
-  /** The times of the rounds after a warm-up, in order. */
+  /** Warms up, then returns the times of the timed rounds in ascending order. */
   private long[] times(History history) {
     long warm = System.nanoTime();
     while (System.nanoTime() - warm < WARM_UP_NANOS) {

@@ -8,14 +8,17 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** Measures what evidence and recovery cost on a history of many operations and faults. */
+/**
+ * Measures the time needed to compute evidence and recovery metrics for a history with many
+ * operations and faults.
+ */
 public final class EvidenceBench {
   private static final Map<String, String> KINDS = Map.of("cut", "join", "kill", "restart");
   private static final int CLIENTS = 20;
 
   private EvidenceBench() {}
 
-  /** The arguments are the numbers of operations and of faults. */
+  /** Runs the benchmark. The optional arguments are the numbers of operations and of faults. */
   public static void main(String[] arguments) {
     int operations = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 1_000_000;
     int faults = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 200;

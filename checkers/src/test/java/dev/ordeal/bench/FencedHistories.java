@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Large histories of a sound fenced lock with leases: many processes, overlapping, some crashed.
+ * Generates large histories of a correct fenced lock with leases. Many processes run concurrently,
+ * and some of their operations are indeterminate.
  */
 public final class FencedHistories {
   private final Random random;
@@ -34,7 +35,7 @@ public final class FencedHistories {
     int wait;
   }
 
-  /** A valid history with so many client operations. */
+  /** Returns a valid history with the given number of client operations. */
   public static History of(long seed, int processes, int operations, double infos) {
     return new FencedHistories(seed, processes, infos).history(operations);
   }
@@ -122,14 +123,17 @@ public final class FencedHistories {
     return reading;
   }
 
-  /** The same history with one acknowledged write made stale near a position. */
+  /**
+   * Returns an invalid copy of a history, in which the first successful acquire at or after index
+   * {@code near} returns the stale token 1.
+   */
   public static History spoiled(History history, int near) {
     List<Op> ops = new ArrayList<>(history.stream().toList());
     for (int i = near; i < ops.size(); i++) {
       Op op = ops.get(i);
       if (op.type() == Op.Type.OK && op.f().equals("acquire")) {
         ops.set(i, op.withValue(Map.of("token", 1L)));
-        // What its process did with the token it really had is not part of the spoiled history.
+        // Drop the later operations of this process, which use the original token.
         int process = op.process();
         int from = i;
         return History.of(ops).filter(o -> o.process() != process || o.index() <= from);

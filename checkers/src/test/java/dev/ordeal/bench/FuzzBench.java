@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Judges as many random histories as one likes: {@code MODEL COUNT SEED [SOURCE]}, where the model
- * may be {@code all} and the source is one of {@link Source}. It ends with code 1 if deciders
- * disagree.
+ * Checks any number of random histories with several linearizability algorithms, and exits with
+ * code 1 if they disagree. The arguments are {@code MODEL COUNT SEED [SOURCE]}, where the model may
+ * be {@code all} and the source is a {@link Source} constant.
  */
 public final class FuzzBench {
   private static final int SHOWN = 3;
 
-  /** Witnesses of a search take most of the time, and there are enough of them. */
+  /** The sampling interval for the witnesses of the search, which would take most of the time. */
   private static final int WITNESSES_EVERY = 10;
 
   private FuzzBench() {}
@@ -65,7 +65,7 @@ public final class FuzzBench {
     return told[0] == 0;
   }
 
-  /** Wall-clock time says nothing on a machine that others use as well. */
+  /** Returns the CPU time of this thread; wall-clock time is unreliable on a shared machine. */
   private static long processorNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }

@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a history of a million operations takes, how fast ops become lines of JSON, and how fast
- * checkers read what they hold.
+ * Measures the memory used by a history of a million operations, the speed of encoding it as JSON
+ * lines, and the speed at which checkers can read its values.
  */
 public final class HistoryBench {
   private static final int OPERATIONS = 1_000_000;
 
   private HistoryBench() {}
 
-  /** Prints the figures. */
+  /** Runs the benchmark and prints the results. */
   public static void main(String[] arguments) throws IOException {
     long before = retained();
     long start = System.nanoTime();
@@ -46,7 +46,7 @@ public final class HistoryBench {
     }
   }
 
-  /** Registers by key: what most checkers judge. */
+  /** Returns a history of writes of {@code [key value]} pairs, the form that most checkers read. */
   private static History pairs() {
     var builder = History.builder();
     for (int i = 0; i < OPERATIONS; i++) {
@@ -76,12 +76,12 @@ public final class HistoryBench {
     return (Long) Objects.requireNonNull(list.get(0)) + (Long) Objects.requireNonNull(list.get(1));
   }
 
-  /** Reads something of an op. */
+  /** One way to read the value of the op at an index. */
   private interface Reading {
     long read(History history, int index);
   }
 
-  /** Millions a second. */
+  /** Returns the speed of the given way of reading, in millions of ops per second. */
   private static double rate(History history, Reading reading) {
     long start = System.nanoTime();
     long sum = 0;

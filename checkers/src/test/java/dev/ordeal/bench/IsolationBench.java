@@ -12,19 +12,20 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * How long it takes to tell whether many transactions keep a level, with and without an anomaly.
+ * Measures the time needed to check large transaction histories against isolation levels, with and
+ * without an injected anomaly.
  */
 public final class IsolationBench {
 
   private IsolationBench() {}
 
   /**
-   * Prints a line for each history and level.
+   * Prints a line for each history and isolation level.
    *
-   * @param arguments {@code lists} or {@code registers}, how many transactions, and levels; {@code
-   *     --planted} if the same is to be tried with each anomaly, {@code --knot} for transactions
-   *     that nearly all contradict each other; {@code --write} prints the first history instead, in
-   *     EDN for a peer
+   * @param arguments {@code lists} or {@code registers}, the number of transactions, and the
+   *     levels. {@code --planted} repeats the measurement with each {@link Planted} anomaly. {@code
+   *     --knot} uses transactions that nearly all contradict each other. {@code --write} prints the
+   *     first history in EDN for another checker instead of measuring.
    */
   public static void main(String[] arguments) throws IOException {
     boolean isOfLists = arguments[0].equals("lists");
@@ -68,7 +69,7 @@ public final class IsolationBench {
     }
   }
 
-  /** The clock of this thread, as others may be busy on the same cores. */
+  /** Returns the CPU time of this thread, because other processes may share the cores. */
   private static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }

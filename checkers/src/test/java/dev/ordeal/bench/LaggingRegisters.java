@@ -9,9 +9,10 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Histories of registers by a seed, with clients that are always busy: all writes go to one log,
- * and a session reads from a copy that is up to some writes behind, so they are sequentially
- * consistent, and linearizable only without lag.
+ * Generates register histories from a seed, with clients that are always busy. All writes go to one
+ * log, and each session reads from a replica that may lag a bounded number of writes behind it. The
+ * histories are therefore sequentially consistent, but are guaranteed to be linearizable only if
+ * the lag is zero.
  */
 public final class LaggingRegisters {
   private final Random random;
@@ -37,10 +38,11 @@ public final class LaggingRegisters {
   }
 
   /**
-   * A history.
+   * Generates a history.
    *
-   * @param lag how many writes a session may be behind
-   * @param staleFrom from which operation on one read answers nil where something was written
+   * @param lag the maximum number of writes by which a session may lag
+   * @param staleFrom the number of the operation from which on one read returns nil for a key that
+   *     has been written
    */
   public static History of(
       long seed, int operations, int sessions, int keys, int lag, int staleFrom) {
@@ -63,7 +65,7 @@ public final class LaggingRegisters {
     return registers.history.build();
   }
 
-  /** Begins something, and says whether it is a stale read. */
+  /** Invokes a random operation and returns whether it is the stale read. */
   private boolean begin(int session, int number, boolean mayBeStale) {
     int key = random.nextInt(isWritten.length);
     boolean isWrite = random.nextInt(2) == 0;

@@ -8,14 +8,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How much memory some work takes beyond what was there after a full collection just before.
+ * Measures the heap memory that a task uses, relative to the usage after a full garbage collection
+ * just before the task.
  *
- * <p>{@link #bytesOf} is an upper bound: the sum of the peaks of the heap's pools. The pools do not
- * peak at the same moment, and garbage counts until it is collected, as it does in the resident
- * size of any process; so the figure depends on the collector, and on how much it is allowed.
- * {@link #liveBytesOf} is what the work holds on to, seen by collecting again and again while it
- * runs: a lower bound, as a short peak may fall between two collections. The smallest {@code -Xmx}
- * under which the work ends lies between them.
+ * <p>{@link #bytesOf} gives an upper bound: the sum of the peaks of the heap's memory pools. The
+ * pools do not peak at the same moment, and garbage counts until it is collected, as it does in the
+ * resident size of any process. The result therefore depends on the collector and on the heap size.
+ *
+ * <p>{@link #liveBytesOf} gives a lower bound: the reachable memory, sampled by repeated
+ * collections while the task runs. It can miss a short peak between two collections. The smallest
+ * {@code -Xmx} with which the task completes lies between the two bounds.
  */
 final class Peak {
   private static final List<MemoryPoolMXBean> HEAP =
@@ -25,7 +27,7 @@ final class Peak {
 
   private Peak() {}
 
-  /** The bytes that this work takes at most, beyond what was there. */
+  /** Runs a task and returns an upper bound on the additional heap bytes that it uses. */
   static long bytesOf(Runnable work) {
     collect();
     long before = HEAP.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum();
@@ -35,9 +37,9 @@ final class Peak {
   }
 
   /**
-   * The most bytes that are seen to be reachable while this work runs, beyond what was there.
+   * Runs a task and returns the largest observed number of additional reachable bytes.
    *
-   * @param every the time from one collection to the next
+   * @param every the interval between garbage collections
    */
   static long liveBytesOf(Runnable work, Duration every) {
     long before = retainedBytes();
@@ -56,13 +58,13 @@ final class Peak {
     return Math.max(0, most - before);
   }
 
-  /** What a pool held after the last collection. */
+  /** Returns the bytes in use in a pool after the last collection. */
   private static long reachable(MemoryPoolMXBean pool) {
     MemoryUsage collected = pool.getCollectionUsage();
     return collected == null ? pool.getUsage().getUsed() : collected.getUsed();
   }
 
-  /** The bytes of the heap that are in use after a full collection. */
+  /** Returns the heap bytes in use after a full collection. */
   static long retainedBytes() {
     collect();
     return HEAP.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum();

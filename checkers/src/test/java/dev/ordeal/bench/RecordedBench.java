@@ -19,18 +19,20 @@ import java.util.Locale;
 import java.util.TreeMap;
 
 /**
- * How long the judgement of recorded histories takes, all files of a directory together, in
- * whatever format they are: {@code RecordedBench cas-register DIRECTORY [ROUNDS]}. With {@code
- * --verdict-only} at the end nothing is explained, which is what most other checkers do.
+ * Measures the total time needed to check all recorded histories in a directory, in any supported
+ * format: {@code RecordedBench cas-register DIRECTORY [ROUNDS]}. A final argument {@code
+ * --verdict-only} turns off the explanation of violations, which most other checkers do not provide
+ * either.
  *
- * <p>Reading is not timed. The first round is cold; then follow three seconds of warm-up.
+ * <p>Reading the files is not timed. The first round is cold and is followed by three seconds of
+ * warm-up.
  */
 public final class RecordedBench {
   private static final long WARM_UP_NANOS = 3_000_000_000L;
 
   private RecordedBench() {}
 
-  /** Prints a line per file with its verdict and its time when warm, then the sums. */
+  /** Prints the verdict and the warm check time of each file, then the totals. */
   public static void main(String[] arguments) throws IOException {
     if (arguments.length < 2) {
       System.err.println(

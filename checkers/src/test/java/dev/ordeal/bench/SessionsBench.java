@@ -7,12 +7,17 @@ import dev.ordeal.checkers.sessions.SessionGuarantees;
 import dev.ordeal.history.History;
 import java.lang.management.ManagementFactory;
 
-/** How long the judgement of large histories of registers takes, by operations and sessions. */
+/**
+ * Measures the time needed to check large register histories for session guarantees and sequential
+ * consistency, for various numbers of operations, sessions and keys.
+ */
 public final class SessionsBench {
 
   private SessionsBench() {}
 
-  /** Prints a line per history; the greatest number of operations may be given. */
+  /**
+   * Prints the results for each history. The optional argument is the maximum number of operations.
+   */
   public static void main(String[] arguments) {
     int most = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 1_000_000;
     for (int operations = 10_000; operations <= most; operations *= 10) {
@@ -52,7 +57,7 @@ public final class SessionsBench {
             : verdict.anomalies().get(0).witness().size() + " ops shown");
   }
 
-  /** The clock of this thread, as others may be busy on the same cores. */
+  /** Returns the CPU time of this thread, because other processes may share the cores. */
   private static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }

@@ -20,16 +20,22 @@ import java.util.Random;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** How long the judgement of large histories of special structures takes. */
+/**
+ * Measures the time needed to check the linearizability of large histories of mutexes, semaphores,
+ * counters, unique IDs, logs and sets.
+ */
 public final class StructuresBench {
   private static final int ROUNDS = 6;
 
-  /** On a busy machine what a thread worked tells more than what a clock shows. */
+  /** Provides CPU time, which is more reliable than wall-clock time on a busy machine. */
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private StructuresBench() {}
 
-  /** Some number of clients that call a model, always busy; each call takes effect in between. */
+  /**
+   * Simulates always-busy clients of a model. Each call takes effect between its invocation and its
+   * completion.
+   */
   private static final class Clients<S> {
     private final Random random;
     private final Model<S> model;

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
-/** Histories of transactions that each happen at one moment, while others are under way. */
+/**
+ * Generates histories of concurrent transactions, each of which takes effect atomically at one
+ * instant between its invocation and its completion.
+ */
 final class TransactionLoad {
   private static final int CLIENTS = 20;
   private static final int KEYS = 50;
@@ -28,7 +31,7 @@ final class TransactionLoad {
   private final HistoryBuilder history = History.builder();
   private final Map<Long, Object> state = new HashMap<>();
 
-  /** What each key held before the last write. */
+  /** The value of each key before its last write. */
   private final Map<Long, Object> before = new HashMap<>();
 
   private final Map<Integer, List<Object>> open = new HashMap<>();
@@ -42,12 +45,18 @@ final class TransactionLoad {
     this.isLagging = isLagging;
   }
 
-  /** So many transactions, and in their midst some at the same time that do something wrong. */
+  /**
+   * Returns a history of the given number of transactions, with the concurrent transactions of the
+   * planted anomaly added in the middle.
+   */
   static History of(long seed, int transactions, boolean isOfLists, Planted planted) {
     return new TransactionLoad(seed, isOfLists, false).run(transactions, planted);
   }
 
-  /** The same from a store whose reads miss the last write half of the time: all is one knot. */
+  /**
+   * Returns a history of a store in which half of the reads miss the last write, so that nearly all
+   * transactions contradict each other.
+   */
   static History knot(long seed, int transactions, boolean isOfLists) {
     return new TransactionLoad(seed, isOfLists, true).run(transactions, Planted.NOTHING);
   }

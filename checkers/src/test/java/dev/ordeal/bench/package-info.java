@@ -1,2 +1,2 @@
-/** Measurements that are run by hand: their figures stand in docs/performance.md. */
+/** Benchmarks that are run manually. Their results are in docs/performance.md. */
 package dev.ordeal.bench;

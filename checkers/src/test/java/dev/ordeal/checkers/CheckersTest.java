@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class CheckersTest {
 
-  /** A checker that another library offers. */
+  /** A checker provider such as a third-party library would register. */
   public static final class Provided implements CheckerProvider {
     @Override
     public String name() {

@@ -233,7 +233,10 @@ class CoordinationDifferentialTest {
     assertThat(positive).isBetween(HISTORIES / 100, HISTORIES - HISTORIES / 100);
   }
 
-  /** Each client takes the functions in turn. Times are distinct, and some operations stay open. */
+  /**
+   * Returns a random history in which each client cycles through the functions. Timestamps are
+   * distinct, and some operations never complete.
+   */
   private static History history(long seed, boolean isHealed, Responses responses, String... fs) {
     var random = new SplittableRandom(seed);
     var history = History.builder();
@@ -273,7 +276,10 @@ class CoordinationDifferentialTest {
     return op.ok(view);
   }
 
-  /** Mostly claims, and mostly of the same term, so that terms of office are long. */
+  /**
+   * Returns a response that usually claims leadership in the same term, so that terms of office are
+   * long.
+   */
   private static Op steadyView(RandomGenerator random, Op op) {
     String node = "n" + op.process() % CLIENTS;
     String leader = random.nextInt(4) == 0 ? "n0" : node;

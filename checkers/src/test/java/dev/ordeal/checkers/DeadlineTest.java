@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** A bound from outside is kept wherever a search may take long, and told. */
+/**
+ * Tests that a {@link Deadline} stops a long search, is reported in the verdict, and applies only
+ * to the check for which it was set.
+ */
 class DeadlineTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Deadline PASSED = Deadline.of(MINUTE, () -> true);

@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** The manual's definition of deciding reads, by comparing all pairs; an oracle for tests. */
+/**
+ * A test oracle that finds the deciding reads of a history: the final reads on which a verdict
+ * about convergence is based. It implements the manual's definition by comparing all pairs of
+ * operations.
+ */
 public final class DecidingReads {
   private static final long MS = 1_000_000;
 
@@ -45,7 +49,7 @@ public final class DecidingReads {
     return one.invoke().time();
   }
 
-  /** Returns when an operation was acknowledged, or the end of time. */
+  /** Returns when an operation was acknowledged, or {@code Long.MAX_VALUE} if it was not. */
   public static long end(Operation one) {
     return one.outcome() == Op.Type.OK ? one.completion().orElseThrow().time() : Long.MAX_VALUE;
   }
@@ -67,7 +71,7 @@ public final class DecidingReads {
     return nodes > 0;
   }
 
-  /** Returns the final ones among the successful reads of an object with these updates. */
+  /** Returns the final reads among the successful reads of an object with the given updates. */
   public List<Operation> finals(List<Operation> reads, List<Operation> updates) {
     return reads.stream()
         .filter(
@@ -80,7 +84,7 @@ public final class DecidingReads {
         .toList();
   }
 
-  /** Returns the deciding ones among the final reads of an object. */
+  /** Returns the deciding reads among the final reads of an object. */
   public List<Operation> among(List<Operation> finals, Predicate<Operation> isComplete) {
     var last =
         finals.stream()

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Which function must succeed in which phase of a trial, and what is said if it does not. */
+/**
+ * Tests {@link Expectations}: which functions must succeed in which phase of a trial, and which
+ * evidence gap is reported if they do not.
+ */
 class ExpectationsTest {
   private static final Map<String, String> KINDS = Map.of("cut", "join");
   private static final Expectations STANDARD = Expectations.standard();

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** How long faults kept a lock's holder away: p0 and p3 are at n1, p1 at n2, p2 at n3. */
+/**
+ * Tests the evidence about whether a fault paused or isolated a lock holder for longer than its
+ * lease. In the histories, p0 and p3 use node n1, p1 uses n2, and p2 uses n3.
+ */
 class HoldersTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final Map<String, String> KINDS =

@@ -7,7 +7,9 @@ import dev.ordeal.history.History;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What became of single nodes, as a history tells it. */
+/**
+ * Tests that {@link NodeFault} derives from a history when each node was down, paused or isolated.
+ */
 class NodeFaultTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final long SECOND = 1_000_000_000;

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Recovery on random histories, compared with what the definitions say, tick by tick. */
+/**
+ * Compares the recovery metrics of random histories with a naive, tick-by-tick implementation of
+ * their definitions.
+ */
 class RecoveryFuzzTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.recovery", 2_000);
   private static final Map<String, String> KINDS = Map.of("cut", "join", "kill", "restart");
@@ -55,7 +58,7 @@ class RecoveryFuzzTest {
     assertThat(returned).as("how many came back").isGreaterThan(HISTORIES / 2);
   }
 
-  /** Ticks that are calm, from when it is healed and asked for to the first ok. */
+  /** Returns the fault-free time from the first request after the heal to the first success. */
   private static Optional<Duration> firstOk(
       History history, List<AppliedFault> injections, AppliedFault fault) {
     if (!fault.isHealed()) {
@@ -112,7 +115,10 @@ class RecoveryFuzzTest {
         .count();
   }
 
-  /** Of each pair of neighbouring oks, or the edges, what lies between with somebody asking. */
+  /**
+   * Returns the longest time during which clients made requests without success, between two
+   * consecutive successes or at either end of the history.
+   */
   private static long longest(History history) {
     long longest = 0;
     int ok = -1;
@@ -144,7 +150,10 @@ class RecoveryFuzzTest {
     return since < 0 ? 0 : until - since;
   }
 
-  /** Without an end phase: faults with and without names, overlapping, healed or not. */
+  /**
+   * Returns a random history without a final phase. Its faults may have IDs, overlap, and remain
+   * unhealed.
+   */
   private static History random(SplittableRandom random) {
     var open = new HashMap<Integer, Op>();
     HistoryBuilder history = History.builder();

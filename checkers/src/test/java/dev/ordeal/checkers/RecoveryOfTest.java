@@ -18,11 +18,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a history tells of how a system bore its faults, on histories whose answers are known. */
+/**
+ * Tests the recovery, availability and latency metrics of {@link RecoveryOf} on histories for which
+ * the correct values are known.
+ */
 class RecoveryOfTest {
   private static final Map<String, String> KINDS = Map.of("cut", "join", "kill", "restart");
 
-  /** Operations every 10 ms that take 2 ms, and the spans in which they fail, or nobody asks. */
+  /**
+   * Builds a history with one 2 ms operation every 10 ms, and with intervals in which operations
+   * fail or none is invoked.
+   */
   private static final class Story {
     private final List<Op> ops = new ArrayList<>();
     private final List<long[]> down = new ArrayList<>();

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What evidence says of faults under which nothing succeeded. */
+/**
+ * Tests the notes and evidence gaps that are reported when no operation succeeds during or after a
+ * fault.
+ */
 class StandstillTest {
   private static final String CALM = "1s p0 invoke read\n1.01s p0 ok read 1\n";
   private static final String KILL = "2s nemesis invoke kill\n2.1s nemesis info kill bit true\n";

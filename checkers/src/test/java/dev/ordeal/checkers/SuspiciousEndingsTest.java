@@ -152,7 +152,7 @@ class SuspiciousEndingsTest {
     return SuspiciousEndings.of(History.of(ops));
   }
 
-  /** One operation after the other, each 1 ms long, each by a process of its own. */
+  /** Appends an operation that takes 1 ms, follows the previous one, and has its own process. */
   private void does(String f, @Nullable Object value, UnaryOperator<Op> ending) {
     Op op = Op.invoke(f, value).withProcess(process++);
     ops.add(op.withTime((ops.size() + 1) * 1_000_000L));

@@ -22,7 +22,7 @@ class FailureCauseTest {
     return JsonLines.read(new ByteArrayInputStream(lines.getBytes(UTF_8)));
   }
 
-  /** ASCII lines take the fast decoder, and all other lines the JSON reader. */
+  /** ASCII lines go through the fast decoder, and all other lines through the JSON reader. */
   @ParameterizedTest
   @EnumSource(FailureCause.class)
   void a_stored_history_keeps_the_cause_whatever_the_text_says(FailureCause cause)

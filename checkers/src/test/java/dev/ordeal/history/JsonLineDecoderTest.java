@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The decoder says what the strict reader says, or nothing. */
+/**
+ * Tests that the fast {@link JsonLineDecoder} either returns the same op as the strict JSON reader
+ * or declines the line.
+ */
 class JsonLineDecoderTest {
   private static final String MEANT = "0123456789-+.eE\"\\{}[],: ntf\u0007";
 
@@ -22,9 +25,9 @@ class JsonLineDecoderTest {
     return decoder.op(line, line.length);
   }
 
-  /** As JSON says, and no faster; empty if it is refused. */
+  /** Reads a line with the strict JSON reader; returns empty if the line is rejected. */
   private static Optional<Op> strictly(byte[] line) throws IOException {
-    // A blank in front is allowed, and is not how lines are written.
+    // A leading space is valid JSON, but makes the line bypass the fast decoder.
     var spaced = new byte[line.length + 1];
     spaced[0] = ' ';
     System.arraycopy(line, 0, spaced, 1, line.length);
@@ -74,7 +77,7 @@ class JsonLineDecoderTest {
     assertThat(own).isPositive();
   }
 
-  /** Whether a history may begin with it. */
+  /** Returns whether an op can be the first of a history. */
   private static boolean isPlaced(Op op) {
     return op.index() == 0 && op.time() >= 0 && op.process() >= Op.NEMESIS;
   }

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
 
-/** Random plain data and random well-formed histories, from a seed. */
+/**
+ * Generates random plain data and random well-formed histories from a seed, including edge-case
+ * strings and numbers.
+ */
 public final class RandomHistories {
   private static final List<String> STRINGS =
       List.of(

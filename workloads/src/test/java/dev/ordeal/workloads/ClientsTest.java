@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Objects of the JDK, shared by the clients of a trial as a library would share them. */
+/**
+ * Tests the {@link Clients} adapters by running trials on in-memory JDK objects. An object that all
+ * clients share must pass, and a separate object for each client must fail.
+ */
 class ClientsTest {
   @TempDir private Path store;
 
@@ -56,7 +59,10 @@ class ClientsTest {
         Stores.of(node -> Clients.store(map)).linearizable());
   }
 
-  /** The same by two or three methods, as whatever has no interface of the JDK. */
+  /**
+   * Correct services adapted from two or three methods, as for an API that implements no JDK
+   * interface.
+   */
   static Stream<Workload> soundByMethods() {
     var key = new AtomicReference<>("key");
     var free = new Semaphore(1);
@@ -77,7 +83,7 @@ class ClientsTest {
     judge(workload, Validity.VALID);
   }
 
-  /** One of each for every client: shared with nobody. */
+  /** Buggy services in which each client has its own unshared object. */
   static Stream<Workload> flawed() {
     Client.Connector maps =
         node -> {

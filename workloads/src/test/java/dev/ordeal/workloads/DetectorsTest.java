@@ -12,7 +12,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes that live, whatever they say of each other. */
+/**
+ * Tests the {@link Detectors} workload on three live nodes that always report the same suspects.
+ */
 class DetectorsTest {
   @TempDir private Path store;
 

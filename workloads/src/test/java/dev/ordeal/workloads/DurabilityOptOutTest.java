@@ -11,7 +11,10 @@ import dev.ordeal.history.History;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A workload and the checker that a stored run finds by its name agree on a lost commit. */
+/**
+ * Tests that {@code withoutDurability} accepts a lost commit only at isolation levels that allow
+ * stale reads, and that the checker looked up by name for a stored run gives the same verdict.
+ */
 class DurabilityOptOutTest {
   private static final Client.Connector UNUSED = node -> op -> op.ok();
   private static final String LOSS =

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Three nodes whose leaders were chosen beforehand. */
+/** Tests the {@link Elections} workloads on three nodes that each report a fixed leader. */
 class ElectionsTest {
   private static final Duration SOON = Duration.ofSeconds(1);
 
   @TempDir private Path store;
 
-  /** Whom n1, n2 and n3 take for the leader, in a word each. */
+  /** Returns clients for which n1, n2 and n3 report the given space-separated leaders. */
   private static Client.Connector nodes(String leaders, long term) {
     String[] each = leaders.split(" ");
     return node ->

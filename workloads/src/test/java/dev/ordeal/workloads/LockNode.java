@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A node that serves a lock to clients that take time to reach it. */
+/**
+ * A simulated node that serves a {@link MemoryLock} over RPC, so that client requests have latency.
+ */
 final class LockNode implements SimulatedNode {
   private final MemoryLock lock;
   private @Nullable SimulatedHost host;

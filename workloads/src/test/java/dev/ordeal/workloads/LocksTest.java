@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Sound locks are acquitted, and broken ones are convicted of what is wrong with them. */
+/**
+ * Tests that the {@link Locks} workloads pass correct locks and report the right anomaly for each
+ * buggy one.
+ */
 class LocksTest {
   private static final int SEEDS = 6;
   private static final int CLIENTS = 5;
@@ -294,7 +297,7 @@ class LocksTest {
         .quiet();
   }
 
-  /** The clients of these trials do not talk to nodes. */
+  /** Returns a backend with one unused node, for trials whose clients call the lock directly. */
   private static SimulatedBackend idle() {
     return SimulatedBackend.of(1, name -> new LockNode(MemoryLock.withoutLease(Flaw.NONE)));
   }
@@ -309,7 +312,7 @@ class LocksTest {
     return op.value() instanceof Map<?, ?> value ? new HashSet<>(value.keySet()) : Set.of();
   }
 
-  /** The processes that got the lock after the heal. */
+  /** Returns the processes that acquired the lock after the final heal. */
   private static Set<Integer> served(History history) {
     int heal = history.last(Op.Type.INFO, "heal").orElseThrow().index();
     var served = new HashSet<Integer>();

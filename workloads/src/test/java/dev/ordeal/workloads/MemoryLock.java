@@ -8,12 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock with tokens, and the resource that it protects, as an object in memory: sound, unless it
- * is made with a flaw. Its lease, if it has one, runs out when others have asked often enough.
+ * An in-memory lock with fencing tokens, and the resource that it protects. It is correct unless it
+ * is created with a {@link Flaw}. Its optional lease expires after a given number of rejected
+ * acquires.
  */
 final class MemoryLock {
 
-  /** What may be wrong with it. */
+  /** A bug or behavioural variant of the lock. */
   enum Flaw {
     NONE,
     GRANTS_TO_TWO,
@@ -46,17 +47,17 @@ final class MemoryLock {
     this.lease = lease;
   }
 
-  /** Whoever has it keeps it. */
+  /** Returns a lock that never expires. */
   static MemoryLock withoutLease(Flaw flaw) {
     return new MemoryLock(flaw, NO_LEASE);
   }
 
-  /** Whoever has it loses it when others were refused so often. */
+  /** Returns a lock that expires once it has rejected the given number of acquires. */
   static MemoryLock withLease(Flaw flaw, int refusals) {
     return new MemoryLock(flaw, refusals);
   }
 
-  /** Clients that call it in place. */
+  /** Returns clients that call this lock directly. */
   Client.Connector connector() {
     return node ->
         op -> {
@@ -69,7 +70,7 @@ final class MemoryLock {
         };
   }
 
-  /** Carries out one request of an owner; what it refuses certainly did not happen. */
+  /** Serves one request of the client {@code who}. A rejected request has no effect. */
   synchronized Map<String, @Nullable Object> serve(String f, String who, @Nullable Object input)
       throws RpcException {
     turns++;

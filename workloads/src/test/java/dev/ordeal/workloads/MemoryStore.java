@@ -13,12 +13,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store of keys as an object in memory, which plays a ring of nodes: sound, unless it is made
- * with a flaw. Its members change when it has been asked {@code placement} often enough.
+ * An in-memory key-value store that simulates a ring of five nodes. It is correct unless it is
+ * created with a {@link Flaw}. Its membership changes after every few {@code placement} requests.
  */
 final class MemoryStore {
 
-  /** What may be wrong with it. */
+  /** A bug or behavioural variant of the store. */
   enum Flaw {
     NONE,
     READS_STALE,
@@ -36,7 +36,7 @@ final class MemoryStore {
 
   private static final int SOMETIMES = 5;
 
-  /** For how many requests after a write the old value may be read. */
+  /** The number of requests after a write during which a stale read may return the old value. */
   private static final int LAG = 200;
 
   private static final int REPLICAS = 3;
@@ -56,7 +56,7 @@ final class MemoryStore {
     this.flaw = flaw;
   }
 
-  /** Clients that call it in place. */
+  /** Returns clients that call this store directly. */
   Client.Connector connector() {
     return node -> op -> serve(node.name(), op);
   }
@@ -120,7 +120,7 @@ final class MemoryStore {
     return turns % SOMETIMES == 0;
   }
 
-  /** The members come and go: n5 is one of them half of the time. */
+  /** Returns a node's view of the ring. Node n5 is a member in every other version. */
   private Map<String, @Nullable Object> placement(String node, int sample) {
     long version = 1 + placements++ / PLACEMENTS;
     var members = version % 2 == 0 ? List.of("n1", "n2", "n3", "n4") : nodes();

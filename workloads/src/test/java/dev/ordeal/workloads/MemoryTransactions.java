@@ -14,12 +14,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that serves transactions on one map: sound, unless it is made with a flaw. Some requests
- * it refuses, and some it never answers, of which it carries out some, now or later.
+ * A simulated node that runs transactions on one map. It is correct unless it is created with a
+ * {@link Flaw}. It rejects some requests and leaves others without a response; those take effect at
+ * once, later or never.
  */
 final class MemoryTransactions implements SimulatedNode {
 
-  /** What may be wrong with it. */
+  /** A bug of the transaction store. */
   enum Flaw {
     NONE,
     COMMITS_BY_HALF,
@@ -132,7 +133,7 @@ final class MemoryTransactions implements SimulatedNode {
     }
   }
 
-  /** Undoes or redoes what was done, as the flaw says. */
+  /** Undoes or repeats the effects of a transaction, depending on the flaw. */
   private void spoil(List<?> ops, Map<Object, Object> before) {
     switch (flaw) {
       case COMMITS_BY_HALF -> {
@@ -155,7 +156,10 @@ final class MemoryTransactions implements SimulatedNode {
     store.putAll(before);
   }
 
-  /** What a transaction answers; nothing, and then it changed nothing, if it must not be. */
+  /**
+   * Runs a transaction and returns its results. If it would overdraw an account, it changes nothing
+   * and returns an empty list.
+   */
   private List<Object> run(List<?> ops, Map<Object, Object> target) {
     var changed = new HashMap<>(target);
     var answer = new ArrayList<Object>();

@@ -7,7 +7,10 @@ import dev.ordeal.harness.cluster.ForwardingCluster;
 import dev.ordeal.harness.cluster.VirtualTime;
 import java.util.Optional;
 
-/** A backend whose clusters hide that their time is virtual: clients run on threads, and block. */
+/**
+ * A backend wrapper that hides the virtual time of its clusters, so that clients run on threads in
+ * real time and may block.
+ */
 final class RealTime extends ForwardingBackend {
 
   RealTime(Backend inner) {

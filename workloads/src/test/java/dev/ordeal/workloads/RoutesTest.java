@@ -12,7 +12,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes that are all neighbours, whatever they say of their ways. */
+/**
+ * Tests the {@link Routes} workload on three fully connected nodes whose clients return scripted
+ * results.
+ */
 class RoutesTest {
   @TempDir private Path store;
 

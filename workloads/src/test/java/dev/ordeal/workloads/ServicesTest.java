@@ -26,13 +26,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Services in memory, sound or with a flaw at every tenth change, in virtual time. */
+/**
+ * Tests the workloads for decisions, counters, sets, logs and jobs on in-memory services in virtual
+ * time. Each service has a correct variant and a buggy one that misbehaves on every tenth update.
+ */
 class ServicesTest {
   private static final int FLAW = 10;
 
   @TempDir private Path store;
 
-  /** Counters by name. */
+  /** Returns a service of named counters. The buggy variant loses every tenth update. */
   private static Client.Connector counters(boolean isFlawed) {
     Map<Object, Long> counts = new HashMap<>();
     var changes = new ArrayList<Op>();
@@ -50,7 +53,7 @@ class ServicesTest {
         };
   }
 
-  /** A list that grows, by whatever function, unless it is read. */
+  /** Returns a list service in which every function except {@code read} appends its input. */
   private static Client.Connector list(boolean isFlawed) {
     var elements = new ArrayList<Object>();
     return node ->
@@ -66,7 +69,9 @@ class ServicesTest {
         };
   }
 
-  /** A queue that forgets what it hands out; flawed, it now and then does not. */
+  /**
+   * Returns a queue that removes each job on delivery. The buggy variant sometimes keeps the job.
+   */
   private static Client.Connector jobs(boolean isFlawed) {
     var jobs = new ArrayList<Object>();
     var taken = new ArrayList<Object>();
@@ -86,7 +91,7 @@ class ServicesTest {
         };
   }
 
-  /** A queue that hands out some jobs twice; flawed, it also forgets some that it took. */
+  /** Returns a queue that delivers some jobs twice. The buggy variant also loses some jobs. */
   private static Client.Connector broker(boolean isFlawed) {
     var queue = jobs(true);
     return node -> {
@@ -98,7 +103,10 @@ class ServicesTest {
     };
   }
 
-  /** Decides as the first who asks proposes; flawed, it now and then forgets that it did. */
+  /**
+   * Returns a service in which the first proposal wins. The buggy variant sometimes forgets its
+   * decisions.
+   */
   private static Client.Connector decisions(boolean isFlawed) {
     Map<Object, Object> decided = new HashMap<>();
     var asked = new ArrayList<Op>();

@@ -26,7 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Sound stores are acquitted, and broken ones are convicted of what is wrong with them. */
+/**
+ * Tests that the {@link Stores} workloads pass correct key-value stores and report the right
+ * anomaly for each buggy one.
+ */
 class StoresTest {
   private static final int SEEDS = 5;
 
@@ -135,7 +138,7 @@ class StoresTest {
     written.forEach(key -> assertThat(reads).as("reads of %s", key).containsEntry(key, 10));
   }
 
-  /** A few are contended while they are hot, and hundreds are used in a second. */
+  /** A few hot keys are contended at any time, and hundreds of keys are used within two seconds. */
   @Test
   void keys_are_contended_and_move_on() {
     var history = history(on(Flaw.NONE).linearizable());

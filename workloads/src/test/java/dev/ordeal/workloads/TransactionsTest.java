@@ -30,7 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stores whose transactions are sound are acquitted, and others are convicted of their flaw. */
+/**
+ * Tests that the bank, register and list-append workloads pass a correct transactional store and
+ * report the right anomaly for each buggy one.
+ */
 class TransactionsTest {
   private static final int SEEDS = Integer.getInteger("ordeal.workload.seeds", 1);
   private static final Map<String, Function<Client.Connector, Workload>> WORKLOADS =

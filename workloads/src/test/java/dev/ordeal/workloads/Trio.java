@@ -9,11 +9,14 @@ import dev.ordeal.workloads.MemoryLock.Flaw;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Three nodes, n1 to n3, of which clients make up what they say. */
+/**
+ * Runs trials on three idle nodes, n1 to n3, for tests whose clients compute the responses
+ * themselves.
+ */
 final class Trio {
   private Trio() {}
 
-  /** A second of this workload, without faults. */
+  /** Runs a workload for one second without faults. */
   static Run run(Workload workload, Path store) {
     return Trial.named(workload.name())
         .on(SimulatedBackend.of(3, name -> new LockNode(MemoryLock.withoutLease(Flaw.NONE))))

@@ -2,7 +2,10 @@ package dev.ordeal.bench.histories;
 
 import java.util.Arrays;
 
-/** A binary heap of due times, each with the slot of who is due, packed into longs. */
+/**
+ * The event queue of a {@link Simulation}: a binary min-heap of longs, each of which packs a due
+ * time and the slot of the operation that is due.
+ */
 final class Agenda {
   private static final int SLOT_BITS = 16;
 
@@ -41,7 +44,7 @@ final class Agenda {
     heap[at] = entry;
   }
 
-  /** Who is due first is due at another, later time. */
+  /** Reschedules the earliest entry to a later time. */
   void moveFirst(long time) {
     sink(time << SLOT_BITS | firstSlot());
   }

@@ -6,9 +6,10 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register of five values, at first null: {@code read}, {@code write v} and {@code cas [from to]}
- * in thirds. What goes wrong: a cas succeeds from a value that nobody else ever writes, and that
- * was overwritten before the cas began.
+ * Simulates a compare-and-set register with five possible values, initially null. The operations
+ * {@code read}, {@code write v} and {@code cas [from to]} are equally likely. In the injected
+ * violation, a cas succeeds although its expected value, which is written only once, was
+ * overwritten before the cas began.
  */
 final class CasRegisters implements SimulatedObject {
   private static final int VALUES = 5;

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * A queue, a stack or a priority queue: something is put half of the time, else taken; no value is
- * put twice. What goes wrong: a take answers what must come out after another value, and that one
- * is taken by an operation that begins later.
+ * Simulates a queue, a stack or a priority queue. Half of the operations insert a unique value and
+ * the others remove one. In the injected violation, a removal returns a value out of order, and the
+ * value that should have come first is returned by a removal that begins later.
  */
 final class Containers implements SimulatedObject {
   private static final int NONE = 0;
@@ -17,10 +17,12 @@ final class Containers implements SimulatedObject {
   private final int valueMask;
   private int puts;
 
-  /** Takes that were chosen and have not taken effect. */
+  /** The number of removals that have been invoked but have not taken effect. */
   private int openTakes;
 
-  /** When the put of a value was called, and when it had ended; kept if something must go wrong. */
+  /**
+   * The invocation and completion times of each value's insertion; kept only to inject a violation.
+   */
   private long[] called = {};
 
   private long[] ended = {};
@@ -75,7 +77,7 @@ final class Containers implements SimulatedObject {
     };
   }
 
-  /** The numbers in another order: both steps can be undone, so none comes twice. */
+  /** Permutes the numbers. Every step is invertible, so the results are unique. */
   private int scattered(int number) {
     int mixed = number * 0x9E3779B1 & valueMask;
     mixed ^= mixed >>> Integer.bitCount(valueMask) / 2 + 1;
@@ -98,7 +100,7 @@ final class Containers implements SimulatedObject {
     return true;
   }
 
-  /** Takes what must come later, if the history already tells that it must. */
+  /** Removes a value out of order if the history so far proves that it is out of order. */
   private boolean goesWrong(Running op) {
     if (order.size() < 2) {
       return false;

@@ -3,8 +3,9 @@ package dev.ordeal.bench.histories;
 import java.util.SplittableRandom;
 
 /**
- * A counter, at first 0: {@code increment} by one, and {@code read}. What goes wrong: a read
- * answers less than what was counted before it began.
+ * Simulates a counter, initially 0, with the operations {@code increment} (by one) and {@code
+ * read}. In the injected violation, a read returns less than the number of increments that
+ * completed before it began.
  */
 final class Counters implements SimulatedObject {
   private final SplittableRandom random;
@@ -12,7 +13,7 @@ final class Counters implements SimulatedObject {
   private boolean misbehaving;
   private boolean misbehaved;
 
-  /** Increments that ended, and how many of them before the newest end. */
+  /** The number of completed increments: in total, and before the latest completion time. */
   private int ended;
 
   private int endedBefore;

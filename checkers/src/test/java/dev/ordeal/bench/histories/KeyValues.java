@@ -9,14 +9,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The histories of a store in the words of Porcupine's key-value logs: {@code get} and {@code put}
- * of {@code {key value}}, all strings, at first empty.
+ * Converts histories of a register store to the schema of Porcupine's key-value logs: {@code get}
+ * and {@code put} of {@code {key value}}, where keys and values are strings and the initial value
+ * is empty.
  */
 public final class KeyValues {
 
   private KeyValues() {}
 
-  /** The same history in these words. */
+  /** Returns the given store history in Porcupine's key-value schema. */
   public static History of(History store) {
     var builder = History.builder();
     for (Op op : store) {

@@ -10,7 +10,9 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.formats.PorcupineKv;
 import org.junit.jupiter.api.Test;
 
-/** A store's history means the same in the words of Porcupine's key-value logs. */
+/**
+ * Tests that a store history keeps its verdict when converted to Porcupine's key-value log format.
+ */
 class KeyValuesTest {
   private static final Shape SHAPE = Shape.of(60, 2).withKeys(2);
 

@@ -4,11 +4,12 @@ import dev.ordeal.bench.histories.Running.Fate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock that every client wants all the time: {@code acquire} waits until it is free, and {@code
- * release} follows. What goes wrong: two acquires end while nobody has begun to release.
+ * Simulates a permanently contended lock: {@code acquire} waits until the lock is free and is
+ * followed by {@code release}. In the injected violation, two acquires complete before any release
+ * begins.
  *
- * <p>A lock that knows its owners has no remedy for a holder that crashes: there, an acquire that
- * crashes is lost, and a release that crashes takes effect.
+ * <p>An owner-aware lock cannot recover from a crashed holder. For such a lock, a crashed acquire
+ * therefore never takes effect, and a crashed release always does.
  */
 final class Mutexes implements SimulatedObject {
   private final boolean owned;

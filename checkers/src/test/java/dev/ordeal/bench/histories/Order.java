@@ -2,7 +2,7 @@ package dev.ordeal.bench.histories;
 
 import java.util.Arrays;
 
-/** The order in which values come out, and the values that are in. */
+/** The contents of a simulated container and its removal order: FIFO, LIFO or smallest first. */
 abstract class Order {
   private final String put;
   private final String take;
@@ -38,20 +38,25 @@ abstract class Order {
     return size;
   }
 
-  /** Whether values should not come in growing order. */
+  /** Returns whether values should be inserted in shuffled rather than ascending order. */
   boolean unordered() {
     return false;
   }
 
   abstract void add(int value);
 
-  /** The value that comes out first but for so many; a guess for those far from the first. */
+  /**
+   * Returns the value at a position in removal order; approximate for positions far from the first.
+   */
   abstract int get(int at);
 
-  /** Takes that value out. */
+  /** Removes and returns the value that {@link #get} returns for this position. */
   abstract int remove(int at);
 
-  /** Whether the first must come out before the other, for a take that was called then. */
+  /**
+   * Returns whether a removal invoked at time {@code take} must return the first value before the
+   * other, given the invocation and completion times of their insertions.
+   */
   abstract boolean mustBefore(
       long called, long ended, long otherCalled, long otherEnded, long take);
 

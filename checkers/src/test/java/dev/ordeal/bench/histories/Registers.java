@@ -6,8 +6,9 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers, one or many, that are read half of the time, else written; no value is written twice.
- * What goes wrong: a read answers a value that was overwritten before the read began.
+ * Simulates one or many registers. Half of the operations are reads and the others write a unique
+ * value. In the injected violation, a read returns a value that was overwritten before the read
+ * began.
  */
 final class Registers implements SimulatedObject {
   private final SplittableRandom random;
@@ -23,12 +24,15 @@ final class Registers implements SimulatedObject {
     this.values = new int[keyed ? shape.keys() : 1];
   }
 
-  /** One register: {@code write v}, and {@code read} answers v. */
+  /** Returns a single register with {@code write v}, and {@code read}, which returns v. */
   static Registers one(Shape shape, SplittableRandom random) {
     return new Registers(shape, random, false);
   }
 
-  /** Many: {@code write [key v]}, and {@code read [key null]} answers {@code [key v]}. */
+  /**
+   * Returns a store with {@code write [key v]}, and {@code read [key null]}, which returns {@code
+   * [key v]}.
+   */
   static Registers store(Shape shape, SplittableRandom random) {
     return new Registers(shape, random, true);
   }
@@ -101,7 +105,7 @@ final class Registers implements SimulatedObject {
     return script != null && script.isOver();
   }
 
-  /** What a list of two says. */
+  /** Returns a list of the two numbers. */
   static List<Object> pair(long first, long second) {
     return List.of(first, second);
   }

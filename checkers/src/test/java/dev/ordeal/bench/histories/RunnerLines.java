@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history as text that a peer's runner reads in a few lines of any language, so that the very
- * same work can be timed there.
+ * Writes a history in a text format that takes only a few lines of any language to parse, so that
+ * other checkers can be timed on exactly the same input.
  *
- * <p>A line per operation: process, call, return, f, input, output; times in nanoseconds. What
- * nobody saw end returns at -1 and answers {@code ?}. Nothing is {@code -}, a list's items are
- * separated by {@code :}, a map's values too, in the order of their keys. Fails are left out: they
- * did not happen.
+ * <p>Each operation is one line: process, call time, return time, function, input and output. Times
+ * are in nanoseconds. An indeterminate operation has the return time -1 and the output {@code ?}.
+ * Null is written as {@code -}. List items are separated by {@code :}, as are the values of a map,
+ * in key order. Failed operations are omitted because they did not take effect.
  */
 public final class RunnerLines {
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A peer's runner can read what a history says. */
+/** Tests the text format in which {@link RunnerLines} exports histories for other checkers. */
 class RunnerLinesTest {
   @TempDir Path directory;
 

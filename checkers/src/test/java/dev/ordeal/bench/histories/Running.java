@@ -3,18 +3,18 @@ package dev.ordeal.bench.histories;
 import dev.ordeal.history.Op;
 import org.jspecify.annotations.Nullable;
 
-/** What a client is doing: one of these per client, used again for each of its operations. */
+/** The mutable state of a simulated client's current operation. Each client reuses one instance. */
 final class Running {
 
-  /** What becomes of an operation. */
+  /** Whether and when an operation takes effect, and whether its client crashes. */
   enum Fate {
-    /** It takes effect, and its client sees that. */
+    /** The operation takes effect, and its client receives the response. */
     SEEN,
-    /** It takes effect, and its client crashes. */
+    /** The operation takes effect, and then its client crashes. */
     CRASHED,
-    /** Its client crashes, and then it takes effect. */
+    /** The client crashes, and then the operation takes effect. */
     LATE,
-    /** Its client crashes, and it never takes effect. */
+    /** The client crashes, and the operation never takes effect. */
     LOST;
 
     boolean crashes() {
@@ -22,7 +22,7 @@ final class Running {
     }
   }
 
-  /** How far it is. */
+  /** The progress of an operation: not yet invoked, awaiting its effect, or awaiting completion. */
   enum Phase {
     FREE,
     OPEN,
@@ -38,20 +38,23 @@ final class Running {
   @Nullable Object output;
   Op.Type outcome = Op.Type.OK;
 
-  /** What the object keeps of the operation, so that it need not unpack the input. */
+  /** The key and value, stored by the simulated object so that it need not unpack the input. */
   int key;
 
   int value;
 
-  /** Whether the client holds what its acquire got. */
+  /** Whether the client holds the lock. */
   boolean holds;
 
-  /** As the history tells it, in nanoseconds; the end is known once it has come. */
+  /**
+   * The invocation and completion times as recorded in the history, in nanoseconds. The completion
+   * time is set when the operation completes.
+   */
   long call;
 
   long end;
 
-  /** When it is due, by the true clock. */
+  /** The scheduled completion time, not rounded to the clock's resolution. */
   long dueEnd;
 
   void begin(String newF, @Nullable Object newInput) {

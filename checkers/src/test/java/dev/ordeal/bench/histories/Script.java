@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operations that come one strictly after the other, by whoever is free: each is begun once the one
- * before has ended, whatever else goes on.
+ * A sequence of operations that run strictly one after another amid the random ones, to produce a
+ * violation. Any free client invokes the next step once the previous step has completed.
  */
 final class Script {
   private final List<Consumer<Running>> steps;
@@ -18,7 +18,7 @@ final class Script {
     this.steps = steps;
   }
 
-  /** Whether this client now begins the next step. */
+  /** Invokes the next step on this client if possible, and returns whether it did. */
   boolean begins(Running op) {
     if (next == steps.size() || open != null || op.fate.crashes() || op.call <= lastEnd) {
       return false;
@@ -28,7 +28,7 @@ final class Script {
     return true;
   }
 
-  /** Whether this operation is the last step, which answers what cannot be. */
+  /** Returns whether this operation is the last step, which must return an impossible result. */
   boolean isLast(Running op) {
     return op == open && next == steps.size();
   }

@@ -1,18 +1,19 @@
 package dev.ordeal.bench.histories;
 
 /**
- * What a generated history is like, whatever its object is.
+ * The parameters of a generated history that do not depend on the simulated object.
  *
- * @param seed the same shape with the same seed is the same history
- * @param operations how many operations are begun
- * @param clients how many are open at any time
- * @param keys over how many keys a store's operations spread
- * @param infos the share of operations that crash, if {@code crashed} is negative
- * @param crashed how many operations crash, exactly; or -1
- * @param violation whether something goes wrong, once, at about 95 % of the history
- * @param answeredCas whether a cas that finds another value answers ok false; else it fails
- * @param emptyTakes whether a dequeue, pop or poll may find nothing, and answers null
- * @param tickNanos the grain of the clock: above 1, timestamps become equal
+ * @param seed the random seed; equal shapes produce equal histories
+ * @param operations the number of operations to invoke
+ * @param clients the number of operations in flight at any time
+ * @param keys the number of keys of a store
+ * @param infos the fraction of operations that crash; used if {@code crashed} is negative
+ * @param crashed the exact number of operations that crash, or -1
+ * @param violation whether to inject one violation, at about 95 % of the history
+ * @param answeredCas whether a cas that finds another value returns ok with false instead of
+ *     failing
+ * @param emptyTakes whether a dequeue, pop or poll may find the container empty and return null
+ * @param tickNanos the clock's resolution; values above 1 produce equal timestamps
  */
 public record Shape(
     long seed,
@@ -26,7 +27,7 @@ public record Shape(
     boolean emptyTakes,
     long tickNanos) {
 
-  /** Refuses what no history can be like. */
+  /** Rejects sizes and clock resolutions that are out of range. */
   public Shape {
     if (operations < 1 || clients < 1 || clients > Simulation.MAX_CLIENTS || keys < 1) {
       throw new IllegalArgumentException(
@@ -45,12 +46,15 @@ public record Shape(
     }
   }
 
-  /** Seed 1, one key, nothing crashes, nothing goes wrong, and a take may find nothing. */
+  /**
+   * Returns a shape with seed 1, one key, no crashes and no violation, in which a removal may find
+   * the container empty.
+   */
   public static Shape of(int operations, int clients) {
     return new Shape(1, operations, clients, 1, 0, -1, false, false, true, 1);
   }
 
-  /** The same shape with another size. */
+  /** Returns a copy with the given numbers of operations and clients. */
   public Shape sized(int newOperations, int newClients) {
     return new Shape(
         seed,
@@ -65,7 +69,7 @@ public record Shape(
         tickNanos);
   }
 
-  /** The same shape with another seed. */
+  /** Returns a copy with the given seed. */
   public Shape withSeed(long newSeed) {
     return new Shape(
         newSeed,
@@ -80,7 +84,7 @@ public record Shape(
         tickNanos);
   }
 
-  /** The same shape over so many keys. */
+  /** Returns a copy with the given number of keys. */
   public Shape withKeys(int newKeys) {
     return new Shape(
         seed,
@@ -95,13 +99,13 @@ public record Shape(
         tickNanos);
   }
 
-  /** The same shape with such a share of operations that crash. */
+  /** Returns a copy in which the given fraction of operations crash. */
   public Shape withInfos(double share) {
     return new Shape(
         seed, operations, clients, keys, share, -1, violation, answeredCas, emptyTakes, tickNanos);
   }
 
-  /** The same shape with exactly so many operations that crash. */
+  /** Returns a copy in which exactly the given number of operations crash. */
   public Shape withCrashed(int exactly) {
     return new Shape(
         seed,
@@ -116,25 +120,25 @@ public record Shape(
         tickNanos);
   }
 
-  /** The same shape, and something goes wrong late. */
+  /** Returns a copy with one violation near the end of the history. */
   public Shape withViolation() {
     return new Shape(
         seed, operations, clients, keys, infos, crashed, true, answeredCas, emptyTakes, tickNanos);
   }
 
-  /** The same shape, and a cas that finds another value answers ok false. */
+  /** Returns a copy in which a cas that finds another value returns ok with false. */
   public Shape withAnsweredCas() {
     return new Shape(
         seed, operations, clients, keys, infos, crashed, violation, true, emptyTakes, tickNanos);
   }
 
-  /** The same shape, and nobody takes from what may be empty. */
+  /** Returns a copy in which no client removes from a container that may be empty. */
   public Shape withoutEmptyTakes() {
     return new Shape(
         seed, operations, clients, keys, infos, crashed, violation, answeredCas, false, tickNanos);
   }
 
-  /** The same shape with a coarser clock. */
+  /** Returns a copy with the given clock resolution. */
   public Shape withTick(long nanos) {
     return new Shape(
         seed, operations, clients, keys, infos, crashed, violation, answeredCas, emptyTakes, nanos);

@@ -1,34 +1,41 @@
 package dev.ordeal.bench.histories;
 
-/** An object that clients are busy with: what they ask of it, and what it answers. */
+/**
+ * The shared object in a {@link Simulation}. It chooses the operations of the clients, computes
+ * their results, and can inject a violation.
+ */
 interface SimulatedObject {
 
   /**
-   * Chooses what a client does next, at {@code op.call}, and says so with {@link Running#begin}.
+   * Chooses the operation that a client invokes at {@code op.call}, and sets it with {@link
+   * Running#begin}.
    *
-   * @param op its fate is known: what crashes is something that changes the state
+   * @param op the client's state, with its fate already set; an operation that will crash should be
+   *     one that changes the object
    */
   void choose(Running op);
 
-  /** Lets an operation take effect; or says no: it has to wait for another one's effect. */
+  /** Applies an operation, or returns false if it must wait for another one to take effect. */
   boolean takeEffect(Running op);
 
-  /** Hears that an operation has ended as its client expected. */
+  /** Called when an operation completes without a crash. */
   default void ended(Running op) {}
 
-  /** The fate that an operation may have here, close to the one that was drawn. */
+  /**
+   * Returns the fate closest to the randomly chosen one that this object allows for the operation.
+   */
   default Running.Fate allowed(Running op, Running.Fate drawn) {
     return drawn;
   }
 
-  /** How many operations of each client it surely takes until something has gone wrong. */
+  /** Returns the number of operations per client that suffices to complete a violation. */
   default int roundsToMisbehave() {
     return 10;
   }
 
-  /** From now on something must go wrong, once, that no order of operations explains. */
+  /** Requests one violation: a result that no order of the operations can explain. */
   void misbehave();
 
-  /** Whether it has gone wrong. */
+  /** Returns whether the requested violation has occurred. */
   boolean misbehaved();
 }

@@ -11,14 +11,15 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that are always busy with one object: each begins its next operation one nanosecond after
- * its last one has ended, and each operation takes effect at a random instant between its call and
- * its end. So the history is linearizable by construction.
+ * Generates a history by simulating always-busy clients of one object. Each client invokes its next
+ * operation one nanosecond after the previous one completes. Each operation takes effect at a
+ * random instant between its invocation and its completion, so the history is linearizable by
+ * construction unless a violation is requested.
  *
- * <p>An operation takes up to two milliseconds, evenly distributed. An operation that crashes is
- * lost in one of two cases, else it takes effect before or after its info; a fresh process takes
- * the place of its own. What crashes is always an operation that can change the object: a crashed
- * read says nothing to anyone.
+ * <p>Latencies are uniformly distributed up to two milliseconds. Half of the crashed operations are
+ * lost, and the others take effect before or after their {@code info}. A new process replaces the
+ * crashed one. Only operations that can change the object crash, because a crashed read carries no
+ * information.
  */
 final class Simulation {
   static final int MAX_CLIENTS = 2_000;
@@ -44,7 +45,7 @@ final class Simulation {
     this.agenda = new Agenda(shape.clients());
   }
 
-  /** Makes the object of a simulation. */
+  /** A factory for the simulated object. */
   interface Maker {
     SimulatedObject make(Shape shape, SplittableRandom random);
   }
@@ -142,7 +143,7 @@ final class Simulation {
     awaken(now);
   }
 
-  /** Lets those who wait try again, in random order, until one has to wait on. */
+  /** Retries the blocked operations in random order until one blocks again. */
   private void awaken(long now) {
     while (!waiting.isEmpty()) {
       int chosen = random.nextInt(waiting.size());
@@ -175,7 +176,7 @@ final class Simulation {
     agenda.moveFirst(now + 1);
   }
 
-  /** Keeps a crashed operation until its effect, in a slot of its own. */
+  /** Moves a crashed operation to a slot of its own, where it takes effect later. */
   private void haunt(long now, Running op) {
     int slot = freeSlots.isEmpty() ? slot() : freeSlots.remove(freeSlots.size() - 1);
     Running ghost = slots.get(slot);

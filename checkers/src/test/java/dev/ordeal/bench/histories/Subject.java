@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A kind of object that can be measured: a line in {@link #ALL} plugs in another one.
+ * A kind of object to benchmark. To add one, add an entry to {@link #ALL}.
  *
- * @param name how the command line calls it
- * @param model what its histories are judged by
- * @param histories generates them
+ * @param name the name on the command line
+ * @param model the model against which the histories are checked
+ * @param histories the history generator
  */
 public record Subject(String name, Model<?> model, Function<Shape, History> histories) {
 
-  /** All that can be measured. */
+  /** All subjects that can be benchmarked. */
   public static final List<Subject> ALL =
       List.of(
           of("register", new Register(), Registers::one),
@@ -42,7 +42,7 @@ public record Subject(String name, Model<?> model, Function<Shape, History> hist
               (s, random) -> new Containers(s, random, Order.smallestFirst())),
           of("counter", new Counter(), Counters::new));
 
-  /** The subject of a name. */
+  /** Returns the subject with the given name. */
   public static Subject named(String name) {
     return ALL.stream()
         .filter(subject -> subject.name.equals(name))
@@ -56,7 +56,7 @@ public record Subject(String name, Model<?> model, Function<Shape, History> hist
                         + ALL.stream().map(Subject::name).toList()));
   }
 
-  /** The history of a shape. */
+  /** Generates the history with the given parameters. */
   public History history(Shape shape) {
     return histories.apply(shape);
   }

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Generated histories are what they were asked to be. */
+/**
+ * Tests that the histories generated for benchmarks match the requested {@link Shape}, and that
+ * they are linearizable unless a violation was requested.
+ */
 class SubjectTest {
   private static final int SEEDS = Integer.getInteger("ordeal.workloads", 20);
 

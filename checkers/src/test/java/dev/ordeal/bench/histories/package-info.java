@@ -1,6 +1,6 @@
 /**
- * Random histories of any size for measurements: clients that are always busy with one object, by
- * seed.
+ * Seeded generators of random histories of any size for benchmarks. They simulate always-busy
+ * clients of one object.
  */
 @NullMarked
 package dev.ordeal.bench.histories;

@@ -2,7 +2,7 @@ package dev.ordeal.checkers.anomalies;
 
 import java.util.List;
 
-/** The table of anomalies as a page of the documentation. */
+/** Renders {@link AnomalyTable} as the manual's page docs/anomalies.md. */
 final class AnomalyPage {
   private static final String HEAD =
       """

@@ -23,12 +23,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every name that a checker gives stands in the table, and the page shows the table. */
+/**
+ * Tests that {@link AnomalyTable} lists every anomaly name that a checker reports, and that
+ * docs/anomalies.md matches the table.
+ */
 class AnomalyTableTest {
   private static final int SEEDS = 300;
   private static final Path PAGE = Path.of("..", "docs", "anomalies.md");
 
-  /** Who makes an anomaly, or decides what it will be called, takes its name first. */
+  /** Matches the calls that create or name an anomaly; their first argument is the name. */
   private static final Pattern NAMED =
       Pattern.compile(
           "(?:new Anomaly|Anomaly\\.of|Step\\.illegal|new Illegal<>|new"
@@ -36,7 +39,10 @@ class AnomalyTableTest {
 
   private static final Pattern KEBAB = Pattern.compile("\"([a-z]+(?:-[a-z]+)+)\"");
 
-  /** Figures, parts and algorithms of verdicts. */
+  /**
+   * Hyphenated literals that are not anomalies, such as names of metrics, verdict parts and
+   * algorithms.
+   */
   private static final Set<String> NO_ANOMALIES =
       Set.of(
           "agreed-after-ms",
@@ -109,7 +115,7 @@ class AnomalyTableTest {
     names.removeAll(NO_ANOMALIES);
     names.removeIf(name -> Isolation.named(name).isPresent());
     assertThat(names).hasSizeGreaterThan(20).allMatch(AnomalyTableTest::isKnown);
-    // With time in it, a circle of transactions has a name of its own.
+    // A dependency cycle that includes a real-time edge has its own name.
     for (String circle : List.of("read-skew", "write-skew", "circular-information-flow")) {
       assertThat(AnomalyTable.named("realtime-" + circle)).isPresent();
     }
@@ -146,7 +152,8 @@ class AnomalyTableTest {
   }
 
   /**
-   * Written anew by {@code mvn test -pl checkers -Dtest=AnomalyTableTest -Dordeal.golden=write}.
+   * To regenerate the page, run {@code mvn test -pl checkers -Dtest=AnomalyTableTest
+   * -Dordeal.golden=write}.
    */
   @Test
   void the_page_shows_the_table() throws IOException {

@@ -27,11 +27,15 @@ import dev.ordeal.history.Op;
 import org.junit.jupiter.api.Test;
 
 /**
- * What is wrong has one name, whoever finds it, and is shown with the operations that caused it.
+ * Tests that an anomaly has the same name whichever checker or algorithm finds it, and that its
+ * witness contains the operations that caused it.
  */
 class DiagnosisTest {
 
-  /** Operations one after the other, each by a client of its own: {@code write 1 -> ok}. */
+  /**
+   * Builds a sequential history from entries such as {@code write 1 -> ok}, each with its own
+   * process.
+   */
   private static History inTurn(String... operations) {
     var text = new StringBuilder();
     for (int i = 0; i < operations.length; i++) {
@@ -50,7 +54,10 @@ class DiagnosisTest {
     return anomalies.get(0);
   }
 
-  /** By the algorithm made for the model, by the search, and without an explanation. */
+  /**
+   * Asserts that the default algorithm, the general search and a check without explanation all
+   * report the given anomaly.
+   */
   private static void isCalled(String name, Model<?> model, History history) {
     var checker = Linearizable.of(model);
     assertThat(found(checker, history).name()).isEqualTo(name);

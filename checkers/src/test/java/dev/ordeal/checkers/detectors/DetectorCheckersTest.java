@@ -15,20 +15,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who must be suspected, who must not, and how long each took. */
+/**
+ * Tests the failure detector checkers: which nodes must be suspected, which must be trusted again,
+ * and the metrics of detection quality.
+ */
 class DetectorCheckersTest {
   private static final String CHECKER = "detector-within-1000ms";
 
-  /** n2 is dead from 1 s to 5 s; the trial's end begins at 6 s. */
+  /** Node n2 is down from 1 s to 5 s, and the final heal is at 6 s. */
   private static final String STORY = "1000 kill n2; 5000 restart n2; 6000 heal; ";
 
-  /** What is suspected rightly, and not in the end. */
+  /** Correct responses: n2 is suspected while it is down, and no node is suspected at the end. */
   private static final String GOOD =
       "500 n1: ; 2500 n1:n2; 4000 n1:n2; 7500 n1: ; 7500 n2: ; 8000 n1: ; 8000 n2: ";
 
   /**
-   * What happened at which millisecond: {@code 500 n1:n2 n3} is that n1 said that it suspects n2
-   * and n3; the nemesis does the rest.
+   * Checks a history given as events with times in milliseconds. {@code 500 n1:n2 n3} means that n1
+   * reported at 500 ms that it suspects n2 and n3. All other events are nemesis operations.
    */
   private static Verdict judged(String events) {
     var lines = new TreeMap<Integer, String>();
@@ -88,11 +91,12 @@ class DetectorCheckersTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        // There was not yet time enough.
+        // The detection time has not elapsed yet.
         "1900 n1: ; ",
-        // n1 itself stood still until just before.
+        // n1 itself was paused until shortly before.
         "3000 pause n1; 3500 resume n1; 4100 n1: ; 4800 n1:n2; ",
-        // It was asked before the restart, and may have heard of it when it answered.
+        // The query began before the restart, but n1 may have learnt of the restart before
+        // responding.
         "4999 n1:n2; "
       })
   void who_had_no_time_to_suspect_is_not_convicted(String more) {
@@ -109,9 +113,9 @@ class DetectorCheckersTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        // It is taken back in the end.
+        // The suspicion is withdrawn in the end.
         "2500 n1:n2; 7500 n1:n2; 7600 n2: ; 8000 n1: ; 8000 n2: ",
-        // Nobody knows whether n2 lives.
+        // The history does not show whether n2 is still alive.
         "2500 n1:n2; 7100 n2: ; 7500 n1:n2; 8000 n1:n2"
       })
   void a_suspicion_that_ends_or_may_be_right_convicts_nobody(String answers) {
@@ -132,7 +136,7 @@ class DetectorCheckersTest {
     assertThat(verdict.reason()).contains("no node was down for more than 1.0 s");
   }
 
-  /** n2 dies at 1 s, and is suspected for good at 1.4 s; n3 is suspected twice, and lives. */
+  /** Node n2 dies at 1 s and is permanently suspected from 1.4 s; n3 is wrongly suspected twice. */
   @Test
   void quality_is_told_in_the_three_figures_of_chen_toueg_and_aguilera() {
     var verdict =

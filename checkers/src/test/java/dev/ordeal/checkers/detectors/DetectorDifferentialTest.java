@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the checker with the documented guarantee, evaluated for every tick of a history. */
+/**
+ * Compares the failure detector checker with its documented guarantee, evaluated for every tick of
+ * a random history.
+ */
 class DetectorDifferentialTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final long TICK = 1_000_000;
@@ -25,7 +28,8 @@ class DetectorDifferentialTest {
   private static final int END = 320;
 
   /**
-   * It is requested at {@code from}, active a tick later, and healed from {@code to} for a tick.
+   * A fault that is injected at tick {@code from} and healed at {@code to}; each step takes one
+   * tick.
    */
   private record Fault(String node, boolean kills, int from, int to) {}
 
@@ -75,7 +79,10 @@ class DetectorDifferentialTest {
     return counts;
   }
 
-  /** The other was dead and this one ran, for longer than the time and until its response. */
+  /**
+   * Returns whether a node failed to suspect a dead node although, up to its response, it had been
+   * running and the other had been dead for longer than the detection time.
+   */
   private boolean misses(String node, Fault death) {
     return death.kills
         && !death.node.equals(node)
@@ -95,7 +102,10 @@ class DetectorDifferentialTest {
                 fault.node.equals(node) && tick >= fault.from && !isBack(node, fault.to + 1, tick));
   }
 
-  /** A node is back when it has responded, or at once if it responds before any request fails. */
+  /**
+   * Returns whether a node has recovered by a tick. It recovers at its first response after the
+   * heal, or at the heal itself if no request fails before that response.
+   */
   private boolean isBack(String node, int healed, int tick) {
     boolean hasFailed = false;
     for (Poll poll : polls) {
@@ -108,7 +118,8 @@ class DetectorDifferentialTest {
   }
 
   /**
-   * Both were back for longer than the time, and from then on one suspects the other, which lives.
+   * Returns whether a node permanently suspects a live node after both have been up again for
+   * longer than the detection time.
    */
   private boolean wrongs(String node, String other) {
     var late =
@@ -127,7 +138,7 @@ class DetectorDifferentialTest {
     return polls.stream().filter(poll -> poll.ok && poll.node.equals(node)).toList();
   }
 
-  /** Faults and polls take distinct ticks, so that no two ops happen at the same time. */
+  /** Generates random faults and polls on distinct ticks, so that no two ops have the same time. */
   private void draw(SplittableRandom random) {
     faults.clear();
     polls.clear();

@@ -14,15 +14,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What proves that two lead, and that nobody does; and what does not. */
+/**
+ * Tests which histories the leader election checkers report as having two leaders or no leader, and
+ * which they must accept.
+ */
 class ElectionCheckersTest {
   private static final String EXCLUSIVE = "election-exclusive-within-1000ms";
   private static final String TERMS = "election-terms-within-1000ms";
 
   /**
-   * Answers of nodes, in words: {@code 100-110 n1:n2/3} is what n1 was asked at 100 ms and answered
-   * at 110 ms, namely that n2 leads in term 3. Node ni has a client of its own for each answer.
-   * {@code 500 heal} is the end of all faults.
+   * Checks a history given in shorthand. {@code 100-110 n1:n2/3} means that n1 was queried at 100
+   * ms and responded at 110 ms that n2 is the leader of term 3. Each response has its own client.
+   * {@code 500 heal} is the final heal.
    */
   private static Verdict judged(String checker, String answers) {
     var lines = new java.util.TreeMap<Double, String>();
@@ -71,16 +74,16 @@ class ElectionCheckersTest {
       strings = {
         // The second was elected when the first had stepped down.
         "0-10 n1:n1; 20-30 n2:n2; 40-50 n2:n2",
-        // All of this may have been so one after the other.
+        // The operations overlap, so the nodes may have led one after the other.
         "0-30 n1:n1; 20-30 n2:n2; 40-50 n1:n1",
         "0-10 n1:n1; 20-50 n2:n2; 40-50 n1:n1",
-        // It says itself that it stepped down meanwhile, perhaps.
+        // n1 itself reports that it may have stepped down in between.
         "0-10 n1:n1; 20-30 n2:n2; 15-35 n1:n2; 40-50 n1:n1",
-        // In so much time it may have lost an election and won another.
+        // The interval is long enough for n1 to lose one election and win another.
         "0-10 n1:n1; 20-30 n2:n2; 600-610 n1:n1",
-        // The terms tell that it did.
+        // The terms show that n1 was elected again.
         "0-10 n1:n1/1; 20-30 n2:n2/2; 40-50 n1:n1/3",
-        // What others believe is no proof.
+        // A third node's view does not prove that n2 considered itself the leader.
         "0-10 n1:n1; 20-30 n3:n2; 40-50 n1:n1"
       })
   void two_that_may_have_led_in_turn_prove_nothing(String answers) {
@@ -156,9 +159,9 @@ class ElectionCheckersTest {
   @ValueSource(
       strings = {
         "0-10 n1:n1; 100 heal; 200-210 n1:n2; 210-220 n2:n2",
-        // Followers need not know who leads them.
+        // Followers need not know the leader.
         "0-10 n1:n1; 100 heal; 200-210 n1:nil; 210-220 n2:n2",
-        // They agreed in time; what comes later is another election.
+        // The nodes agreed in time; the later responses belong to another election.
         "0-10 n1:n1; 100 heal; 200-210 n1:n1; 210-220 n2:n1; 3000-3010 n1:nil; 3000-3010 n2:nil"
       })
   void nodes_that_agree_in_time_are_acquitted(String answers) {
@@ -182,7 +185,7 @@ class ElectionCheckersTest {
         .contains("n1 reports n3 as leader, but no node of that name responded");
   }
 
-  /** n1 leads, and n2 is paused, or n1 is. */
+  /** Node n1 is the leader, and either n1 or the follower n2 is paused. */
   @ParameterizedTest
   @CsvSource({"n1, 0", "n2, 1"})
   void faults_that_spare_every_leader_show_nothing(String paused, int gaps) {

@@ -21,13 +21,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What is as deep as a history is long overflows the stack here. */
+/**
+ * Tests that the checkers handle long histories with the default stack size. A recursion whose
+ * depth grows with the history would overflow the stack here.
+ */
 class LongHistoriesTest {
   private static final int MANY = 50_000;
   private static final int RING = 5_000;
   private static final int OPERATIONS = Integer.getInteger("ordeal.operations", 1_000_000);
 
-  /** Ten million need more heap than the tests have, so they have a JVM of their own. */
+  /**
+   * Uses a separate JVM, because a run with ten million operations needs more heap than the tests
+   * have.
+   */
   @Test
   void a_million_operations_are_judged_under_the_default_stack() throws Exception {
     assertThat(output("-Xmx3g", ManyOperations.class, "" + OPERATIONS))
@@ -84,7 +90,10 @@ class LongHistoriesTest {
     assertThat(verdict.anomalies().get(0).because()).hasSizeLessThan(5_000);
   }
 
-  /** Appends its number to a list of that number, and reads another one. */
+  /**
+   * Returns a transaction that appends {@code number} to the list with that key and reads another
+   * list.
+   */
   private static Op transaction(long number, long other, @Nullable Object found) {
     var steps = List.of(List.of("append", number, number), Arrays.asList("r", other, found));
     return Op.invoke("txn").withProcess(0).withValue(steps);
@@ -101,7 +110,9 @@ class LongHistoriesTest {
     assertThat(verdict.validity()).as(verdict.reason()).isEqualTo(Validity.VALID);
   }
 
-  /** Each session reads the next value after its own: an order of the values would be a ring. */
+  /**
+   * Each session writes a value and then reads the next one, so the version order would be cyclic.
+   */
   @Test
   void a_ring_of_sessions_is_refuted() {
     var history = History.builder();
@@ -120,7 +131,7 @@ class LongHistoriesTest {
     }
   }
 
-  /** Adds an operation that begins when the one before it has ended. */
+  /** Adds an operation that begins after the previous one has completed. */
   private static void add(HistoryBuilder history, Op invoke, @Nullable Object answer) {
     Op begun = invoke.withTime(history.size());
     history.add(begun);

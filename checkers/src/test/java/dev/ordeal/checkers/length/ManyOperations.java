@@ -6,11 +6,14 @@ import dev.ordeal.checkers.models.Register;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 
-/** Judges a register that one client wrote and read as many times as the argument says. */
+/**
+ * Checks a history in which one client alternately writes and reads a register. The argument is the
+ * number of operations. {@link LongHistoriesTest} runs this class in a separate JVM.
+ */
 final class ManyOperations {
   private ManyOperations() {}
 
-  /** Prints the verdict and how many ops it is about. */
+  /** Prints the verdict and the number of ops in the history. */
   public static void main(String[] operations) {
     History history = history(Long.parseLong(operations[0]) / 2);
     Verdict verdict = Linearizable.of(new Register()).check(history);

@@ -1,2 +1,5 @@
-/** No recursion goes as deep as a history is long: long histories under the default stack. */
+/**
+ * Tests that long histories can be checked with the default stack size, that is, that no recursion
+ * depth grows with the length of a history.
+ */
 package dev.ordeal.checkers.length;

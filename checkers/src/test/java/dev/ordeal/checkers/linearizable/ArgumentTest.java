@@ -11,7 +11,10 @@ import dev.ordeal.checkers.models.Register;
 import dev.ordeal.history.History;
 import org.junit.jupiter.api.Test;
 
-/** The sentences that convict. */
+/**
+ * Tests the exact text of the step-by-step argument that explains why a history is not
+ * linearizable.
+ */
 class ArgumentTest {
 
   private static void convicts(Model<?> model, String history, String argument) {

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tries every order of every choice of operations: slow, and too simple to be wrong. Operations may
- * be let go: they may then happen at any time, or never.
+ * A test oracle that decides linearizability by trying every order of every admissible subset of
+ * the operations. It is slow but simple enough to trust. The operations in {@code letGo} are
+ * unconstrained: they may take effect at any time, or never.
  */
 public final class BruteForce<S> {
   private final List<Operation> operations;
@@ -25,7 +26,7 @@ public final class BruteForce<S> {
     this.model = model;
   }
 
-  /** Whether a history has an order of its operations that a model allows. */
+  /** Returns whether a history is linearizable with respect to a model. */
   public static <S> boolean isLinearizable(History history, Model<S> model) {
     var operations =
         history
@@ -36,7 +37,9 @@ public final class BruteForce<S> {
     return hasOrder(operations, Set.of(), model);
   }
 
-  /** Whether operations have an order if some of them are let go. */
+  /**
+   * Returns whether the operations are linearizable if those in {@code letGo} are unconstrained.
+   */
   static <S> boolean hasOrder(List<Operation> operations, Set<Operation> letGo, Model<S> model) {
     var all = new BruteForce<>(operations, letGo, model);
     return all.extend(new boolean[operations.size()], model.initial());

@@ -27,11 +27,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The algorithms made for collections agree with the brute-force enumerator and the search. */
+/**
+ * Tests that the specialised linearizability algorithms for queues, stacks and priority queues
+ * agree with brute force and with the general search on random histories.
+ */
 class CollectionsDifferentialTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.differential", 3_000);
 
-  /** Puts of unique values and takes of a collection of Longs. */
+  /** Generates insertions of unique Long values and removals. */
   private static final class PutsAndTakes<S> implements Vocabulary<S> {
     private final Model<S> model;
     private final String put;

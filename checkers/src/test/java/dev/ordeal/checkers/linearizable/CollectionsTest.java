@@ -24,7 +24,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What the algorithms made for collections say of histories that everybody can judge. */
+/**
+ * Tests the specialised linearizability algorithms for queues, stacks and priority queues on small
+ * histories whose correct verdict is evident.
+ */
 class CollectionsTest {
 
   private static Decision decide(Model<?> model, String history) {
@@ -50,7 +53,7 @@ class CollectionsTest {
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
   }
 
-  /** Calls one after the other: {@code enqueue 1}, or {@code dequeue -> 1}. */
+  /** Builds a sequential history from calls such as {@code enqueue 1} and {@code dequeue -> 1}. */
   private static String inTurn(String... calls) {
     var text = new StringBuilder();
     for (int i = 0; i < calls.length; i++) {
@@ -209,7 +212,9 @@ class CollectionsTest {
     allows(new Stack(), inTurn(calls));
   }
 
-  /** A priority queue that looks at nothing but whether a number is even: these come first. */
+  /**
+   * A priority queue in which even numbers come before odd ones and all other comparisons are ties.
+   */
   private record EvenFirst() implements Model<Set<Long>> {
     private static boolean isEven(Object value) {
       return ((Long) value) % 2 == 0;

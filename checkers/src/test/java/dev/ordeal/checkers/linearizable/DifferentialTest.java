@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The search agrees with the brute-force enumerator, and shows what its verdicts rest on. */
+/**
+ * Tests that the linearizability checker agrees with brute force on random histories, that its
+ * linearizations can be replayed, and that its witnesses are not linearizable.
+ */
 class DifferentialTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.differential", 6_000);
 

@@ -191,7 +191,7 @@ class GibbonsKorachTest {
         .doesNotContainEntry("algorithm", "gibbons-korach");
   }
 
-  /** Writes that are all different, but for one in a while. */
+  /** Generates reads and writes whose values are unique, apart from an occasional repeat. */
   private static final class FreshValues implements Vocabulary<Optional<Object>> {
     private final List<Integer> written = new java.util.ArrayList<>();
     private final int again;

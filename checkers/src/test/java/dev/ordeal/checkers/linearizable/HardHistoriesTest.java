@@ -16,7 +16,10 @@ import dev.ordeal.history.formats.HistoryFormat;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Histories that a search alone takes minutes for, within a few steps. */
+/**
+ * Tests that histories for which the general search alone needs minutes are decided within a budget
+ * of 1,000 steps.
+ */
 class HardHistoriesTest {
   private static final long FEW_STEPS = 1_000;
 

@@ -91,7 +91,7 @@ class KeysTest {
         .hasValueSatisfying(why -> assertThat(why).contains("precedes"));
   }
 
-  /** Three keys, and values that are all different. */
+  /** Generates reads and writes of three keys, with unique values. */
   private static final class Stores implements Vocabulary<Map<Object, Object>> {
     private int written;
 

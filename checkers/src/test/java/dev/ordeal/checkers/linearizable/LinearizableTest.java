@@ -153,7 +153,9 @@ class LinearizableTest {
     }
   }
 
-  /** A counter whose hints are wrong: each call is legal and changes the state. */
+  /**
+   * A counter model with wrong search hints: in fact, every call is legal and changes the state.
+   */
   private record Misled(boolean pure, boolean hopeless) implements Model<Long> {
     @Override
     public Long initial() {

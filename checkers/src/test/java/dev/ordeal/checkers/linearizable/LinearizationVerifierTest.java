@@ -22,7 +22,10 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Orders of a store so long that several threads replay them, window by window. */
+/**
+ * Tests that {@link LinearizationVerifier} accepts a correct linearization and rejects corrupted
+ * ones. The store history is long enough to be replayed by several threads, window by window.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LinearizationVerifierTest {
   private static final int KEYS = 40;
@@ -106,7 +109,8 @@ class LinearizationVerifierTest {
     var random = new SplittableRandom(info.getCurrentRepetition());
     int[][] orders = copy();
     int one = random.nextInt(KEYS);
-    // Half of the order is behind it, so something of that begins when it has ended.
+    // Choose from the first half, so that some later operation in the order begins after this one
+    // ends.
     int at = seen(Arrays.copyOf(orders[one], orders[one].length / 2), random);
     int index = orders[one][at];
     int later = at;
@@ -133,7 +137,7 @@ class LinearizationVerifierTest {
     assertThat(objection(orders)).as("ops %d and %d change places", write, order[at]).isPresent();
   }
 
-  /** A place of an operation that somebody saw end. */
+  /** Returns a random position in the order that holds a successful operation. */
   private int seen(int[] order, SplittableRandom random) {
     int at = random.nextInt(order.length);
     while (history.partner(order[at]) < 0 || history.type(history.partner(order[at])) != Type.OK) {

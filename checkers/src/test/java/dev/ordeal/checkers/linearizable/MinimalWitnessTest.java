@@ -28,17 +28,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A witness has no order by itself, and has one as soon as anything of it is let go. */
+/**
+ * Tests that the witness of a linearizability violation is minimal: it is not linearizable by
+ * itself, but becomes so when any of its essential operations is left unconstrained.
+ */
 class MinimalWitnessTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.witnesses", 1_000);
 
-  /** Told by who brought what was read, who need not matter for there being no order. */
+  /**
+   * Anomalies whose witness includes the writer of the value that was read, even if the violation
+   * can be proved without it.
+   */
   private static final Set<String> CAUSES = Set.of("aborted-read", "future-read");
 
-  /** An invocation and what was answered. */
+  /** An invocation and its completion. */
   private record Exchange(Op invoke, Op answer) {}
 
-  /** Random intervals of three workers with random answers: few such histories have an order. */
+  /**
+   * Returns a history of three workers with random intervals and random results. Few such histories
+   * are linearizable.
+   */
   private static History random(long seed, Function<Random, Exchange> exchange) {
     var random = new Random(seed * 0x9E3779B97F4A7C15L);
     var builder = History.builder();
@@ -74,7 +83,7 @@ class MinimalWitnessTest {
     return new Exchange(invoke, invoke.ok(answer));
   }
 
-  /** The operations that were invoked in a witness. */
+  /** Returns the operations of a witness. */
   private static List<Operation> operations(List<Op> witness) {
     return History.of(witness).operations().toList();
   }
@@ -98,7 +107,10 @@ class MinimalWitnessTest {
     assertThat(supported).as("of %d", invalid).isLessThan(invalid / 2);
   }
 
-  /** Whether every operation matters by its time, and none only because it must be there. */
+  /**
+   * Asserts that a witness is minimal. Returns whether the timing of every operation matters, that
+   * is, whether none is included merely to support the others.
+   */
   private static <S> boolean isMinimal(
       Model<S> model, History history, Anomaly anomaly, long seed) {
     String scene = "seed " + seed + "\n" + history + anomaly;
@@ -135,7 +147,7 @@ class MinimalWitnessTest {
     return support.isEmpty();
   }
 
-  /** Whether without it something else of the witness could be let go. */
+  /** Returns whether removing this operation would make another one in the witness redundant. */
   private static <S> boolean isNeeded(
       Operation one, List<Operation> witness, Set<Operation> support, Model<S> model) {
     List<Operation> rest = witness.stream().filter(other -> !other.equals(one)).toList();
@@ -199,7 +211,10 @@ class MinimalWitnessTest {
     proves(new Mutex(), MinimalWitnessTest::turn);
   }
 
-  /** In both, there are too few acquires for all releases, and the same is wrong without that. */
+  /**
+   * Both histories have too few acquires for their releases, and a second cause of the same
+   * violation.
+   */
   @ParameterizedTest
   @ValueSource(longs = {1062, 2713})
   void of_a_mutex_with_two_causes(long seed) {
@@ -259,7 +274,7 @@ class MinimalWitnessTest {
 
   @Test
   void that_has_to_grow_does_not_take_in_what_only_came_later() {
-    // The two acquires that find the lock taken are explained by the release that p2 begins first.
+    // The first release of p2 explains the two acquires that find the lock taken.
     var history =
         History.parse(
             """

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Results that a model ignores, and violations that counting shows. */
+/**
+ * Tests that a violation is inconclusive if it depends on an ambiguous result that the model
+ * ignores, and that violations which counting reveals are found without a long search.
+ */
 class MisleadingResultsTest {
   /** Checks operations that follow one another, each written as {@code f input>result}. */
   private static Verdict check(String model, String operations) {

@@ -13,9 +13,9 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random histories of a collection of unique Longs: each call takes effect at a moment of its own,
- * then the tale is spoiled a little: two takes swap their answers, one finds nothing, a call is
- * moved, or nobody sees it end.
+ * Generates random histories of a collection of unique Longs. Each call takes effect at its own
+ * instant. The history may then be corrupted slightly: two removals swap their results, a removal
+ * returns nothing, a call is moved in time, or a call becomes indeterminate.
  *
  * @param <S> the state of the model
  */
@@ -25,7 +25,7 @@ final class RandomCollections<S> {
   private final String take;
   private final Random random;
 
-  /** One call, before it becomes two ops. */
+  /** A call before it is converted to an invocation and a completion. */
   private static final class Draft {
     final String f;
     final @Nullable Object input;
@@ -81,7 +81,7 @@ final class RandomCollections<S> {
     for (var draft : drafts) {
       if (draft.f.equals(put)) {
         draft.output = draft.input;
-        // Of what nobody saw end, some never happens.
+        // Some indeterminate insertions never take effect.
         if (!draft.seen && random.nextBoolean()) {
           continue;
         }

@@ -11,20 +11,20 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random small histories of a model: each operation takes effect at some moment, now and then an
- * answer is made up, an effect is lost, or the clock stands still.
+ * Generates small random histories of a model. Each operation takes effect at some instant, but
+ * occasionally a result is arbitrary, an effect is lost, or timestamps are equal.
  */
 final class RandomOperations<S> {
 
-  /** What a random history is made of. */
+  /** Generates the invocations and results for one model. */
   interface Vocabulary<S> {
-    /** A random invocation by a process; the state is only a hint. */
+    /** Returns a random invocation for a process; the state is only a hint. */
     Op invocation(Random random, int process, S state);
 
-    /** What the model would answer to an invocation in this state. */
+    /** Returns the correct result of an invocation in the given state. */
     @Nullable Object answer(S state, Op invocation);
 
-    /** Something that it might answer. */
+    /** Returns a plausible random result, which need not be correct. */
     @Nullable Object anyAnswer(Random random, Op invocation);
   }
 

@@ -19,9 +19,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the general search need not try. */
+/**
+ * Tests that the general linearizability search prunes orders that cannot affect the verdict, so
+ * that it decides highly concurrent histories within a small budget.
+ */
 class SearchTest {
-  /** Far less than the orders of a dozen appends, of which there are 479,001,600. */
+  /** Far fewer than the 479,001,600 orders of twelve appends. */
   private static final long FEW_STEPS = 1_000;
 
   private static final int APPENDS = 12;
@@ -41,7 +44,7 @@ class SearchTest {
     return call(who, "invoke", f, value) + "\n" + call(who, "ok", f, value);
   }
 
-  /** A dozen processes append at a time, each its own word. */
+  /** Returns twelve concurrent appends, each with its own process and value. */
   private static String appends() {
     return Stream.of("invoke", "ok")
         .flatMap(

@@ -31,11 +31,16 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** The algorithms made for one type agree with the brute-force enumerator and with the search. */
+/**
+ * Tests that the specialised linearizability algorithms for locks, semaphores, counters, unique
+ * IDs, logs and sets agree with brute force and with the general search on random histories.
+ */
 class StructuresTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.differential", 800);
 
-  /** How histories came out, how many were searched, and how many refuted without a search. */
+  /**
+   * Counts the histories that were valid, invalid, decided by the search, and refuted without it.
+   */
   private static final class Tally {
     private int valid;
     private int invalid;
@@ -91,7 +96,7 @@ class StructuresTest {
     tally.refuted += searched || expected ? 0 : 1;
   }
 
-  /** Operations whose times were drawn without regard to what they do. */
+  /** Returns a history whose timestamps are chosen at random, independently of the results. */
   private static History tangled(long seed, int size, BiFunction<Random, Integer, Op> operation) {
     var random = new Random(seed * 0x9E3779B97F4A7C15L);
     int span = 4 + random.nextInt(20);
@@ -211,7 +216,9 @@ class StructuresTest {
     return some;
   }
 
-  /** Appends or adds of values from a small or a large range, and reads of all there is. */
+  /**
+   * Generates appends or adds of values from a range of the given size, and reads of all elements.
+   */
   private record Growing<S>(String put, int values, Function<S, List<?>> all)
       implements Vocabulary<S> {
     @Override
@@ -296,7 +303,9 @@ class StructuresTest {
     agreesWithTheSearch(new GrowOnlySet(), new Growing<>("add", 5, HashTrieSet::toList));
   }
 
-  /** Clients that mostly use the token they were granted last; each value is written once. */
+  /**
+   * Generates clients that mostly use the last token granted to them. Each value is written once.
+   */
   private static final class Holders implements Vocabulary<FencedLock.State> {
     private final Map<Integer, Long> tokens = new HashMap<>();
     private long values;

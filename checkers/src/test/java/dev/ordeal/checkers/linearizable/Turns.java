@@ -5,7 +5,10 @@ import dev.ordeal.history.Op;
 import java.util.Random;
 import java.util.function.BiPredicate;
 
-/** Acquires what it does not hold and releases what it does, and sometimes the other way round. */
+/**
+ * Generates lock operations for random histories. A process usually releases the lock if it holds
+ * it and acquires it otherwise, but one time in six it does the opposite.
+ */
 record Turns<S>(BiPredicate<S, Integer> holds) implements Vocabulary<S> {
   @Override
   public Op invocation(Random random, int process, S state) {

@@ -95,7 +95,10 @@ class TokenOrderTest {
     return TokenLaws.broken(History.parse(text)).orElseThrow();
   }
 
-  /** Three processes that acquire, write and read with tokens 1 to 4, at times that often touch. */
+  /**
+   * Returns a random history of three processes that acquire, write and read with tokens 1 to 4.
+   * Timestamps are often equal.
+   */
   private static History random(long seed) {
     var random = new Random(seed);
     var history = History.builder();

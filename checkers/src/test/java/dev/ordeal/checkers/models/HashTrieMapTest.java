@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class HashTrieMapTest {
 
-  /** Two keys in three share their hash with others. */
+  /** A key type with many hash collisions: two keys in three share their hash with others. */
   private record Key(int number) {
     @Override
     public int hashCode() {

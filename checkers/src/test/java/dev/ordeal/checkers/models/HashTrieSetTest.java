@@ -15,7 +15,7 @@ class HashTrieSetTest {
       var expected = new HashSet<Object>();
       var set = HashTrieSet.empty();
       for (int i = 0; i < 500; i++) {
-        // Strings of these two pairs of letters all have the same hash.
+        // "AaBB" and "BBAa" have the same hash code, so these strings collide.
         Object element =
             random.nextBoolean()
                 ? (random.nextBoolean() ? "AaBB" : "BBAa") + random.nextInt(20)

@@ -16,7 +16,9 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Each key is a register of its own, with compare-and-set. */
+/**
+ * Tests that the {@link Independent} model checks each key as a separate compare-and-set register.
+ */
 class IndependentTest {
   private static final int HISTORIES = 2_000;
 
@@ -83,7 +85,7 @@ class IndependentTest {
         .startsWith("key 7: a read of key 7 returns [8, null]");
   }
 
-  /** What is said of several keys in one history is what is said of each by itself. */
+  /** A history of several keys must be valid exactly if the history of each key is valid. */
   @Test
   void it_agrees_with_a_register_per_key() {
     int invalid = 0;
@@ -114,7 +116,10 @@ class IndependentTest {
     assertThat(invalid).isBetween(HISTORIES / 10, HISTORIES * 9 / 10);
   }
 
-  /** Two processes that take turns at random on a register that answers mostly right. */
+  /**
+   * Returns random sequential operations of two processes on a register whose results are usually
+   * correct.
+   */
   private static List<Op> random(SplittableRandom random, int key) {
     var ops = new ArrayList<Op>();
     Object value = null;

@@ -265,7 +265,10 @@ class ModelsTest {
     }
   }
 
-  /** Steps beside a collection of the JDK; what it holds is then added anew to an empty one. */
+  /**
+   * Applies random operations to a model and to a JDK collection. Asserts that the final state
+   * equals one built from the collection's remaining elements.
+   */
   private static <S> void sameAs(
       Queue<Long> values, Model<S> model, String put, String take, Random random) {
     S state = model.initial();

@@ -19,21 +19,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who must be reached, when, and on which ways. Four nodes lie on a ring. */
+/**
+ * Tests the routing checker: which nodes must be reachable, how soon after a fault, and by which
+ * paths. The four nodes form a ring.
+ */
 class RouteCheckersTest {
   private static final String CHECKER = "routes-within-1000ms-over-n1|n2,n2|n3,n3|n4,n4|n1";
 
-  /** One of two ways from n1 to n3 is cut for 4 s. */
+  /** One of the two paths from n1 to n3 is cut for 4 s. */
   private static final String STORY = "500 n1>n3 n1-n2-n3; 1000 cut n1|n2; 5000 mend n1|n2; ";
 
-  /** The other one is found soon. */
+  /** The other path is found quickly. */
   private static final String FOUND = "1200 n1>n3 -; 1400 n1>n3 n1-n4-n3; 4000 n1>n3 n1-n4-n3; ";
 
   private static final String SILENCE = "1100 n1>n3 -; 1900 n1>n3 -; 2500 n1>n3 -; 3000 n1>n3 -; ";
 
   /**
-   * What happened at which millisecond: {@code 500 n1>n3 n1-n2-n3} is that n1 reached n3 on this
-   * way, 10 ms later; a dash instead of a way is that it did not. Other words are the nemesis'.
+   * Checks a history given as events with times in milliseconds. {@code 500 n1>n3 n1-n2-n3} means
+   * that n1 tried to reach n3 at 500 ms and succeeded by that path 10 ms later. A dash instead of a
+   * path is a failed attempt. All other events are nemesis operations.
    */
   private static Verdict judged(String events) {
     var ops = new ArrayList<Op>();
@@ -100,20 +104,20 @@ class RouteCheckersTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        // There was no other way.
+        // There was no other path.
         "1010 cut n3|n4; 4990 mend n3|n4; ",
-        // Nor through a node that does not run, or stands still.
+        // The other path leads through a node that is down or paused.
         "1010 kill n4; 4990 restart n4; ",
         "1010 pause n4; 4990 resume n4; ",
-        // Who was asked does not run itself.
+        // The source node itself is down.
         "1010 kill n1; 4990 restart n1; ",
-        // No client can ask it.
+        // The clients cannot reach the source node.
         "1010 cut n1|clients; 4990 mend n1|clients; ",
-        // Something changed again, so there was not time enough.
+        // The topology changed again, so there was not enough time.
         "2000 cut n2|n3; 2100 mend n2|n3; ",
-        // A link was slow: nobody knows whether it was to be used.
+        // A link was slow, so it may not have been usable.
         "1500 slow n3|n4; 4500 quicken n3|n4; ",
-        // It was reached meanwhile.
+        // An attempt in between succeeded.
         "2200 n1>n3 n1-n4-n3; ",
       })
   void silence_convicts_nobody_who_had_no_way_or_no_time(String more) {

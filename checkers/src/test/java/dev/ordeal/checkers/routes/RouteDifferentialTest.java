@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the checker with the documented guarantee on a ring of four, for every interval. */
+/**
+ * Compares the routing checker with its documented guarantee, evaluated for every interval of a
+ * random history on a ring of four nodes.
+ */
 class RouteDifferentialTest {
   private static final int NODES = 4;
   private static final long TICK = 1_000_000;
@@ -60,7 +63,7 @@ class RouteDifferentialTest {
         var found = checker.check(history).counts();
         var expected = expected();
         if (isSporadic) {
-          // Random loss may excuse a failure, but never make a violation.
+          // Random loss may excuse a failure, but must never add a violation.
           found.forEach(
               (name, count) ->
                   assertThat(expected.get(name))
@@ -93,7 +96,8 @@ class RouteDifferentialTest {
   }
 
   /**
-   * In some interval nothing changed, a way was whole, and three tries failed, one of them late.
+   * Returns whether there is an interval without topology changes in which a path was intact but
+   * three attempts failed, one of them after the time limit.
    */
   private boolean triesInVain(int node) {
     var own = tries.stream().filter(one -> one.from == node).toList();
@@ -123,7 +127,10 @@ class RouteDifferentialTest {
         .anyMatch(fault -> tick == fault.from || (tick >= fault.to && tick < back(fault)));
   }
 
-  /** A node that refuses connections after its restart is back when it first accepts one. */
+  /**
+   * Returns the tick at which a fault is over. A node that refuses connections after its restart
+   * has recovered when it first accepts one.
+   */
   private int back(Fault fault) {
     var after =
         tries.stream()
@@ -140,7 +147,7 @@ class RouteDifferentialTest {
         .orElse(Integer.MAX_VALUE);
   }
 
-  /** Walks round the ring in both directions. */
+  /** Returns whether n2 is reachable from a node in either direction round the ring. */
   private boolean hasWay(int from, int tick) {
     for (int step : List.of(1, NODES - 1)) {
       int at = from;
@@ -167,7 +174,9 @@ class RouteDifferentialTest {
                     && tick < fault.to);
   }
 
-  /** Faults and tries take distinct ticks, so that no two ops happen at the same time. */
+  /**
+   * Generates random faults and attempts on distinct ticks, so that no two ops have the same time.
+   */
   private void draw(SplittableRandom random) {
     faults.clear();
     tries.clear();

@@ -14,12 +14,18 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** The exact counter and the counter model both agree with an enumeration of all orders. */
+/**
+ * Tests that the exact counter checker and the counter model both agree with an enumeration of all
+ * orders on small random histories.
+ */
 class CountingDifferentialTest {
 
   private static final int HISTORIES = Integer.getInteger("ordeal.differential.services", 1_500);
 
-  /** One that now and then forgets an update, counts it twice, or answers the count of before. */
+  /**
+   * A buggy counter that occasionally loses an update, applies it twice, or returns a count that is
+   * one too low.
+   */
   private static final class Flawed implements SmallHistory.World {
     private long count;
 

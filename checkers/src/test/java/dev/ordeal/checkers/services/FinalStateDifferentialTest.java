@@ -27,11 +27,14 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** The guarantees about the final state, by their definitions, on small runs with a final phase. */
+/**
+ * Compares the checkers of final-state guarantees, such as durability and convergence, with direct
+ * implementations of their definitions on small random histories with a final phase.
+ */
 class FinalStateDifferentialTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.differential.services", 1_500);
 
-  /** Applies most updates, and returns some recent prefix of them. */
+  /** A simulated system that applies most updates and serves reads from a recent prefix of them. */
   private static final class Lagging implements SmallHistory.World {
     private final Function<Long, Op> update;
     private final Op read;
@@ -100,7 +103,9 @@ class FinalStateDifferentialTest {
     return ok.completion().orElseThrow().value();
   }
 
-  /** Every deciding read is complete and, given a state to compare, no two nodes stay apart. */
+  /**
+   * Returns whether every deciding read is complete and no two nodes remain in different states.
+   */
   private static boolean isSettled(
       History history,
       String f,
@@ -209,7 +214,7 @@ class FinalStateDifferentialTest {
         .noneMatch(write -> stored < begin(write) && end(write) < begin(read));
   }
 
-  /** Mostly remembers the first value for each of two keys. */
+  /** A simulated system that usually keeps the first value for each of two keys. */
   private static final class FirstWins implements SmallHistory.World {
     private final boolean isRequest;
     private final Object[] first = new Object[2];

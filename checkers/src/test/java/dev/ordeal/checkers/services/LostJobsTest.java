@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** A queue on two nodes never delivers a job that n2 acknowledged, and n1 is always empty. */
+/**
+ * Tests when an undelivered job is reported as lost and when the verdict is inconclusive. In the
+ * histories, a queue on two nodes never delivers a job that n2 acknowledged, and n1 is always
+ * empty.
+ */
 class LostJobsTest {
   private static final int N1 = 0;
   private static final int N2 = 1;

@@ -25,7 +25,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Each promise as its definition says it, by looking at all pairs, on small histories. */
+/**
+ * Compares the checkers of logs, sets, job queues, rate limits and caches with naive
+ * implementations of their guarantees on small random histories.
+ */
 class PromisesDifferentialTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.differential.services", 1_500);
   private static final long MS = 1_000_000;
@@ -79,7 +82,10 @@ class PromisesDifferentialTest {
     return oks(history, read).stream().filter(one -> begin(one) > last).toList();
   }
 
-  /** A list that now and then forgets, repeats or misplaces an element, or answers too little. */
+  /**
+   * A buggy list that occasionally loses, duplicates or misplaces an element, or returns a wrong
+   * read.
+   */
   private static final class Elements implements SmallHistory.World {
     private final List<Object> elements = new ArrayList<>();
 
@@ -184,7 +190,7 @@ class PromisesDifferentialTest {
     agree(set, Elements::new, history -> isKept(history, false));
   }
 
-  /** A queue that now and then hands out a job again, or forgets it. */
+  /** A buggy queue that occasionally redelivers or loses a job. */
   private static final class Queue implements SmallHistory.World {
     private final ArrayDeque<Object> jobs = new ArrayDeque<>();
     private final List<Object> taken = new ArrayList<>();
@@ -318,7 +324,7 @@ class PromisesDifferentialTest {
     return false;
   }
 
-  /** Two keys, of which each read may answer any value that the key had, if not a later one. */
+  /** A cache of two keys in which a read may return any current or earlier value of its key. */
   private static final class Cache implements SmallHistory.World {
     private final Map<Long, List<@Nullable Object>> values = new HashMap<>();
 
@@ -361,7 +367,7 @@ class PromisesDifferentialTest {
     return Objects.requireNonNull((List<?>) one.invoke().value()).get(0);
   }
 
-  /** When a value was there for certain. */
+  /** Returns the earliest time by which a value had certainly been written, or -1 for no value. */
   private static long since(History history, @Nullable List<?> found) {
     if (found == null || found.get(1) == null) {
       return -1;

@@ -13,12 +13,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What each promise is broken by, in the fewest operations, and when nothing was shown. */
+/**
+ * Tests {@link ServiceCheckers} on minimal histories: one that violates each guarantee, and others
+ * that are valid or inconclusive.
+ */
 class ServiceCheckersTest {
 
   /**
-   * Operations that follow each other, as in {@code enqueue 1; dequeue > 1}; * is unknown, and
-   * {@code wait} takes a second.
+   * Checks a sequential history given in shorthand, as in {@code enqueue 1; dequeue > 1}. The
+   * result {@code *} is indeterminate, {@code no} is a failure, and {@code wait} takes one second.
    */
   private static Verdict judged(String checker, String operations) {
     var text = new StringBuilder();

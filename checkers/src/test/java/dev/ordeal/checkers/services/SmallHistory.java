@@ -10,8 +10,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small histories of three clients at a time, by seed: with equal times, failures, ends that nobody
- * saw, and operations that are still open.
+ * Generates small random histories of three concurrent clients from a seed. They include equal
+ * timestamps and operations that fail, are indeterminate or never complete.
  */
 final class SmallHistory {
   private static final int CLIENTS = 3;
@@ -19,7 +19,10 @@ final class SmallHistory {
 
   private SmallHistory() {}
 
-  /** What clients ask, and what they are answered; mutable, and as flawed as it likes. */
+  /**
+   * A simulated system that chooses the requests and computes their results. It is mutable and may
+   * be buggy.
+   */
   interface World {
     Op ask(RandomGenerator random, int number);
 
@@ -34,8 +37,8 @@ final class SmallHistory {
   private record Open(Op invoke, boolean hasHappened, @Nullable Object answer) {}
 
   /**
-   * Returns a history that goes on with a final heal and up to ten final reads, some of them at the
-   * end of a recovery time of 50 ms. The heal names two nodes, none, or records nothing.
+   * Returns a history that ends with a final heal and up to ten final reads, some of them at the
+   * end of a recovery time of 50 ms. The heal lists two nodes, lists none, or has no input.
    */
   static History concluded(long seed, int operations, World world) {
     var ops = new ArrayList<>(of(seed, operations, world).stream().toList());

@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries every interleaving of the sessions, with and without each write that nobody saw end: slow,
- * and too simple to be wrong.
+ * A test oracle that decides sequential consistency by trying every interleaving of the sessions,
+ * with and without each indeterminate write. It is slow but simple enough to trust.
  */
 final class Interleavings {
 

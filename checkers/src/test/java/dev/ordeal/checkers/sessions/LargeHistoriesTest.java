@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What is too large to enumerate: known answers, and witnesses small enough to enumerate. */
+/**
+ * Tests the checkers of session guarantees and sequential consistency on histories too large for
+ * brute force. The verdicts are known by construction, and the witnesses are small enough to verify
+ * by brute force.
+ */
 class LargeHistoriesTest {
   private static final int OPERATIONS = 3_000;
   private static final int SEEDS = 8;
@@ -82,7 +86,9 @@ class LargeHistoriesTest {
     }
   }
 
-  /** The same history where one late read answers what was read long before. */
+  /**
+   * Returns a copy of a history in which one late read returns the result of a much earlier read.
+   */
   private static History spoiled(History history, long seed) {
     var random = new Random(seed);
     var ops = new ArrayList<Op>();

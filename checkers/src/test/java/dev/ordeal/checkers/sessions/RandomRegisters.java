@@ -11,9 +11,9 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random small histories of registers with unique values, by a seed: some answers are what a
- * register would say, some what a lagging replica would, or a cache of each session that only goes
- * forward; some are made up; with infos, fails and open operations.
+ * Generates small random histories of registers with unique values from a seed. A read returns the
+ * current value, the value of a lagging replica or of a monotonic per-session cache, or an
+ * arbitrary value. Some operations fail, are indeterminate or never complete.
  */
 final class RandomRegisters {
   private final Random random;
@@ -45,7 +45,9 @@ final class RandomRegisters {
     caches = new int[workers][keys];
   }
 
-  /** A history of about this many operations, values being [key value]. */
+  /**
+   * Returns a history with the given number of operations, whose values are {@code [key value]}.
+   */
   static History of(long seed, int operations) {
     var registers = new RandomRegisters(seed);
     for (int begun = 0; begun < operations; ) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class SequentialConsistencyTest {
 
-  /** One line per operation that is ok, in the order given. */
+  /** Checks a sequential history given as one line per successful operation. */
   private static Verdict keys(String lines) {
     var text = new StringBuilder();
     for (String line : lines.lines().toList()) {
@@ -171,8 +171,8 @@ class SequentialConsistencyTest {
   }
 
   /**
-   * Whichever of a and b is written first, and whichever of c and d, two of the readers object; but
-   * no two operations must come in one order in all four cases, so saturation is silent.
+   * For each order of a and b and each order of c and d, two of the readers contradict it. No
+   * single ordering constraint holds in all four cases, so saturation finds no cycle.
    */
   @Test
   void where_every_choice_fails_only_the_search_can_tell() {

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Every decision agrees with the brute-force enumerator, and shows what it rests on. */
+/**
+ * Tests that the sequential consistency checker agrees with brute force on random histories, and
+ * that its witnesses are correct and minimal.
+ */
 class SequentialDifferentialTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.differential.sequential", 10_000);
 
@@ -52,7 +55,10 @@ class SequentialDifferentialTest {
                 "version-constraint-graph false"));
   }
 
-  /** The witness has no order by itself, and none of its reads can be spared. */
+  /**
+   * Asserts that the witness is not sequentially consistent and that each of its reads is
+   * necessary.
+   */
   private static void convinces(Anomaly anomaly, long seed) {
     var witness = History.of(anomaly.witness());
     if (Interleavings.isSequential(witness)) {

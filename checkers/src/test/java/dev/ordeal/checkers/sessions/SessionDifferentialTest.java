@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The constraint graph agrees with the definitions, and its witnesses are proofs. */
+/**
+ * Tests that the session guarantee checker, which uses a constraint graph, agrees with the textbook
+ * definitions on random histories, and that its witnesses are correct and minimal.
+ */
 class SessionDifferentialTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.differential.sessions", 3_000);
   private static final Set<Guarantee> ALL = EnumSet.allOf(Guarantee.class);
@@ -60,7 +63,10 @@ class SessionDifferentialTest {
     assertThat(invalid).isGreaterThan(histories / 50);
   }
 
-  /** The witness breaks what it is said to break, and none of its reads can be spared. */
+  /**
+   * Asserts that the witness violates the reported guarantees and that each of its reads is
+   * necessary.
+   */
   private static void convinces(Anomaly anomaly, Set<Guarantee> guarantees, long seed) {
     var witness = History.of(anomaly.witness());
     var said = said(anomaly);

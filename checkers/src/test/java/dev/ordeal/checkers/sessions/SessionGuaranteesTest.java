@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SessionGuaranteesTest {
 
-  /** One line per operation that is ok, in the order given. */
+  /** Checks a sequential history given as one line per successful operation. */
   private static Verdict register(String lines) {
     return SessionGuarantees.ofRegister().check(done(lines));
   }

@@ -13,8 +13,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The definitions of Viotti and Vukolic, tried on every arbitration of every choice of writes, and
- * every choice of what each read saw: slow, and too simple to be wrong.
+ * A test oracle for session guarantees as defined by Viotti and Vukolic. It tries every subset of
+ * the indeterminate writes, every arbitration order, and every set of writes visible to each read.
+ * It is slow but simple enough to trust.
  */
 final class TextbookSessions {
 
@@ -72,10 +73,11 @@ final class TextbookSessions {
   }
 
   /**
-   * Whether the session can go on from here; sets of writes are bits by their place in the order.
+   * Returns whether the rest of a session can satisfy the guarantees. Sets of writes are bit sets
+   * indexed by position in the arbitration order.
    *
-   * @param own the writes of the session so far
-   * @param seen all that its reads have seen so far
+   * @param own the session's writes so far
+   * @param seen the writes visible to its reads so far
    */
   private static boolean sessionHolds(
       List<Operation> order,

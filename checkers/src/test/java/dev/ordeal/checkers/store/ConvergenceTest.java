@@ -10,7 +10,10 @@ import dev.ordeal.history.Op;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** In the end all copies of a key are the same, at as many nodes as there should be copies. */
+/**
+ * Tests that {@link Convergence} requires all replicas of a key to be equal after the final heal,
+ * and every key to have the same number of replicas.
+ */
 class ConvergenceTest {
   private static final String HEAL = "nemesis invoke heal\nnemesis info heal\n";
 

@@ -16,7 +16,10 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What was acknowledged is there in the end, or something that may have overwritten it. */
+/**
+ * Tests that {@link LostWrites} requires the final read of a key to return each acknowledged write
+ * or a value that may have overwritten it.
+ */
 class LostWritesTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.histories", 20_000);
   private static final String HEAL = "nemesis invoke heal\nnemesis info heal\n";
@@ -183,7 +186,7 @@ class LostWritesTest {
     assertThat(verdict.reason()).contains("no read of them succeeded after the last update");
   }
 
-  /** The pairwise rule says the same as all orders of the updates. */
+  /** The checker's pairwise rule must agree with an enumeration of all orders of the updates. */
   @Test
   void it_agrees_with_brute_force() {
     int lost = 0;
@@ -199,7 +202,10 @@ class LostWritesTest {
     assertThat(lost).isBetween(HISTORIES / 10, HISTORIES * 9 / 10);
   }
 
-  /** Up to five updates of a key, some at a time, and one or two final reads of any value. */
+  /**
+   * Returns a history of up to five possibly concurrent updates of one key, and one or two final
+   * reads of arbitrary values.
+   */
   private static History random(SplittableRandom random) {
     var ops = new ArrayList<Op>();
     int updates = 1 + random.nextInt(5);
@@ -231,7 +237,10 @@ class LostWritesTest {
 
   private record Write(long begin, long end, boolean ok, @Nullable Object value) {}
 
-  /** Whether an acknowledged write stands in no order that ends with what the last read found. */
+  /**
+   * Returns whether some acknowledged write is in no order that ends with the value of the last
+   * read.
+   */
   private static boolean isLost(History history) {
     var writes = new ArrayList<Write>();
     var reads = new ArrayList<Write>();
@@ -252,7 +261,10 @@ class LostWritesTest {
             write -> write.end < last.begin && !search(new ArrayList<>(), last, write, writes));
   }
 
-  /** Whether some order of some updates, this one among them, ends with what was read. */
+  /**
+   * Returns whether some order of a subset of the updates includes {@code write} and ends with the
+   * value that was read.
+   */
   private static boolean search(List<Write> placed, Write read, Write write, List<Write> writes) {
     if (!placed.isEmpty()
         && placed.contains(write)

@@ -18,14 +18,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Rings move few keys and lie evenly; what is no ring does not. */
+/**
+ * Tests that {@link KeyPlacement} accepts consistent hashing, which moves few keys and balances
+ * them evenly, and reports placements that do not.
+ */
 class PlacementTest {
   private static final int KEYS = 1_000;
   private static final int VIRTUAL_NODES = 256;
   private static final List<String> FOUR = List.of("n1", "n2", "n3", "n4");
   private static final List<String> FIVE = List.of("n1", "n2", "n3", "n4", "n5");
 
-  /** A ring of random points, the same for each seed and node. */
+  /** A hash ring whose random points are determined by the seed and the node. */
   private record Ring(TreeMap<Double, String> points) {
     static Ring of(long seed, List<String> members, int virtualNodes) {
       var points = new TreeMap<Double, String>();

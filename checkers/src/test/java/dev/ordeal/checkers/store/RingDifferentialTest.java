@@ -14,7 +14,10 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The guarantees of a ring, by their definitions, on random responses. */
+/**
+ * Compares the checkers of replica convergence and key placement with direct implementations of
+ * their definitions on random responses.
+ */
 class RingDifferentialTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.histories", 1_000);
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");

@@ -23,12 +23,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lost transfers and vanished accounts, with a brute-force oracle for the weaker levels. */
+/**
+ * Tests that the bank checker detects lost transfers and missing accounts. A brute-force oracle
+ * covers the weaker isolation levels.
+ */
 class BankDurabilityTest {
   private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 1_000);
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e", "f");
 
-  /** A bank that records its history, and every state that durability allows it to end in. */
+  /**
+   * A simulated bank that records its history and computes every final state that durability
+   * allows.
+   */
   private static final class Branch {
     final Script script = new Script();
     final SplittableRandom random;

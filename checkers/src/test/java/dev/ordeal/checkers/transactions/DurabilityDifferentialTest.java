@@ -20,8 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the durability check with its definition: for each node and key, the committed
- * transactions can be put in an order whose result is what that node returned last.
+ * Compares the durability check of transactions with its definition on random histories: for each
+ * node and key, some order of the committed transactions must produce the value that the node
+ * returned last.
  */
 class DurabilityDifferentialTest {
   private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 1_500);

@@ -16,12 +16,17 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The histories of Elle's own tests keep and break the levels that Elle says. */
+/**
+ * Tests that the isolation checkers agree with Elle, apart from the listed exceptions, on the
+ * histories of Elle's own test suite.
+ */
 class ElleHistoriesTest {
   private static final Path CORPUS = Path.of("src/test/resources/corpora/elle");
   private static final Pattern KEYWORD = Pattern.compile(":([a-z][a-z-]+)");
 
-  /** Where the answers differ, by the number in the file's name, and why ours is right. */
+  /**
+   * The histories on which the verdicts differ, by the number in the file name, with the reason.
+   */
   private static final Map<String, String> DIFFERENT =
       Map.of(
           "024", "a value is read that nobody wrote, which Elle passes over",
@@ -34,7 +39,7 @@ class ElleHistoriesTest {
     return rows.subList(1, rows.size());
   }
 
-  /** Levels by Elle's names, as far as there are such here. */
+  /** Returns the isolation levels for Elle's keywords, skipping those that Ordeal does not have. */
   private static List<Isolation> levels(String keywords) {
     return KEYWORD
         .matcher(keywords)
@@ -48,7 +53,8 @@ class ElleHistoriesTest {
   @MethodSource("rows")
   void keeps_what_elle_says_that_it_keeps_and_breaks_what_it_says_that_it_breaks(String line)
       throws IOException {
-    // File, checker, options, whether valid, anomalies, levels broken, levels broken with them.
+    // Columns: file, checker, options, validity, anomalies, violated levels, other levels violated
+    // by implication.
     String[] row = line.split("\t", -1);
     boolean isValid = row[3].equals("true");
     var history = JepsenEdn.parse(Files.readString(CORPUS.resolve(row[0])));

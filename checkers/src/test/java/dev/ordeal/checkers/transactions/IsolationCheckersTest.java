@@ -11,7 +11,10 @@ import dev.ordeal.history.History;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each level forbids what it is known to forbid, and tells it by its name. */
+/**
+ * Tests that each isolation level forbids the anomalies that define it, and that they are reported
+ * under their usual names.
+ */
 class IsolationCheckersTest {
 
   private static final String LOST_UPDATE =

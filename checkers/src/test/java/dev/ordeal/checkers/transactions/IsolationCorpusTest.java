@@ -12,7 +12,10 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Textbook histories, and published ones, keep the levels that are known of them and no others. */
+/**
+ * Tests that textbook and published histories satisfy exactly the isolation levels that they are
+ * known to satisfy.
+ */
 class IsolationCorpusTest {
   private static final Path CORPUS = Path.of("src/test/resources/corpora/isolation");
   private static final int FIRST_LEVEL = 2;

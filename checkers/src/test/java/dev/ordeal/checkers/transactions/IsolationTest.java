@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.sql.Connection;
 import org.junit.jupiter.api.Test;
 
-/** Levels are found by what books, products and JDBC call them. */
+/**
+ * Tests that isolation levels can be looked up by the names used in the literature, by database
+ * products and by JDBC.
+ */
 class IsolationTest {
 
   @Test

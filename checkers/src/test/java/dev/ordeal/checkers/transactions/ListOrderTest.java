@@ -103,7 +103,10 @@ class ListOrderTest {
     }
   }
 
-  /** All processes are busy all the time; every fifth transaction is not seen to end. */
+  /**
+   * Returns a valid history with many concurrent transactions, about a fifth of which are
+   * indeterminate.
+   */
   private static History crowded(long seed) {
     var random = new SplittableRandom(seed);
     var lists = new HashMap<String, List<Object>>();

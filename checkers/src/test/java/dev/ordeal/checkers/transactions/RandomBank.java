@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Histories of a bank, which, if it is flawed, sometimes moves money by half or not at all. */
+/**
+ * Generates random histories of bank transfers and reads. The buggy variant sometimes applies half
+ * of a transfer, loses an acknowledged one, or applies a failed one.
+ */
 final class RandomBank {
   private static final List<String> ACCOUNTS = List.of("a", "b", "c");
   private static final double RARELY = 0.15;

@@ -12,8 +12,9 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Histories of a store whose transactions happen at one moment each, or, if it is flawed, sometimes
- * not: by half, not at all, twice, or on what was there some time ago.
+ * Generates random histories of a store whose transactions each take effect atomically. The buggy
+ * variant sometimes applies only part of a transaction, applies a failed one, or runs one on a
+ * stale state.
  */
 final class RandomTransactions {
   private static final int KEYS = 2;
@@ -56,7 +57,10 @@ final class RandomTransactions {
     return builder.build();
   }
 
-  /** It happens in the moment in which it ends, or, if nobody sees that, perhaps. */
+  /**
+   * Completes a transaction, which takes effect at that instant. An indeterminate one may have no
+   * effect.
+   */
   private void complete(HistoryBuilder builder, long time, int process, List<Object> steps) {
     double how = random.nextDouble();
     if (how < RARELY) {

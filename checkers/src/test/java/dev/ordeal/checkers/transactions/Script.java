@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a history with one event per millisecond. Even processes use n1, and odd ones n2. */
+/**
+ * Builds a transaction history for tests, with one event per millisecond. Even-numbered processes
+ * use node n1, and odd-numbered ones use n2.
+ */
 final class Script {
   private final HistoryBuilder builder = History.builder();
   private long time;

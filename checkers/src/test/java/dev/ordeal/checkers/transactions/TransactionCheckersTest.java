@@ -213,7 +213,10 @@ class TransactionCheckersTest {
     return judge(TransactionCheckers.appends(), text);
   }
 
-  /** Of histories without a heal, nothing is asked about the end. */
+  /**
+   * Checks a history. If it has no final heal, returns only the strict serializability part of the
+   * verdict.
+   */
   static Verdict judge(Checker checker, String text) {
     var history = History.parse(text);
     Verdict verdict = checker.check(history);

@@ -15,7 +15,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The checkers of transactions say what trying every order says, of small histories. */
+/**
+ * Tests that the transaction checkers agree with brute force on small random histories of
+ * registers, lists and banks.
+ */
 class TransactionDifferentialTest {
   private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 1_500);
   private static final int TRANSACTIONS = 6;

@@ -13,7 +13,10 @@ import dev.ordeal.history.Op.Type;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Dirty reads, deletes, mixed kinds of keys, and failed transactions of any shape. */
+/**
+ * Tests the transaction checkers on edge cases: dirty reads, deletes, lists and registers in one
+ * history, and failed transactions with malformed steps.
+ */
 class UnusualTransactionsTest {
 
   @Test

@@ -24,10 +24,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a model cannot read it does not judge, and it says what that was. */
+/**
+ * Tests that a function or result format that a model does not understand never causes a wrong
+ * verdict, and that the inconclusive verdict names the cause.
+ */
 class VocabularyTest {
 
-  /** Sound histories and broken ones, each model's in its own words; one client at a time. */
+  /** For each model, a valid and an invalid sequential history in the model's standard schema. */
   private static final String PLAIN =
       """
       register             | write 5; read 5                       | write 5; read 6
@@ -44,7 +47,7 @@ class VocabularyTest {
       unique-ids           | generate 5; generate 6                | generate 5; generate 5
       """;
 
-  /** How clients dress what their systems answer. */
+  /** Ways in which a client might wrap or convert the results of its system. */
   private static final Map<String, UnaryOperator<@Nullable Object>> DRESSES =
       Map.of(
           "text", value -> value == null ? null : value.toString(),
@@ -65,7 +68,7 @@ class VocabularyTest {
     return PLAIN.lines().map(Sample::of);
   }
 
-  /** Each operation ends before the next begins; reads are asked for nothing but their key. */
+  /** Builds a sequential history with converted results. The input of a read is at most its key. */
   private static History history(String operations, UnaryOperator<@Nullable Object> dress) {
     var ops = new ArrayList<String>();
     for (String operation : operations.split(";")) {
@@ -80,7 +83,7 @@ class VocabularyTest {
     return builder.build();
   }
 
-  /** The key is none of what the system answers. */
+  /** Converts a result, but leaves the key of a {@code [key value]} pair unchanged. */
   private static @Nullable Object dressed(
       @Nullable Object value, UnaryOperator<@Nullable Object> dress) {
     return value instanceof List<?> pair && "x".equals(pair.get(0))

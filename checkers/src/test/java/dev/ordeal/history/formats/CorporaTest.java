@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Histories that others recorded or keep get the verdict that they are known for. */
+/**
+ * Tests that histories recorded by other projects get their known verdicts and survive conversion
+ * between the history formats.
+ */
 class CorporaTest {
   record Known(String file, String model, Validity verdict) {
     static Known of(String line) {

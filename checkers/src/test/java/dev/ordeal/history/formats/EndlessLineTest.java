@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A line that never ends is refused early, with a short sentence, in whatever format it is. */
+/** Tests that every history format rejects an endless line early and with a short message. */
 class EndlessLineTest {
   private static final Limits LIMITS = new Limits(1 << 17, 1_000_000);
 
-  /** A text that ends in the same piece again and again. */
+  /** An endless stream: a prefix followed by the same text repeated for ever. */
   private static final class Endless extends InputStream {
     private final byte[] begin;
     private final byte[] again;

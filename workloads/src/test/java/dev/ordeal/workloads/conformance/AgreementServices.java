@@ -9,13 +9,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 
-/** Reference services whose responses must not contradict each other: ids and decisions. */
+/**
+ * The conformance suite's reference services whose responses must not contradict each other: an ID
+ * generator and a consensus service.
+ */
 final class AgreementServices {
   private static final long ONLY = 0;
 
   private AgreementServices() {}
 
-  /** An id is the number of ids that the node knows. Large ones differ only in their low bits. */
+  /**
+   * Returns an ID generator whose next ID is the number of IDs that the node knows. Large IDs
+   * differ only in their low bits.
+   */
   static Client.Connector ids(World world) {
     var data = new Replicas(world, Duration.ZERO, (shown, due) -> false);
     var issued = new HashSet<Long>();
@@ -38,7 +44,9 @@ final class AgreementServices {
                 : Clients.ids(() -> ((Number) remote.write("ids")).longValue()));
   }
 
-  /** The first proposal that a node knows for a slot is the decision. */
+  /**
+   * Returns a consensus service that decides on the first proposal that a node knows for a slot.
+   */
   static Client.Connector decisions(World world) {
     var learned = new HashMap<Object, Long>();
     var data =

@@ -15,9 +15,12 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 
-/** A reference job queue, which knows which jobs it lost or repeated. */
+/**
+ * The conformance suite's reference job queue. It records which jobs it lost or delivered twice, as
+ * the ground truth for the verdict.
+ */
 final class Broker implements Remote.Service {
-  /** A bug of queues only. */
+  /** Bugs that apply only to queues. */
   enum QueueBug {
     /** A job is removed when it is delivered, although the queue claims to redeliver. */
     NEVER_REDELIVERS
@@ -27,12 +30,14 @@ final class Broker implements Remote.Service {
 
   private final World world;
 
-  /** After how long an unacknowledged job comes again; empty if delivery removes it. */
+  /**
+   * The delay after which an unacknowledged job is redelivered; empty if delivery removes the job.
+   */
   private final Optional<Duration> redelivery;
 
   private final boolean needsAck;
 
-  /** When each job that the broker holds can be delivered next. */
+  /** The earliest time of the next delivery of each job in the broker. */
   private final Map<Long, Long> visibleAt = new LinkedHashMap<>();
 
   private final Set<Long> enqueued = new HashSet<>();
@@ -48,7 +53,7 @@ final class Broker implements Remote.Service {
   /**
    * Creates an empty queue.
    *
-   * @param needsAck whether a job must come again until a client acknowledges it
+   * @param needsAck whether a job must be redelivered until a client acknowledges it
    */
   Broker(World world, Optional<Duration> redelivery, boolean needsAck) {
     this.world = world;

@@ -21,7 +21,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
-/** Runs an entry with many seeds, and compares the verdicts with the ground truth. */
+/**
+ * Runs one {@link Entry} of the conformance suite with many seeds, and compares each verdict with
+ * the reference service's own record of whether it violated its guarantee.
+ */
 final class Conformance {
   private static final double REQUIRED = 0.95;
 
@@ -42,7 +45,10 @@ final class Conformance {
     this.store = store;
   }
 
-  /** A correct service is never INVALID, and VALID with at least 95 % of the seeds. */
+  /**
+   * Asserts that the correct service is never INVALID, and is VALID with at least 95 % of the
+   * seeds.
+   */
   void checkCorrect(LongStream seeds) {
     var results = seeds.mapToObj(seed -> run(seed, Set.of())).toList();
     var misses = results.stream().filter(one -> one.outcome != Outcome.VALID).toList();
@@ -57,8 +63,9 @@ final class Conformance {
   }
 
   /**
-   * An observable violation is never VALID, and has the right anomaly with at least 95 % of the
-   * seeds. If none of the runs has an observable violation, up to 20 seeds are tried.
+   * Asserts that an observable violation is never VALID, and is reported as the right anomaly with
+   * at least 95 % of the seeds. If none of the runs has an observable violation, up to 20 seeds are
+   * tried.
    */
   void checkBuggy(Bug bug, long firstSeed, int runs) {
     var violations = new ArrayList<Result>();

@@ -6,7 +6,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The conformance suite with a few seeds. */
+/**
+ * Runs the conformance suite, which tests every built-in workload against correct and buggy
+ * reference services, with a few seeds and a third of the bugs.
+ */
 class ConformanceTest {
   private static final String ENTRIES = "dev.ordeal.workloads.conformance.Entries#selected";
 

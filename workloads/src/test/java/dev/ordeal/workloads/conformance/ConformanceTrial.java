@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The conformance suite with 1,000 seeds per workload, which its entries share. Half of an entry's
- * runs are correct, and half are shared among its bugs.
+ * Runs the conformance suite with 1,000 seeds per workload, divided among the workload's entries.
+ * Half of an entry's runs use the correct service, and the other half are divided among its bugs.
  */
 @Tag("long")
 class ConformanceTrial {

@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The entries of locks, rate limits and elections. */
+/** Defines the conformance suite's entries for the lock, rate limit and election workloads. */
 final class CoordinationEntries {
   private static final String NO_PROGRESS = "no-progress";
 

@@ -35,7 +35,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Single scenarios of locks, rate limits, elections and client helpers, in virtual time. */
+/**
+ * Tests individual scenarios of the lock, rate limit and election workloads and of the client
+ * helpers, in virtual time.
+ */
 class CoordinationTest {
   private final World world = new World(new SplittableRandom(1), 2, Set.of());
   private final AtomicInteger calls = new AtomicInteger();

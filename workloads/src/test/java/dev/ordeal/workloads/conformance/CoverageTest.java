@@ -15,7 +15,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** A ready-made workload without an entry in the conformance suite fails the build. */
+/**
+ * Tests that every built-in workload has an entry in the conformance suite, and that every entry
+ * lists bugs.
+ */
 class CoverageTest {
   @Test
   void every_public_method_that_returns_a_workload_has_an_entry() throws Exception {

@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.conformance;
 
-/** Bugs of a service that stores data. */
+/** Bugs that the conformance suite can enable in a reference service that stores data. */
 enum DataBug {
   /** Loses one acknowledged update, at the outage or at the final heal. */
   LOSES_ONE,

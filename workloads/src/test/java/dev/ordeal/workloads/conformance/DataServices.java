@@ -15,18 +15,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reference services that store data, each with its clients and its ground truth. */
+/**
+ * The conformance suite's reference services that store data: sets, logs, idempotent requests,
+ * counters and key-value stores. Each provides its clients and records its own observable
+ * violations.
+ */
 final class DataServices {
   static final Duration LONGEST_LAG = ofSeconds(5);
   private static final long ONLY = 0;
   private static final long ROUND_TRIP = World.ROUND_TRIP.toNanos();
 
-  /** No more updates can be in flight beside a read. */
+  /** An upper bound on the number of updates that are concurrent with a read. */
   private static final int CLIENTS = 10;
 
   private final World world;
 
-  /** How long a read may miss an update before the final phase; empty for as long as it likes. */
+  /** How long a read may miss an update before the final phase; empty for no limit. */
   private final Optional<Duration> staleness;
 
   DataServices(World world, Optional<Duration> staleness) {
@@ -52,7 +56,10 @@ final class DataServices {
         || due.stream().anyMatch(update -> update.isAcknowledged && !distinct.contains(update));
   }
 
-  /** An empty collection is missing data, as in many REST services. */
+  /**
+   * Returns the elements, or null for an empty collection, which many REST services report as
+   * missing data.
+   */
   private Object elements(Replicas data, String node) {
     var shown = read(data, node, ONLY, DataServices::lacksOrRepeats);
     return shown.isEmpty() ? null : shown.stream().map(update -> update.value).toList();

@@ -10,15 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A reference election. n1 leads until the outage. After that, leadership changes about twice a
- * second until the final heal, always just after the leader has served a request.
+ * The conformance suite's reference leader election. Node n1 leads until the outage. After that,
+ * leadership changes about twice a second until the final heal, always just after the leader has
+ * served a request.
  */
 final class Electorate {
   private static final long TENURE = Duration.ofMillis(600).toNanos();
   private static final Duration LAG = Duration.ofMillis(200);
   private static final long STUBBORN = Duration.ofMillis(500).toNanos();
 
-  /** A single breach may fall on a request whose response is lost; this many do not. */
+  /**
+   * The number of violations that counts as observable, since the response to a single one may be
+   * lost.
+   */
   private static final int OBSERVABLE = 6;
 
   enum Bug {
@@ -60,12 +64,18 @@ final class Electorate {
         world, victims, Duration.ofSeconds(1), Duration.ofSeconds(world.chance(0.5) ? 1 : 9));
   }
 
-  /** Returns the time to agree. It covers a slow recovery only if every node needs one. */
+  /**
+   * Returns the time limit for agreeing on a leader. It allows for a slow recovery only if all
+   * nodes are killed.
+   */
   Duration within() {
     return Duration.ofSeconds(victims.size() > 1 ? 27 : 2);
   }
 
-  /** Returns clients that get the leader alone, or by seed with the term in one or two calls. */
+  /**
+   * Returns clients that fetch only the leader, or the leader and the term. The seed determines
+   * whether the latter takes one call or two.
+   */
   Client.Connector connector(boolean hasTerms) {
     boolean isAtomic = world.chance(0.5);
     return world.inVirtualTime(

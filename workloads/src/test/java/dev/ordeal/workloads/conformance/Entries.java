@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All entries of the conformance suite. */
+/** Lists all entries of the conformance suite. */
 final class Entries {
   private Entries() {}
 

@@ -10,7 +10,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * One workload of the conformance suite.
+ * One entry of the conformance suite: a built-in workload, its reference service, and the bugs that
+ * the workload must detect.
  *
  * @param name the factory method, such as {@code Sets.durable}, optionally followed by a space and
  *     the variant
@@ -27,7 +28,9 @@ record Entry(
     List<Integer> nodes,
     BiFunction<World, Trial, Trial> trial) {
 
-  /** Stands for an anomaly where clients cannot tell a bug from a correct service's behaviour. */
+  /**
+   * Used in place of an anomaly name if clients cannot distinguish the bug from correct behaviour.
+   */
   static final String INCONCLUSIVE = "inconclusive";
 
   /**

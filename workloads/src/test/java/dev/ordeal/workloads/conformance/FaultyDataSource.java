@@ -19,8 +19,9 @@ import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
 
 /**
- * H2 in memory behind the network of a {@link World}, which rejects commits and loses their
- * responses. With a {@link DataBug}, the database returns to an earlier state at the final heal.
+ * An in-memory H2 database behind the simulated network of a {@link World}, which rejects some
+ * commits and loses some responses. With a {@link DataBug}, the database reverts to an earlier
+ * state at the final heal.
  */
 final class FaultyDataSource {
   private static final String NODE = "n1";

@@ -39,7 +39,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When the final phase ends, and what it concludes at the limits of the recovery time. */
+/**
+ * Tests when the final phase of a trial ends, and which verdict results if a system recovers
+ * shortly before or after the recovery time is over.
+ */
 class FinalPhaseTest {
   @TempDir private Path store;
 

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A reference failure detector. A node suspects another after 200 ms without a heartbeat. A
- * restarted node has forgotten everything, and a link sometimes loses heartbeats for long enough to
- * cause a short mistake.
+ * The conformance suite's reference failure detector. A node suspects another after 200 ms without
+ * a heartbeat. A restarted node loses its state, and a link sometimes drops heartbeats for long
+ * enough to cause a brief false suspicion.
  */
 final class HeartbeatDetector {
   enum Bug {
@@ -29,7 +29,9 @@ final class HeartbeatDetector {
   private static final long BEAT = ofMillis(20).toNanos();
   private static final long TIMEOUT = ofMillis(200).toNanos();
 
-  /** A client cannot tell on which side of the limit a response was that comes this close to it. */
+  /**
+   * The detection time plus a margin within which a client cannot tell whether a response was late.
+   */
   private static final long LIMIT = WITHIN.plus(World.ROUND_TRIP).toNanos() + BEAT;
 
   private final World world;

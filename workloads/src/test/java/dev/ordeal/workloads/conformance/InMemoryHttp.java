@@ -30,8 +30,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 
 /**
- * An {@link HttpClient} that calls a handler over the network of a {@link World}, so that {@link
- * Http} runs in virtual time. A request with a known {@code Idempotency-Key} gets its first reply.
+ * An {@link HttpClient} that calls a handler over the simulated network of a {@link World}, so that
+ * {@link Http} runs in virtual time. A request that repeats an {@code Idempotency-Key} gets the
+ * reply to the first request with that key.
  */
 final class InMemoryHttp extends HttpClient {
   /** A status and a body. */

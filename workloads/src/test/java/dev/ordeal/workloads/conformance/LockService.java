@@ -14,27 +14,35 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 
-/** A reference lock with fencing tokens, and the resource that it protects. */
+/**
+ * The conformance suite's reference lock service, with fencing tokens and the resource that they
+ * protect.
+ */
 final class LockService implements Remote.Service {
   static final Duration LEASE = Duration.ofMillis(200);
 
   private static final long NOBODY = -1;
 
-  /** A single breach may fall on a request whose response is lost; this many do not. */
+  /**
+   * The number of violations that counts as observable, since the response to a single one may be
+   * lost.
+   */
   private static final int OBSERVABLE = 4;
 
   /** How a lock becomes free without a release. */
   enum Expiry {
     NEVER,
-    /** At once when its client closes. */
+    /** The lock is freed as soon as its client closes. */
     SESSION,
-    /** A lease after its client closes, because an open client renews it. */
+    /**
+     * The lock is freed one lease period after its client closes, because an open client renews it.
+     */
     RENEWED_LEASE,
-    /** A lease after the grant, even if the holder is still working. */
+    /** The lock is freed one lease period after the grant, even if the holder is still working. */
     FIXED_LEASE
   }
 
-  /** How the service knows the holder of an exclusive lock. */
+  /** How the service identifies the holder of an exclusive lock. */
   enum Owner {
     /** By a key that only the response to an acquire contains; see {@link Clients#lock}. */
     KEY,

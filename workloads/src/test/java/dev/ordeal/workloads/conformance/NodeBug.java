@@ -1,6 +1,9 @@
 package dev.ordeal.workloads.conformance;
 
-/** Bugs that {@link World} implements for every service. */
+/**
+ * Bugs that the conformance suite can enable in any reference service, because {@link World}
+ * implements them.
+ */
 enum NodeBug {
   /** After the outage, one node never responds again. */
   REPLICA_HANGS

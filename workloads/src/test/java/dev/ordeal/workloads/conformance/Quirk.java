@@ -1,6 +1,9 @@
 package dev.ordeal.workloads.conformance;
 
-/** Behaviours of a correct system that make it hard to check. */
+/**
+ * Behaviours that a correct system may have but that make it hard to check. Each run of the
+ * conformance suite enables a random subset of those that the workload's guarantee allows.
+ */
 enum Quirk {
   /** After an outage, nodes refuse connections for up to 25 s. Implemented by {@link World}. */
   SLOW_RECOVERY,

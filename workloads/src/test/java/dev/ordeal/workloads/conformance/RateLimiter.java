@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A reference rate limiter with a sliding log. By seed, it counts rejected requests too. */
+/**
+ * The conformance suite's reference rate limiter, which uses a sliding log. Depending on the seed,
+ * rejected requests also count towards the limit.
+ */
 final class RateLimiter implements Remote.Service {
   static final int LIMIT = 10;
   static final Duration WINDOW = Duration.ofMillis(200);
@@ -16,7 +19,10 @@ final class RateLimiter implements Remote.Service {
   private static final long OBSERVABLE_WINDOW =
       WINDOW.minus(World.ROUND_TRIP.multipliedBy(2)).toNanos();
 
-  /** A single excess may need a request whose response is late; this many do not. */
+  /**
+   * The number of excess requests that counts as observable, since a single one may have a late
+   * response.
+   */
   private static final int OBSERVABLE = 3;
 
   enum Bug {

@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.conformance;
 
-/** The service declined a request, which had no effect. */
+/** Thrown when a reference service rejects a request. The request has had no effect. */
 final class Rejected extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -11,7 +11,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A client's connection to one node of a reference service, by a library or over HTTP. */
+/**
+ * A client's connection to one node of a reference service in the conformance suite, either through
+ * a simulated client library or over in-memory HTTP.
+ */
 interface Remote {
   Gson JSON = new GsonBuilder().serializeNulls().create();
 
@@ -57,7 +60,7 @@ interface Remote {
     return new Reply(200, JSON.toJson(result));
   }
 
-  /** Calls the service in place. */
+  /** A connection that calls the service directly. */
   record Library(World world, Service service, String node) implements Remote {
     @Override
     public Object read(String method, long... arguments) throws Exception {

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A replicated log of updates by key, on which reference services keep their data. It implements
- * {@link Quirk#LATE_EFFECTS} and every {@link DataBug}, and knows what each node should show.
+ * A replicated log of updates for each key, in which the conformance suite's reference services
+ * keep their data. It implements {@link Quirk#LATE_EFFECTS} and every {@link DataBug}, and tracks
+ * which updates each node should return.
  */
 final class Replicas {
   private static final int SOME = 20;
@@ -39,7 +40,7 @@ final class Replicas {
     }
   }
 
-  /** What a service guarantees about the state of one key. */
+  /** The guarantee of a service about the state of one key. */
   interface Guarantee {
     /**
      * Returns whether a client can prove that a node's state is wrong.

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A reference network: a ring whose routers learn after up to 250 ms which nodes are up. */
+/**
+ * The conformance suite's reference network: a ring whose routers take up to 250 ms to learn which
+ * nodes are up.
+ */
 final class RoutedRing {
   enum Bug {
     NEVER_REROUTES,
@@ -105,7 +108,7 @@ final class RoutedRing {
     var pair = List.of(from, to);
     if (way.isEmpty() || !way.stream().allMatch(world::isUp)) {
       boolean isLate = world.now() - changedAt > WITHIN.plus(World.ROUND_TRIP).toNanos();
-      // One late failure cannot be told from a request that was rejected at random.
+      // A single late failure is indistinguishable from a request that was rejected at random.
       if (failures.merge(pair, 1, Integer::sum) >= TRIES
           && isLate
           && !way(from, to, up).isEmpty()
@@ -123,7 +126,7 @@ final class RoutedRing {
   }
 
   /**
-   * Returns the shorter way round the ring that passes only these nodes; empty if there is none.
+   * Returns the shorter path round the ring that uses only the given nodes; empty if there is none.
    */
   private List<String> way(String from, String to, List<String> usable) {
     return Stream.of(1, ring.size() - 1)

@@ -31,7 +31,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The entries of sets, logs, requests, counters, stores, caches, ids, decisions and jobs. */
+/**
+ * Defines the conformance suite's entries for the set, log, request, counter, store, cache, ID,
+ * decision and job workloads.
+ */
 final class ServiceEntries {
   private static final List<DataBug> LOSSES =
       List.of(LOSES_ONE, LOSES_SOME, LOSES_ALL, LOSES_AFTER_FINAL_READ, DOES_NOTHING);

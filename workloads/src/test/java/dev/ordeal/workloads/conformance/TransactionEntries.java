@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The entries of appends, registers and the bank. */
+/**
+ * Defines the conformance suite's entries for the transactional workloads: list appends, registers
+ * and the bank.
+ */
 final class TransactionEntries {
   private static final double PACE = 200;
   private static final double JDBC_PACE = 80;
@@ -130,7 +133,10 @@ final class TransactionEntries {
         name + ".promising " + level.word(), level, c -> builder.apply(c).apply(level), lost);
   }
 
-  /** All levels share one durability check, so one level of each workload meets all bugs. */
+  /**
+   * Adds the remaining data bugs. All isolation levels share one durability check, so one level per
+   * workload suffices.
+   */
   private static Entry withAllDataBugs(Entry entry, String... lost) {
     return entry
         .bug(DataBug.LOSES_ONE, lost)

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A database that runs transactions one at a time, and replicates its commit log. A transaction
- * that writes sees the latest state. One that only reads sees the snapshot that its node has.
+ * The conformance suite's reference database, which runs transactions one at a time and replicates
+ * its commit log. A transaction that writes sees the latest state. A read-only transaction sees its
+ * node's snapshot.
  */
 final class TransactionService {
   private static final Wording WORDING = TransactionClient.wording();

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Whether the clients of a {@link TransactionService} can prove a node's final state wrong. */
+/**
+ * Decides whether the clients of a {@link TransactionService} could prove that a node's final state
+ * is wrong.
+ */
 final class TransactionTruth {
   /** With more indeterminate transfers, the truth is not computed and counts as unobservable. */
   private static final int MOST_INDETERMINATE = 14;

@@ -26,7 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When it is a violation that some clients are not served in the final phase. */
+/**
+ * Tests in which cases it is a liveness violation that some clients are not served in the final
+ * phase.
+ */
 class UnservedClientsTest {
   private final World world = new World(new SplittableRandom(1), 2, Set.of());
   private final Map<Object, List<Object>> lists = new HashMap<>();
@@ -79,7 +82,7 @@ class UnservedClientsTest {
     };
   }
 
-  /** Returns a lock that grants at most once in so many nanoseconds. */
+  /** Returns a lock that is granted at most once every {@code turn} nanoseconds. */
   private Client lock(long turn) {
     return op -> {
       if (op.f().equals("release")) {

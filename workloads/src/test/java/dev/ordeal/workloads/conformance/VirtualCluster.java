@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 
-/** Named nodes and a virtual clock. The nodes run nothing, and no socket is ever opened. */
+/**
+ * A cluster that consists only of named nodes and a virtual clock. The nodes run nothing, and no
+ * socket is ever opened.
+ */
 final class VirtualCluster implements Cluster, VirtualTime {
   private record Event(long time, long order, Runnable task) {}
 

@@ -24,7 +24,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One run of a reference service: its nodes, its clock, its network and its ground truth. */
+/**
+ * The simulated environment of one run in the conformance suite: the nodes, the clock, the network,
+ * and the ground truth of whether the reference service violated its guarantee.
+ */
 final class World {
   static final Duration TIME = ofSeconds(2);
   static final Duration RECOVERY = ofSeconds(30);
@@ -182,7 +185,9 @@ final class World {
     }
   }
 
-  /** The retry may find the node unreachable, which says nothing about the first attempt. */
+  /**
+   * Retries a request. A failure of the retry does not show whether the first attempt took effect.
+   */
   private <T> T retry(String node, Supplier<T> once, TimeoutException first)
       throws ConnectException, TimeoutException {
     try {
@@ -238,7 +243,10 @@ final class World {
     return isResponding;
   }
 
-  /** Returns whether it will also do so without a timeout before it. */
+  /**
+   * Returns whether the running handler's response will reach its client without an earlier
+   * timeout.
+   */
   boolean isRespondingInTime() {
     return isResponding && waited == 0;
   }

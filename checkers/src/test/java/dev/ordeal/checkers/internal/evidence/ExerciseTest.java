@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
-/** One node that is killed every 5 s, and serves nothing while it is down. */
+/**
+ * Tests the evidence gap that is reported when a function rarely succeeds between faults. The
+ * histories have one node, which is killed every 5 s and serves nothing while it is down.
+ */
 class ExerciseTest {
   private static final Map<String, String> KINDS = Map.of("kill", "restart");
   private static final String OK = "ok write 1";
@@ -35,7 +38,10 @@ class ExerciseTest {
     text.append(report).append('\n');
   }
 
-  /** The writes after the n-th kill end as {@code writes} returns; reads succeed if it is up. */
+  /**
+   * Builds a history in which {@code writes} gives the write completions after the n-th kill. Reads
+   * succeed while the node is up.
+   */
   private History run(int kills, IntFunction<List<String>> writes) {
     for (int round = 0; round <= kills; round++) {
       int start = 5 * round;

@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The only node, n1, is down from 1 s to 2 s. */
+/**
+ * Tests the evidence gap that is reported when operations succeed while every node is down, which
+ * shows that the clients do not use the nodes. In the histories, n1 is down from 1 s to 2 s.
+ */
 class UnaskedNodesTest {
   private static final String KILL =
       """

@@ -2,7 +2,10 @@ package dev.ordeal.checkers.linearizable.fuzz;
 
 import dev.ordeal.checkers.Model;
 
-/** A model that declares nothing of another but what must be written. */
+/**
+ * Wraps a model and hides its optional structure and search hints, so that the checker must use the
+ * plain search.
+ */
 record Bare<S>(Model<S> model) implements Model<S> {
   @Override
   public S initial() {

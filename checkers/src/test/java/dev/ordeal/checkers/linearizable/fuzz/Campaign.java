@@ -11,25 +11,26 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Many random histories of one model, each judged by every decider.
+ * A fuzzing campaign that generates many random histories of one model and checks each with every
+ * linearizability algorithm.
  *
  * @param <S> the state of the model
  */
 public final class Campaign<S> {
 
-  /** Where the histories come from. */
+  /** The kind of history to generate. */
   public enum Source {
-    /** Up to nine operations, which brute force judges as well. */
+    /** Histories of up to nine operations, which are also checked by brute force. */
     SMALL,
-    /** Small valid histories with one thing changed. */
+    /** Small valid histories with one mutation. */
     MUTANT,
-    /** Small histories that came about by an order. */
+    /** Small histories that are linearizable by construction. */
     FLAWLESS,
-    /** 30 to 300 operations: the deciders judge each other. */
+    /** Histories of 30 to 300 operations, on which the algorithms are compared with each other. */
     MIDDLING,
-    /** Valid histories of that size with one thing changed. */
+    /** Valid histories of 30 to 300 operations with one mutation. */
     MIDDLING_MUTANT,
-    /** Histories of that size that came about by an order. */
+    /** Histories of 30 to 300 operations that are linearizable by construction. */
     MIDDLING_FLAWLESS;
 
     boolean isSmall() {
@@ -46,13 +47,14 @@ public final class Campaign<S> {
   private final Map<String, Long> algorithms = new TreeMap<>();
   private long disagreements;
 
-  /** Histories of a subject from a source. */
+  /** Creates a campaign that checks the witnesses of every history. */
   public Campaign(Subject<S> subject, Source source) {
     this(subject, source, 1);
   }
 
   /**
-   * The same, but the searches are asked for the witnesses of each so many small histories only.
+   * Creates a campaign in which the searches compute witnesses for only one in {@code
+   * witnessesEvery} small histories.
    */
   public Campaign(Subject<S> subject, Source source, int witnessesEvery) {
     this.witnessesEvery = witnessesEvery;
@@ -61,7 +63,10 @@ public final class Campaign<S> {
     this.differential = new Differential<>(subject.model());
   }
 
-  /** Judges the histories of so many seeds; each disagreement is told, with a shrunk history. */
+  /**
+   * Checks the histories of {@code count} consecutive seeds, and reports each disagreement with a
+   * shrunk history.
+   */
   public Campaign<S> run(long seed, long count, Consumer<String> disagreement) {
     for (long each = seed; each < seed + count; each++) {
       var history = history(each);
@@ -85,7 +90,7 @@ public final class Campaign<S> {
     disagreements += outcome.complaints().isEmpty() ? 0 : 1;
   }
 
-  /** The history of a seed; empty if there is none. */
+  /** Returns the history of a seed, or empty if the chosen mutation is not applicable. */
   public Optional<History> history(long seed) {
     var dice = new Dice(seed);
     return switch (source) {
@@ -124,12 +129,12 @@ public final class Campaign<S> {
             smallest);
   }
 
-  /** How many histories got an answer. */
+  /** Returns the number of histories with the given verdict. */
   public long count(Answer answer) {
     return answers.getOrDefault(answer, 0L);
   }
 
-  /** How many histories were judged. */
+  /** Returns the number of histories checked. */
   public long count() {
     return answers.values().stream().mapToLong(Long::longValue).sum();
   }

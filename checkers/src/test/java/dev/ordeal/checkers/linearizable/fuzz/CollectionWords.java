@@ -7,11 +7,11 @@ import dev.ordeal.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts and takes of a collection, which answers null when it is empty.
+ * Generates random insertions and removals for a collection that returns null when it is empty.
  *
- * @param model says what can be taken
- * @param put the function that adds its input
- * @param take the function that takes a value out
+ * @param model the model, which determines the value that can be removed
+ * @param put the function that inserts its input
+ * @param take the function that removes a value
  */
 record CollectionWords<S>(Model<S> model, String put, String take) implements Vocabulary<S> {
 

@@ -3,7 +3,10 @@ package dev.ordeal.checkers.linearizable.fuzz;
 import dev.ordeal.history.Op;
 import org.jspecify.annotations.Nullable;
 
-/** Increments by small, large, negative and no amounts, and reads of the sum. */
+/**
+ * Generates random counter operations: reads, and increments by small, large, negative, missing or
+ * non-numeric amounts.
+ */
 record CounterWords() implements Vocabulary<Long> {
 
   @Override

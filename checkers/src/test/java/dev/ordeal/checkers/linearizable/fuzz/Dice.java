@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Chance for one history, and the values in it: all distinct or few, plain numbers or odd data. */
+/**
+ * The source of randomness and of values for one history. Depending on the seed, the values are all
+ * distinct or come from a small set, and are plain numbers or unusual data.
+ */
 public final class Dice {
   private static final List<Object> ODD =
       List.of("", List.of(), true, false, Map.of(), 1.5, List.of(1, 2), Map.of("a", 1), "nil");
@@ -18,7 +21,7 @@ public final class Dice {
   private final int mask;
   private int given;
 
-  /** The same seed throws the same dice. */
+  /** Creates a source whose choices are determined by the seed. */
   public Dice(long seed) {
     random = new Random(seed * 0x9E3779B97F4A7C15L);
     isDistinct = random.nextBoolean();
@@ -44,12 +47,12 @@ public final class Dice {
     return choices[random.nextInt(choices.length)];
   }
 
-  /** A value to put somewhere. */
+  /** Returns a value to write or insert. */
   @Nullable Object value() {
     return isDistinct ? value(given++) : value(random.nextInt(few));
   }
 
-  /** All values that were put somewhere, in no order that would mean anything. */
+  /** Returns all values that may have been written so far, in no meaningful order. */
   List<Object> given() {
     var values = new ArrayList<Object>();
     for (int i = 0; i < (isDistinct ? given : few); i++) {
@@ -58,12 +61,12 @@ public final class Dice {
     return values;
   }
 
-  /** A value that was put somewhere, or nearly. */
+  /** Returns a value that may have been written, or the next unused one. */
   @Nullable Object someValue() {
     return value(random.nextInt(1 + (isDistinct ? given : few)));
   }
 
-  /** The values of a history are in no order, whether they are distinct or not. */
+  /** Returns the value with an index. A mask scrambles the values so that they need not ascend. */
   private @Nullable Object value(int index) {
     int number = index ^ mask;
     if (!isOdd || number > ODD.size()) {

@@ -16,34 +16,35 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Asks every decider about a history and compares what they say: the algorithms made for the model,
- * the search, the search without any hint, and brute force where the history is small enough.
+ * Checks a history with every linearizability algorithm and compares the verdicts. It uses the
+ * model's specialised algorithms, the general search with and without hints, and brute force if the
+ * history is small enough.
  *
  * @param <S> the state of the model
  */
 public final class Differential<S> {
 
-  /** What is said of a history. */
+  /** The verdict on a history. */
   public enum Answer {
     VALID,
     INVALID,
-    /** Nobody saw anything succeed, so there is nothing to judge. */
+    /** No operation succeeded, so there is nothing to check. */
     NOTHING,
     UNKNOWN
   }
 
   /**
-   * What came of a history.
+   * The result of comparing the algorithms on one history.
    *
-   * @param answer the right answer, if somebody knows
-   * @param complaints what is wrong with what deciders say, by their names
-   * @param unknowns the names of those that gave up
-   * @param algorithm who decided where any may
+   * @param answer the correct verdict, if known
+   * @param complaints the errors found, by the name of the algorithm that made them
+   * @param unknowns the algorithms that gave up
+   * @param algorithm the algorithm that decided the history when the checker was free to choose
    */
   public record Outcome(
       Answer answer, TreeMap<String, String> complaints, Set<Who> unknowns, String algorithm) {}
 
-  /** Who decides. */
+  /** The checker configurations that are compared. */
   public enum Who {
     MADE_FOR_IT,
     SEARCH,
@@ -56,7 +57,7 @@ public final class Differential<S> {
   private final Model<S> model;
   private final Linearizable<?>[] deciders;
 
-  /** Compares the deciders of a model. */
+  /** Creates a comparison of the algorithms for a model. */
   public Differential(Model<S> model) {
     this.model = model;
     this.deciders =
@@ -67,14 +68,14 @@ public final class Differential<S> {
         };
   }
 
-  /** Judges a history that brute force judges as well. */
+  /** Checks a small history, with brute force as the oracle. */
   public Outcome small(History history) {
     return judge(history, right(history, Reachability.isLinearizable(history, model)), true);
   }
 
   /**
-   * The same, but where there is no order the searches are asked for no witness: to find one takes
-   * longer than all else.
+   * Checks a small history like {@link #small}, but does not make the searches compute a witness of
+   * a violation, which takes longer than everything else.
    */
   public Outcome smallWithFewerWitnesses(History history) {
     Answer right = right(history, Reachability.isLinearizable(history, model));
@@ -95,12 +96,12 @@ public final class Differential<S> {
     }
   }
 
-  /** Judges a history that is too large for brute force; a search may give up. */
+  /** Checks a history that is too large for brute force; a search may give up. */
   public Outcome middling(History history) {
     return judge(history, Answer.UNKNOWN, false);
   }
 
-  /** Judges a history that is too large for brute force and known to have a linearization. */
+  /** Checks a history that is too large for brute force and is known to be linearizable. */
   public Outcome flawless(History history) {
     return judge(history, right(history, true), false);
   }

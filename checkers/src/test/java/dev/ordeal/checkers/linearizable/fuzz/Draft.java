@@ -8,15 +8,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An operation in the making: who has time for it and when, later what is done in it; mutable. */
+/**
+ * A mutable operation under construction. Its process and interval are chosen first, and its
+ * function and result are filled in later.
+ */
 final class Draft {
 
-  /** How it ends. */
+  /** The outcome of an operation. */
   enum Fate {
     OK,
     FAIL,
     INFO,
-    /** Nothing is ever heard of it. */
+    /** The operation never completes. */
     OPEN;
 
     boolean isKnown() {
@@ -28,7 +31,7 @@ final class Draft {
   final long begin;
   final long end;
 
-  /** What the same process does before, if anything. */
+  /** The previous operation of the same process, if any. */
   final @Nullable Draft before;
 
   Fate fate;
@@ -60,7 +63,10 @@ final class Draft {
     return op.withProcess(process).withTime(end);
   }
 
-  /** All ops in the order of time; of those at one time in any order that processes allow. */
+  /**
+   * Returns the history of the drafts in time order. Ties are broken at random, but each process
+   * keeps its order.
+   */
   static History history(List<Draft> drafts, Dice dice) {
     Map<Integer, List<Op>> lines = new LinkedHashMap<>();
     for (Draft draft : drafts) {

@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A lock with tokens and the resource that it protects. */
+/**
+ * Generates random operations on a lock with fencing tokens and on the resource that it protects.
+ */
 record FencedWords() implements Vocabulary<State> {
 
   @Override

@@ -9,7 +9,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every decider of every model gives the right answer, and shows what it rests on. */
+/**
+ * Tests on random histories of every model that each linearizability algorithm returns the correct
+ * verdict, with a correct linearization or witness.
+ */
 class FuzzTest {
   private static final int HISTORIES = Integer.getInteger("ordeal.differential", 500);
 

@@ -9,11 +9,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What only grows, and reads of all of it.
+ * Generates random insertions into a grow-only collection, and reads of all its elements.
  *
- * @param put the function that adds its input
- * @param isOrdered whether a read answers in the order of the puts
- * @param all what a state holds
+ * @param put the function that inserts its input
+ * @param isOrdered whether a read returns the elements in insertion order
+ * @param all returns the elements of a state
  */
 record GrowingWords<S>(String put, boolean isOrdered, Function<S, List<?>> all)
     implements Vocabulary<S> {

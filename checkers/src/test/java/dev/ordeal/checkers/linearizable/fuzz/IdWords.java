@@ -4,7 +4,7 @@ import dev.ordeal.checkers.models.HashTrieSet;
 import dev.ordeal.history.Op;
 import org.jspecify.annotations.Nullable;
 
-/** Ids that are asked for. */
+/** Generates random requests for unique IDs, and their results. */
 record IdWords() implements Vocabulary<HashTrieSet> {
 
   @Override

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Changes one thing in a history: an answer, an input, a time, or whether something is there. */
+/**
+ * Applies one random mutation to a history: it changes a result, an input or a timestamp, swaps two
+ * results, or removes an operation.
+ */
 final class Mutation {
   private final Dice dice;
   private final History history;
@@ -20,7 +23,7 @@ final class Mutation {
     this.words = words;
   }
 
-  /** A history that differs in one thing, if there is anything to change. */
+  /** Returns the history with one mutation, or empty if the chosen mutation is not applicable. */
   static Optional<History> of(Dice dice, History history, Vocabulary<?> words) {
     if (history.size() == 0) {
       return Optional.empty();
@@ -82,7 +85,7 @@ final class Mutation {
                     .flatMap(other -> with(op.withValue(other.value()))));
   }
 
-  /** Moves a beginning or an end to another place that its process allows. */
+  /** Moves an invocation or a completion to another position, keeping the order of its process. */
   private Optional<History> move() {
     Op moved = any(op -> true).orElse(null);
     if (moved == null) {

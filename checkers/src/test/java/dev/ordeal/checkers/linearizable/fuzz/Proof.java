@@ -13,17 +13,20 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Doubts what a verdict shows for itself: its order must replay, its witnesses must be of the
- * history and impossible by themselves.
+ * Verifies the proof that a verdict contains. A linearization must replay on the model. A witness
+ * must be part of the history and must not be linearizable by itself.
  *
  * @param <S> the state of the model
  */
 record Proof<S>(History history, Model<S> model) {
 
-  /** Operations that brute force decides in no time, whatever they are. */
+  /** The number of operations up to which brute force is always fast. */
   static final int SMALL = 12;
 
-  /** What is wrong with what a verdict shows; of an unknown one nothing but a wrong order. */
+  /**
+   * Returns the error in a verdict's proof, if any. An inconclusive verdict is an error only if its
+   * linearization failed verification.
+   */
   Optional<String> doubt(Verdict verdict) {
     return switch (verdict.validity()) {
       case VALID -> order(verdict).flatMap(this::doubt);

@@ -13,21 +13,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A random history of a model: a timetable, an order of effects that fits it, and in it one defect,
- * some, or answers that are nothing but made up.
+ * Generates a random history of a model. It chooses the intervals of the operations, applies the
+ * operations in an order consistent with them, and may add a few defects or make all results
+ * arbitrary.
  *
  * @param <S> the state of the model
  */
 public final class RandomHistory<S> {
 
-  /** What can go wrong with an operation. */
+  /** A defect that can be injected into an operation. */
   private enum Defect {
     NONE,
-    /** The answer is made up. */
+    /** The result is arbitrary. */
     WILD,
-    /** The answer is one of an earlier state. */
+    /** The result comes from an earlier state. */
     STALE,
-    /** It answers, and has no effect. */
+    /** The operation returns normally but has no effect. */
     LOST
   }
 
@@ -36,7 +37,7 @@ public final class RandomHistory<S> {
   /** A function that no model knows. */
   static final String STRANGER = "stranger";
 
-  /** Operations of a small history. */
+  /** The maximum number of operations in a small history. */
   private static final int MOST = 9;
 
   private final Model<S> model;
@@ -58,12 +59,12 @@ public final class RandomHistory<S> {
     this.strange = dice.of(0.0, 0.0, 0.0, 0.15);
   }
 
-  /** A history of two to nine operations of one to five workers. */
+  /** Returns a history of two to nine operations by one to five workers. */
   public static <S> History small(Dice dice, Subject<S> subject) {
     return few(dice, subject, false);
   }
 
-  /** The same, but with a linearization: the order in which it came about. */
+  /** Returns a history like {@link #small} that is linearizable by construction. */
   public static <S> History smallValid(Dice dice, Subject<S> subject) {
     return few(dice, subject, true);
   }
@@ -74,12 +75,12 @@ public final class RandomHistory<S> {
     return new RandomHistory<>(subject, dice, isFlawless).tell(timetable.draw());
   }
 
-  /** A history of 30 to 300 operations of three to ten workers. */
+  /** Returns a history of 30 to 300 operations by three to ten workers. */
   public static <S> History middling(Dice dice, Subject<S> subject) {
     return many(dice, subject, false);
   }
 
-  /** The same, but with a linearization: the order in which it came about. */
+  /** Returns a history like {@link #middling} that is linearizable by construction. */
   public static <S> History middlingValid(Dice dice, Subject<S> subject) {
     return many(dice, subject, true);
   }
@@ -109,7 +110,10 @@ public final class RandomHistory<S> {
     return Draft.history(drafts, dice);
   }
 
-  /** The first by its point of those that none of the rest precedes, or that care for nothing. */
+  /**
+   * Returns the draft with the earliest effect among those that no remaining draft precedes and
+   * those that ignore real-time order.
+   */
   private static Draft next(List<Draft> rest) {
     long earliestEnd = Long.MAX_VALUE;
     for (Draft draft : rest) {
@@ -164,7 +168,9 @@ public final class RandomHistory<S> {
         .value();
   }
 
-  /** The nemesis may use the words of the model; nobody must listen to it. */
+  /**
+   * Adds nemesis operations. They may use the model's functions, and the checker must ignore them.
+   */
   private void addFaults(List<Draft> drafts, long last) {
     long time = 0;
     Draft before = null;

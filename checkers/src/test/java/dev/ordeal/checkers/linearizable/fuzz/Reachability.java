@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Brute force that visits no configuration twice: what is placed, and the state that this led to,
- * say all about what can still follow. A history is linearizable if and only if a configuration is
- * reachable in which everything ok is placed.
+ * A test oracle that decides linearizability by memoised brute force. A configuration is the set of
+ * linearized operations and the resulting state. It determines all possible continuations, so it is
+ * visited only once. A history is linearizable if and only if a configuration that contains every
+ * successful operation is reachable.
  *
  * @param <S> the state of the model
  */
@@ -26,7 +27,7 @@ public final class Reachability<S> {
   private final List<Operation> operations;
   private final Call[] calls;
 
-  /** Per operation the set of those that must come before it. */
+  /** For each operation, the bit set of the operations that must precede it. */
   private final int[] before;
 
   private final int needed;
@@ -59,7 +60,7 @@ public final class Reachability<S> {
     needed = ok;
   }
 
-  /** Whether a history has an order of its operations that a model allows. */
+  /** Returns whether a history is linearizable with respect to a model. */
   public static <S> boolean isLinearizable(History history, Model<S> model) {
     return new Reachability<>(history, model).reaches(0, model.initial());
   }
@@ -82,7 +83,10 @@ public final class Reachability<S> {
     return false;
   }
 
-  /** What is wrong with an order of operations, given by the index of their invocations. */
+  /**
+   * Returns why an order, given as invocation indices, is not a linearization, or empty if it is
+   * one.
+   */
   static <S> Optional<String> objection(History history, Model<S> model, List<Integer> order) {
     return new Reachability<>(history, model).objection(order);
   }

@@ -8,9 +8,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes of a register, and compare-and-set with and without an answer.
+ * Generates random reads, writes and compare-and-set operations of a register. A successful cas
+ * returns either true or its input.
  *
- * @param cas how many of ten operations compare and set
+ * @param cas how many out of ten operations are compare-and-set
  */
 record RegisterWords(int cas) implements Vocabulary<Optional<Object>> {
 

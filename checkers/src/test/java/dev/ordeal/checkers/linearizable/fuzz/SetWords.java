@@ -4,7 +4,10 @@ import dev.ordeal.history.Op;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Adds, removes and questions to a set, which tells or does not tell whether it changed. */
+/**
+ * Generates random add, remove and contains operations of a set. An update may or may not report
+ * whether it changed the set.
+ */
 record SetWords() implements Vocabulary<Set<Object>> {
 
   @Override

@@ -6,7 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Leaves out operations for as long as what is interesting about a history stays. */
+/**
+ * Shrinks a history by removing operations for as long as a predicate, such as a test failure,
+ * still holds.
+ */
 final class Shrinking {
 
   private Shrinking() {}

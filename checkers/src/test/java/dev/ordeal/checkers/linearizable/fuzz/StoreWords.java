@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes of a few registers, each operation with its key. */
+/** Generates random reads and writes of a store with three keys. */
 record StoreWords() implements Vocabulary<Map<Object, Object>> {
 
   @Override

@@ -3,7 +3,7 @@ package dev.ordeal.checkers.linearizable.fuzz;
 import dev.ordeal.checkers.Model;
 
 /**
- * A model, and what histories of it say.
+ * A model to fuzz, together with the generator of its operations.
  *
  * @param <S> the state of the model
  */

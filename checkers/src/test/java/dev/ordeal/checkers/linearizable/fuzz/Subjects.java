@@ -21,7 +21,7 @@ import dev.ordeal.checkers.models.Stack;
 import dev.ordeal.checkers.models.UniqueIds;
 import java.util.List;
 
-/** Every model that there is, with its words. */
+/** Lists the models that are fuzzed, each with the generator of its operations. */
 public final class Subjects {
 
   private Subjects() {}

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Gets, puts and appends of texts of few keys. */
+/** Generates random gets, puts and appends of strings on two keys. */
 record TextWords() implements Vocabulary<Map<Object, Text>> {
 
   @Override

@@ -6,24 +6,25 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Draws who has time for operations and when, in all shapes that intervals have: clocks that stand
- * still, operations without length, processes that touch themselves and each other.
+ * Chooses the process, interval and outcome of each operation in a random history. It covers edge
+ * cases such as equal timestamps, operations of zero length, and intervals whose endpoints touch,
+ * within one process or across processes.
  */
 final class Timetable {
 
-  /** How the operations of one worker lie in time. */
+  /** The distribution of one worker's operations over time. */
   private enum Style {
-    /** Anywhere, few times and so many equal ones. */
+    /** Random times from a small range, so that many are equal. */
     SCATTERED,
-    /** Anywhere, and hardly two times equal. */
+    /** Random times from a large range, so that hardly any are equal. */
     APART,
-    /** On a grid that all share: what ends, what begins and what does both meet at its lines. */
+    /** Short intervals on a grid that all workers share, so that endpoints often coincide. */
     GRID,
-    /** As on a grid, each over many lines. */
+    /** Like {@link #GRID}, but with longer intervals. */
     LONG,
-    /** The clock stands still, or nearly. */
+    /** The clock does not advance, or advances by one tick. */
     STILL,
-    /** All at once, again and again. */
+    /** Repeated rounds in which all workers run concurrently. */
     ROUNDS
   }
 
@@ -45,7 +46,7 @@ final class Timetable {
     this.fresh = workers;
   }
 
-  /** Drafts, those of a process in their order. */
+  /** Returns random drafts, with those of each process in order. */
   List<Draft> draw() {
     int[] load = new int[workers];
     for (int i = 0; i < operations; i++) {

@@ -5,7 +5,8 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquire and release, mostly by whoever's turn it is.
+ * Generates random acquires and releases. A process usually releases if it may and acquires
+ * otherwise, but one time in five it does the opposite.
  *
  * @param mayRelease whether a process may release in a state
  */

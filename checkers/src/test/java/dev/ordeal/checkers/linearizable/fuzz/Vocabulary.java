@@ -4,18 +4,18 @@ import dev.ordeal.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the operations of a model say.
+ * Generates random invocations and results for the operations of one model.
  *
  * @param <S> the state of the model
  */
 public interface Vocabulary<S> {
 
-  /** Something that a process may begin; the state is only a hint. */
+  /** Returns a random invocation for a process; the state is only a hint. */
   Op invocation(Dice dice, int process, S state);
 
-  /** What the model may answer to an invocation in this state; it need not be legal. */
+  /** Returns the likely result of an invocation in the given state; the call need not be legal. */
   @Nullable Object answer(Dice dice, S state, Op invocation);
 
-  /** Something that looks like an answer. */
+  /** Returns an arbitrary result that is not derived from the state. */
   @Nullable Object anyAnswer(Dice dice, Op invocation);
 }

@@ -1,5 +1,5 @@
 /**
- * Random histories of all shapes, and whether every decider of linearizability gives the answer of
- * the brute-force enumerator on them.
+ * Differential fuzzing of the linearizability algorithms: generators of varied random histories,
+ * and tests that every algorithm agrees with brute force on them.
  */
 package dev.ordeal.checkers.linearizable.fuzz;

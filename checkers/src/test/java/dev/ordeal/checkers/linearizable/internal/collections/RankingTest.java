@@ -13,7 +13,7 @@ class RankingTest {
   private static final Comparator<Object> NATURAL = Comparator.comparing(value -> (Long) value);
   private static final Comparator<Object> BY_TEXT = Comparator.comparing(String::valueOf);
 
-  /** The definition. */
+  /** Computes the ranks by their definition: the number of strictly smaller values. */
   private static int[] counted(Object[] values, Comparator<Object> comparator) {
     return IntStream.range(0, values.length)
         .map(

@@ -27,7 +27,7 @@ class FaultTimelineTest {
   private static final Map<String, String> KINDS =
       Map.of("kill", "restart", "partition", "heal-partition", "slow-sync", "hasten-sync");
 
-  /** Injections and heals complete in another order than they began. */
+  /** Injections and heals complete in a different order from the one in which they began. */
   private static final History OVERLAPPING =
       History.parse(
           """

@@ -6,10 +6,16 @@ import dev.ordeal.history.History;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the names of a nemesis's functions, and their order, say of what it did. */
+/**
+ * Tests that {@link RecordedFaults} infers from the names and order of a history's nemesis
+ * operations which of them inject faults and which heal them.
+ */
 class RecordedFaultsTest {
 
-  /** The kinds that a nemesis injects which does this, one after the other. */
+  /**
+   * Returns the fault kinds, each with its healing function, that are inferred from a sequence of
+   * nemesis functions.
+   */
   private static Map<String, String> kinds(String functions) {
     var text = new StringBuilder();
     for (String f : functions.split(" ")) {

@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides a rule by trying every order in which a few transactions may have been committed, after
- * the axioms of Biswas and Enea (2019) and, for parallel snapshots, of Cerone, Bernardi and Gotsman
- * (2015). It knows no version orders and no dependency graphs, which is what it is for.
+ * A test oracle that decides an isolation rule for a few transactions by trying every commit order.
+ * It follows the axioms of Biswas and Enea (2019) and, for parallel snapshot isolation, those of
+ * Cerone, Bernardi and Gotsman (2015). It deliberately uses neither version orders nor dependency
+ * graphs, so that it is independent of the checker.
  */
 final class CommitOrders {
   private final Transactions txns;
@@ -15,10 +16,15 @@ final class CommitOrders {
   private final int count;
   private final int[] writers;
 
-  /** Who must see whom, whatever the order: who read of whom, and what clients and time say. */
+  /**
+   * Whether transaction i must be visible to transaction j in every commit order, because j read
+   * from it or because of session or real-time order.
+   */
   private final boolean[][] sees;
 
-  /** Who must come before whom because readers of lists saw it. */
+  /**
+   * Whether transaction i must commit before transaction j, because list reads showed that order.
+   */
   private final boolean[][] before;
 
   private CommitOrders(Transactions txns, Rule rule, Order known) {
@@ -98,7 +104,7 @@ final class CommitOrders {
     return false;
   }
 
-  /** Whether each read what came last of all that it had to see. */
+  /** Returns whether every read returned the last of the writes that must be visible to it. */
   private boolean isExplained(List<Integer> order) {
     if (rule == Rule.WRITES || rule == Rule.COMMITTED) {
       return true;
@@ -135,7 +141,7 @@ final class CommitOrders {
     return false;
   }
 
-  /** Who must see whom, if they were committed in this order. */
+  /** Returns the visibility relation that the rule requires for the given commit order. */
   private boolean[][] visible(int[] place) {
     boolean[][] visible = new boolean[count][];
     for (int txn = 0; txn < count; txn++) {
@@ -175,7 +181,9 @@ final class CommitOrders {
     }
   }
 
-  /** Whoever sees one sees all that were committed before that. */
+  /**
+   * Makes visibility prefix-closed: a transaction that sees another also sees all earlier commits.
+   */
   private void addPrefixes(boolean[][] visible, int[] place) {
     for (int reader = 0; reader < count; reader++) {
       int last = -1;

@@ -8,8 +8,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * A store whose transactions see exactly as much as a rule demands, and nothing more that they need
- * not see: so it keeps that rule, and breaks the stronger ones sooner or later.
+ * Generates transactions from a simulated store that provides exactly one isolation rule and no
+ * more. Its histories satisfy that rule and eventually violate the stronger ones.
  */
 final class LevelledStore {
   private static final int KEYS = 8;
@@ -19,7 +19,7 @@ final class LevelledStore {
   private final Rule rule;
   private final Random random;
 
-  /** Per transaction all that it saw, and itself. */
+  /** For each transaction, the transactions visible to it, including itself. */
   private final List<BitSet> seen = new ArrayList<>();
 
   private final List<BitSet> wrote = new ArrayList<>();
@@ -39,7 +39,9 @@ final class LevelledStore {
     return store.transactions();
   }
 
-  /** It is committed after all others; what it reads comes from those it sees. */
+  /**
+   * Commits a random transaction after all others. It reads from the transactions visible to it.
+   */
   private void commit(int txn) {
     var writes = new BitSet();
     IntStream.range(0, random.nextInt(3)).forEach(i -> writes.set(random.nextInt(KEYS)));
@@ -61,12 +63,15 @@ final class LevelledStore {
     seen.add(sees);
   }
 
-  /** Who wrote a key last of those that are seen. */
+  /** Returns the last writer of a key among the visible transactions. */
   private int last(int key, BitSet sees) {
     return sees.stream().filter(txn -> wrote.get(txn).get(key)).max().orElse(NOBODY);
   }
 
-  /** Any version, but none that was replaced by who was read already. */
+  /**
+   * Returns a random writer of a key whose version was not overwritten by a transaction already
+   * read from.
+   */
   private int anyNotOverwritten(int txn, int key, BitSet saw) {
     int atLeast = last(key, saw);
     int[] writers =

@@ -10,7 +10,10 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A store that is just as strong as a level keeps it, and breaks the next stronger ones. */
+/**
+ * Tests that the histories of a {@link LevelledStore} pass the check of its own isolation rule and,
+ * for many seeds, fail the checks of the stronger rules.
+ */
 class LevelledStoreTest {
   private static final int SEEDS = 20;
   private static final int TRANSACTIONS = 60;

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What is said of small histories is what trying every order of commits says. */
+/**
+ * Tests that {@link Levels} agrees with an enumeration of all commit orders on small random
+ * histories.
+ */
 class LevelsDifferentialTest {
   private static final int SEEDS = Integer.getInteger("ordeal.fuzz", 600);
   private static final int TRANSACTIONS = 5;
@@ -24,7 +27,7 @@ class LevelsDifferentialTest {
   }
 
   /**
-   * Found as the 415,552nd list: an order of versions was chosen that readers had seen otherwise.
+   * Regression test for seed 415,551, where the chosen version order contradicted the list reads.
    */
   @Test
   void no_order_contradicts_what_readers_saw() {
@@ -36,7 +39,7 @@ class LevelsDifferentialTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       compare(seed, isOfLists, kept);
     }
-    // Each level is kept by some and broken by others.
+    // Each level must be satisfied by a minimum share of the histories.
     assertThat(kept.values()).allMatch(count -> count > SEEDS / 50 && count <= SEEDS);
   }
 

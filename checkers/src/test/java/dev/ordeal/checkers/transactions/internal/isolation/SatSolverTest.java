@@ -9,7 +9,10 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** SatSolver are made so that all clauses hold, if and only if they can. */
+/**
+ * Tests that {@link SatSolver} finds a satisfying assignment if and only if one exists, and that it
+ * prefers to keep the variables with a higher priority true.
+ */
 class SatSolverTest {
   private static final int SEEDS = 2_000;
   private static final int SIZE = 8;
@@ -23,7 +26,7 @@ class SatSolverTest {
       IntStream.range(0, SIZE).forEach(choice -> choices.add(random.nextInt(5)));
       List<int[]> clauses = new ArrayList<>();
       boolean isPossible = true;
-      // Clauses come a few at a time, as they do in a search.
+      // Add the clauses a few at a time, as the isolation search does.
       while (isPossible && clauses.size() < 6 * SIZE) {
         for (int i = 0; i < 6; i++) {
           int[] clause = random.ints(1 + random.nextInt(3), 0, 2 * SIZE).toArray();

@@ -6,7 +6,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Of all orders of a few transactions one replays if and only if they are strictly serializable.
+ * Tests that {@link SerialReplay} accepts some order of a few transactions if and only if they are
+ * strictly serializable.
  */
 class SerialReplayTest {
   private static final int SEEDS = 1_000;
@@ -42,7 +43,7 @@ class SerialReplayTest {
     return count;
   }
 
-  /** Whether some order that begins so replays. */
+  /** Returns whether some order with the given prefix can be replayed. */
   private static boolean some(Transactions txns, int[] begin) {
     if (begin.length == txns.count()) {
       return SerialReplay.isRight(txns, begin);

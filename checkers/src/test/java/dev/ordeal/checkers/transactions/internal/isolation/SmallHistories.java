@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** A few transactions that read whatever was ever written, so that many levels are broken. */
+/**
+ * Generates a few random transactions whose reads return arbitrary versions, so that they violate
+ * many isolation levels.
+ */
 final class SmallHistories {
   private static final int KEYS = 3;
 
@@ -58,7 +61,10 @@ final class SmallHistories {
     readVersions.add(versions.get(random.nextInt(versions.size())));
   }
 
-  /** Of lists some versions were read, in any order; the rest came after them. */
+  /**
+   * Returns the known version order of each key. For lists, it is a random sequence of some
+   * versions, and the others follow it. For registers, it is empty.
+   */
   private int[][] known(boolean isOfLists) {
     int[][] known = new int[KEYS][];
     for (int key = 0; key < KEYS; key++) {
@@ -88,7 +94,7 @@ final class SmallHistories {
     for (int txn = 0; txn < count; txn++) {
       int now = txn;
       int client = random.nextInt(3);
-      // A client does one thing after the other.
+      // A client runs one transaction at a time.
       boolean isBusy =
           IntStream.range(0, txn).anyMatch(t -> sessions[t] == client && end[t] > begin[now]);
       sessions[txn] = isBusy ? 3 + txn : client;
