@@ -7,7 +7,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Found by the component scan alone. */
+/** A lock over HTTP. Spring finds this controller only through component scanning. */
 @RestController
 class LockController {
   private final boolean flawed;

@@ -12,7 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A trial in a container, with the versions of Testcontainers and its client that are here. */
+/**
+ * Runs a trial in a container, using this project's versions of Testcontainers and its Docker
+ * client.
+ */
 class ContainerTest {
   @RegisterExtension
   static final OrdealExtension ORDEAL =

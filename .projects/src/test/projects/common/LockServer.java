@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** Locks over HTTP, with nothing but a JDK. */
+/** An HTTP lock server that needs only the JDK. */
 public final class LockServer {
   private static final String PORT = "--server.port=";
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** One trial of the application as it is, and one of it with a flaw: the second must be red. */
+/**
+ * Runs one trial of the correct application and one of the buggy application. The second test is
+ * expected to fail.
+ */
 class LockTest {
   @RegisterExtension
   static final OrdealExtension ORDEAL = OrdealExtension.on(application("--lock.name=one"));

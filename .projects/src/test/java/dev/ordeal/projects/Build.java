@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A run of a build tool in the folder of a project; what it says is kept in build.log there. */
+/** Runs a build tool in a project's directory and writes its output to {@code build.log} there. */
 final class Build {
   private static final int MINUTES_MAX = 10;
   private static final int LINES_SHOWN = 40;
@@ -27,9 +27,9 @@ final class Build {
   }
 
   /**
-   * Runs a command to its end, whatever that is.
+   * Runs a command to completion and ignores its exit code.
    *
-   * @return the tests that ran, as {@link Reports} tells them
+   * @return the test results, as read by {@link Reports}
    */
   Map<String, String> run(List<String> command) throws IOException, InterruptedException {
     delete(reports);
@@ -48,7 +48,7 @@ final class Build {
     return Reports.below(reports);
   }
 
-  /** Deletes a folder with all that is in it. */
+  /** Deletes a directory recursively. */
   static void delete(Path folder) throws IOException {
     if (Files.exists(folder)) {
       try (Stream<Path> files = Files.walk(folder)) {
@@ -59,7 +59,7 @@ final class Build {
     }
   }
 
-  /** The end of what it said. */
+  /** Returns the last lines of the build log. */
   String said() throws IOException {
     var lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines().toList();
     return lines.stream()

@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What builds a project. */
+/** The build tools that the sample projects use. */
 enum BuildTool {
   MAVEN("target/surefire-reports") {
     @Override
     void settle(Path folder, Path repository) throws IOException {
-      // Maven looks for this folder upwards, and would find the one of Ordeal's own build.
+      // Maven searches parent directories for .mvn, and would otherwise find Ordeal's own.
       var settings = Files.createDirectories(folder.resolve(".mvn")).resolve("maven.config");
       Files.write(settings, List.of("-B", "-ntp", "-Dmaven.repo.local=" + repository));
     }
@@ -33,7 +33,10 @@ enum BuildTool {
       return List.of("gradle", "test");
     }
 
-    /** A Gradle that runs JUnit 5 in a suite of JUnit 4 cannot select within it. */
+    /**
+     * Removes the test filter, because Gradle cannot select JUnit 5 tests that run inside a JUnit 4
+     * suite.
+     */
     @Override
     String pasted(String again) {
       return again.replaceFirst("(?s)--tests.*", "");
@@ -47,19 +50,20 @@ enum BuildTool {
   }
 
   /**
-   * Tells it, in the project's folder, where Ordeal is; commands that are pasted need that, too.
+   * Writes the tool's configuration into the project directory, so that it also applies to pasted
+   * commands.
    */
   abstract void settle(Path folder, Path repository) throws IOException;
 
-  /** The command that runs all tests. */
+  /** Returns the command that runs all tests. */
   abstract List<String> test();
 
-  /** What of a command that runs a test again works here. */
+  /** Adapts a reproduce command to what this tool supports. */
   String pasted(String again) {
     return again;
   }
 
-  /** Where it writes what became of them. */
+  /** Returns the directory of the test reports. */
   Path reports(Path folder) {
     return folder.resolve(reports);
   }

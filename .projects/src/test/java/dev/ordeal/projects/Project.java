@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A project as users have them, with a small web application and a test of it.
+ * A sample user project with a small web application and its Ordeal tests.
  *
- * @param kind what it is built with, a key of {@link #LAYERS}
- * @param version of what makes its kind: of Spring Boot, or else of JUnit
+ * @param kind the project type, a key of {@link #LAYERS}
+ * @param version the Spring Boot version for a {@code boot} project, otherwise the JUnit version
  */
 record Project(String kind, String version) {
   private static final Path TEMPLATES = Path.of("src/test/projects").toAbsolutePath();
 
-  /** Whose files a project of each kind is made of; later ones win. */
+  /** The template directories of each project type. Later ones override earlier ones. */
   private static final Map<String, List<String>> LAYERS =
       Map.of(
           "boot", List.of("common", "boot"),
@@ -25,7 +25,7 @@ record Project(String kind, String version) {
           "place", List.of("common", "plain", "maven"),
           "gradle", List.of("common", "plain", "gradle"));
 
-  /** Reads a name such as {@code boot-3.2.12}. */
+  /** Parses a name such as {@code boot-3.2.12}. */
   static Project named(String name) {
     int dash = name.indexOf('-');
     var kind = dash < 0 ? name : name.substring(0, dash);
@@ -42,15 +42,18 @@ record Project(String kind, String version) {
     return kind.equals("gradle") ? BuildTool.GRADLE : BuildTool.MAVEN;
   }
 
-  /** Where it lies below a folder; one kind has all that a path may have. */
+  /**
+   * Returns the project's directory below {@code folder}. The {@code place} type gets a path with
+   * spaces and special characters.
+   */
   Path in(Path folder) {
     return folder.resolve(kind.equals("place") ? "Prüfstand & Co/" + version : toString());
   }
 
   /**
-   * Writes its files into an empty folder.
+   * Writes the project's files into an empty directory.
    *
-   * @param values what stands between two @ in them, by its name
+   * @param values the values of the templates' placeholders, by name
    */
   void write(Path folder, Map<String, String> values) throws IOException {
     for (String layer : LAYERS.get(kind)) {
@@ -66,7 +69,7 @@ record Project(String kind, String version) {
   }
 
   private String filled(String text, Map<String, String> values) {
-    // The platform of JUnit 5 has versions of its own, and they all begin with 1.
+    // The JUnit Platform of JUnit 5.x has the version 1.x.
     var filled =
         text.replace("@version@", version).replace("@platform@", version.replaceFirst("^5", "1"));
     for (var value : values.entrySet()) {

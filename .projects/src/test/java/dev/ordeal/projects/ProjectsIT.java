@@ -15,10 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Ordeal as the one more test dependency of projects that pin their libraries as they like.
+ * Tests that Ordeal works as a test dependency of projects that pin their own library versions.
  *
- * <p>{@code -Dprojects=boot-3.2.12,junit-6.1.3} names those to try, also such of versions that are
- * not in the list.
+ * <p>{@code -Dprojects=boot-3.2.12,junit-6.1.3} selects the projects, and may name versions outside
+ * the default list.
  */
 class ProjectsIT {
   private static final String ALL =
@@ -65,7 +65,7 @@ class ProjectsIT {
     assertThat(again(String.valueOf(pasted.get("flawed")))).isEqualTo(again);
   }
 
-  /** The command that a failure names, as somebody pastes it: over several lines, perhaps. */
+  /** Extracts the reproduce command from a failure message. The command may span several lines. */
   private static String again(String failure) {
     var command = Pattern.compile("reproduce: +((?:.*\\\\\n)*.*)").matcher(failure);
     assertThat(command.find()).as(failure).isTrue();

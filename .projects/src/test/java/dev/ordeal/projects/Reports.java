@@ -11,11 +11,11 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 
-/** What the tests of a project came to, as its build tool reports it. */
+/** Reads test results from a build tool's XML reports. */
 final class Reports {
   private Reports() {}
 
-  /** Each test by its name, with why it failed; with nothing if it passed. */
+  /** Returns the failure text of each test by name. The text is empty if the test passed. */
   static Map<String, String> below(Path folder) throws IOException {
     var tests = new LinkedHashMap<String, String>();
     if (Files.isDirectory(folder)) {

@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** How many ops a second one thread appends: five rounds of a million. */
+/**
+ * Measures how many ops per second one thread appends to a {@link Journal}, in five rounds of a
+ * million ops.
+ */
 public final class JournalBench {
   private static final int OPS = 1_000_000;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JournalTest {
   @TempDir private Path temp;
 
-  /** Appends until it is killed. */
+  /** A program that appends to a journal until it is killed. */
   public static final class Endless {
     private Endless() {}
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A run to write tests about: a lock under pauses. */
+/** Sample data for tests: histories and run metadata of a lock under pause faults. */
 public final class Samples {
   public static final Instant START = Instant.parse("2026-11-21T10:22:31.123Z");
   public static final Instant END = Instant.parse("2026-11-21T10:23:05.500Z");
@@ -81,13 +81,13 @@ public final class Samples {
     return Conclusion.of(complete(checker.check(history), history), END);
   }
 
-  /** A checker's verdict with all that the history itself tells. */
+  /** Adds the evidence derived from the history to a checker's verdict. */
   public static Verdict complete(Verdict verdict, History history) {
     var info = info("lock");
     return EvidenceOf.complete(verdict, history, info.faults().kinds(), info.expected());
   }
 
-  /** A whole stored run with this history. */
+  /** Stores a run with the given history and no verdict. */
   public static RunFolder store(RunStore store, String trial, History history) {
     RunFolder folder = store.create(trial, START);
     folder.describe(info(trial));

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What is said by a property, or by a variable. */
+/**
+ * Tests that a setting is read from a system property, or else from the matching environment
+ * variable.
+ */
 class SettingsTest {
 
   @Test

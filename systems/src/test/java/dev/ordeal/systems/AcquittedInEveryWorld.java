@@ -7,20 +7,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The trials of a sound system, which is acquitted in each of the three worlds. */
+/**
+ * Base class for tests that expect a correct system to pass on all three backends: simulation,
+ * processes and containers.
+ */
 @ExtendWith(OrdealExtension.class)
 public abstract class AcquittedInEveryWorld {
   private final String system;
 
-  /** The trials of the system of this name. */
+  /** Creates the tests for the system with the given name. */
   protected AcquittedInEveryWorld(String system) {
     this.system = system;
   }
 
-  /** What it withstands in simulation, where time costs nothing. */
+  /** Adds the workload and faults for the simulated backend, where long runs are cheap. */
   protected abstract Trial inSimulation(Trial trial);
 
-  /** What it withstands on real nodes. */
+  /** Adds the workload and faults for processes and containers. */
   protected abstract Trial onRealNodes(Trial trial);
 
   @Test

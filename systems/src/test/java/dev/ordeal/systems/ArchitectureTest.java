@@ -25,7 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules of the house: which module may lean on which. */
+/**
+ * Tests the architecture rules: which modules and packages may depend on each other, and on which
+ * libraries.
+ */
 class ArchitectureTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
@@ -164,7 +167,10 @@ class ArchitectureTest {
     }
   }
 
-  /** The facades are exempt: they forward to packages that use the types beside them. */
+  /**
+   * The facades are exempt, because they delegate to packages that depend on the facades' own
+   * package.
+   */
   @Test
   void the_packages_of_the_checkers_form_no_cycle() {
     var classes =
@@ -190,11 +196,14 @@ class ArchitectureTest {
     slices().assignedFrom(new HarnessPackages()).should().beFreeOfCycles().check(harness);
   }
 
-  /** A slice for each package, but one for those whose public types name each other. */
+  /**
+   * Assigns one slice per package, except that packages whose public types refer to each other
+   * share a slice.
+   */
   private static final class HarnessPackages implements SliceAssignment {
     private static final String TOP = "dev.ordeal.harness";
 
-    /** A client is opened at a node, whose answers are a client's, and so on. */
+    /** The mutually dependent packages. For example, clients and nodes refer to each other. */
     private static final Set<String> TIED =
         Set.of(
             TOP,

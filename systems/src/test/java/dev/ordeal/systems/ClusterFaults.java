@@ -13,11 +13,14 @@ import static java.time.Duration.ofMillis;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Shape;
 
-/** Plans that several systems with a leader are tried under, in any world. */
+/** Fault plans shared by the tests of several leader-based systems. They work on every backend. */
 public final class ClusterFaults {
   private ClusterFaults() {}
 
-  /** Nodes crash, sleep and are cut off, the leader above all. */
+  /**
+   * Returns a plan that pauses the leader, partitions the network and kills a minority of the
+   * nodes.
+   */
   public static Plan crashes() {
     return Plan.together(
         pause(leader()).every(ofMillis(4000)).lasting(ofMillis(1200)),
@@ -25,7 +28,10 @@ public final class ClusterFaults {
         kill(minority()).every(ofMillis(6000)).lasting(ofMillis(2000)));
   }
 
-  /** Members leave, also for good, and others join, also empty ones, while leaders crash. */
+  /**
+   * Returns a plan in which members leave and rejoin, or are replaced by empty nodes, while leaders
+   * crash.
+   */
   public static Plan memberChanges() {
     return Plan.together(
         leave(one()).every(ofMillis(3000)).lasting(ofMillis(1500)),

@@ -23,83 +23,86 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The three worlds that a system of this module runs in, five nodes each. */
+/**
+ * Creates clusters of this module's reference systems on the simulated, process and container
+ * backends. A cluster has five nodes by default.
+ */
 public final class Clusters {
   private static final int NODES = 5;
 
-  /** Longer than any pause: a request that a paused node holds is answered when it wakes up. */
+  /** Longer than any pause, so that a paused node can still respond after it resumes. */
   private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Duration COPIES_LATE = ofMillis(10);
 
-  /** A client of any system of this module, in any world. */
+  /** A client for any system of this module, on any backend. */
   public static final Client.Connector CLIENT = RpcClient.connector(CLIENT_TIMEOUT);
 
   private Clusters() {}
 
-  /** Objects in virtual time. */
+  /** Returns a simulated cluster of the named system. */
   public static SimulatedBackend simulated(String system) {
     return simulated(system, Map.of());
   }
 
-  /** The same, told these options. */
+  /** Returns a simulated cluster of the named system with the given options. */
   public static SimulatedBackend simulated(String system, Map<String, String> options) {
     return simulated(Systems.named(system, options));
   }
 
-  /** Objects in virtual time, of nodes that run these. */
+  /** Returns a simulated cluster whose nodes run the given programs. */
   public static SimulatedBackend simulated(Supplier<NodeProgram> programs) {
     return simulated(NODES, programs);
   }
 
-  /** The same with another number of them. */
+  /** Returns a simulated cluster with the given number of nodes. */
   public static SimulatedBackend simulated(int nodes, Supplier<NodeProgram> programs) {
     return SimulatedBackend.of(nodes, node -> new SimulatedProgram(programs.get()));
   }
 
-  /** An object in virtual time: a service that has one node. */
+  /** Returns a simulated single-node service. */
   public static SimulatedBackend simulatedAlone(String system) {
     return simulatedAlone(Systems.named(system, Map.of()));
   }
 
-  /** The same of a node that runs this. */
+  /** Returns a simulated single-node service that runs the given program. */
   public static SimulatedBackend simulatedAlone(Supplier<NodeProgram> program) {
     return simulated(1, program);
   }
 
   /**
-   * The same, where some messages come twice, and some later than those sent after them. A copy may
-   * come when what it asked for is over, but never outlives a restart.
+   * Returns a simulated cluster whose network duplicates and reorders some messages. A duplicate
+   * may arrive after its request has completed, but never after a restart.
    */
   public static Backend simulatedUnreliable(String system) {
     return unreliable(simulated(system));
   }
 
-  /** The same for nodes in virtual time that run something else. */
+  /** Adds message duplication and reordering to a simulated backend. */
   public static Backend unreliable(SimulatedBackend backend) {
     return backend.duplication(0.05, COPIES_LATE).reordering(0.05);
   }
 
   /**
-   * The same nodes so far apart that a message takes some beats of a heart: what one decides,
-   * others hear when they have decided something else.
+   * Adds network latency of several heartbeats, so that nodes often act before they learn of each
+   * other's decisions.
    */
   public static SimulatedBackend farApart(SimulatedBackend backend) {
     return backend.latency(LatencyDistribution.exponential(ofMillis(5), ofMillis(15)));
   }
 
-  /** Objects in virtual time, of nodes that sync nothing. */
+  /** Returns a simulated cluster whose nodes never sync their disks. */
   public static Backend simulatedUnsynced(String system) {
     var programs = Systems.named(system, Map.of());
     return simulated(() -> new Unsynced(programs.get()));
   }
 
-  /** Child JVMs on loopback. */
+  /** Returns a cluster of child JVMs on the loopback interface. */
   public static ProcessBackend processes(String system) {
     return processes(Main.class, system);
   }
 
-  /** The same, with nodes that sync nothing. */
+  /** Returns a cluster of child JVMs that never sync their disks. */
   public static ProcessBackend processesUnsynced(String system) {
     return processes(UnsyncedMain.class, system);
   }
@@ -114,7 +117,10 @@ public final class Clusters {
     return ProcessBackend.of(NODES, command).leader(Clusters::leader);
   }
 
-  /** One container each, of an image made on the spot from this JDK and these classes. */
+  /**
+   * Returns a cluster with one container per node. The image is built from the current JDK and
+   * classes.
+   */
   public static ContainerBackend containers(String system) {
     return ContainerBackend.of(NODES, JavaImage.holding(Main.class))
         .command(

@@ -7,17 +7,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The trial of a flawed system: the same one convicts it in each of the three worlds. */
+/**
+ * Base class for tests that expect the same trial to detect a system's bug on all three backends:
+ * simulation, processes and containers.
+ */
 @ExtendWith(OrdealExtension.class)
 public abstract class ConvictedInEveryWorld {
   private final String system;
 
-  /** The trial of the system of this name. */
+  /** Creates the tests for the system with the given name. */
   protected ConvictedInEveryWorld(String system) {
     this.system = system;
   }
 
-  /** Runs a trial that is in its world already, and asserts what the system is guilty of. */
+  /** Runs a trial whose backend is already set, and asserts the expected anomaly. */
   protected abstract void convict(Trial trial);
 
   @Test

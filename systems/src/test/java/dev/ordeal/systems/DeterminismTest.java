@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same seed gives the same simulated run in every JVM. */
+/** Tests that the same seed produces the same simulated run in different JVMs. */
 class DeterminismTest {
   @TempDir private Path store;
 
@@ -70,7 +70,7 @@ class DeterminismTest {
         .hasMessageContaining("real uses the processes backend");
   }
 
-  /** A failure names the seed. */
+  /** Asserts that each system is deterministic. A failure names the seed. */
   static void assertDeterministic(Path store, List<String> systems, int seconds) {
     String root = store.toString();
     Determinism.assertAcrossJvms(

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@link DeterminismTest} for every simulated system. */
+/** Runs the check of {@link DeterminismTest} for every simulated system. */
 @Tag("long")
 class DeterminismTrial {
   @Test

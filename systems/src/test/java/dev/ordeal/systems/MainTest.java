@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The command line, in JVMs of its own. */
+/** Tests the command line of {@link Main}, which starts one node, by running it in child JVMs. */
 class MainTest {
   @TempDir private Path data;
   private final List<Process> children = new ArrayList<>();
@@ -127,7 +127,7 @@ class MainTest {
       try {
         guest.connect(new InetSocketAddress("127.0.0.1", port), 5_000);
       } catch (SocketTimeoutException full) {
-        // The queue of those who wait to be taken is full; the kernel asks again after a second.
+        // The accept backlog is full; the kernel retries after a second.
       }
     }
     await().atMost(Duration.ofMinutes(1)).until(() -> complaints.get() >= 3);

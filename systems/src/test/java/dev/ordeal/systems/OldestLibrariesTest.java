@@ -28,8 +28,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * A project may pin older libraries than ours, and a method that they lack would end its trials
- * with NoSuchMethodError. The build puts the oldest versions that we support into {@code
+ * Tests that Ordeal uses only classes and members that exist in the oldest supported versions of
+ * its libraries. A user's project may pin those versions, and a missing method would fail its
+ * trials with {@code NoSuchMethodError}. The build copies the oldest versions to {@code
  * target/oldest}.
  */
 class OldestLibrariesTest {
@@ -45,7 +46,7 @@ class OldestLibrariesTest {
           "com.github.dockerjava.",
           "picocli.");
 
-  /** What does without, where a library is too old: it catches that something is missing. */
+  /** The one class that handles an old library itself, by catching the linkage error. */
   private static final String DOES_WITHOUT = "dev.ordeal.harness.junit.AttachedPage";
 
   private static URLClassLoader old;
@@ -108,7 +109,10 @@ class OldestLibrariesTest {
     return inOld(target.getOwner()).stream().anyMatch(type -> declares(type, target));
   }
 
-  /** The old class with all that it inherits from; nothing if there is none. */
+  /**
+   * Returns the old version of a class with all its supertypes, or an empty list if it does not
+   * exist.
+   */
   private static List<Class<?>> inOld(JavaClass type) {
     var all = new ArrayList<Class<?>>();
     try {

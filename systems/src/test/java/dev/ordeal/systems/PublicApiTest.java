@@ -18,11 +18,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A program that was compiled against {@code 8020d48} or {@code 44d2ffe2} still links: each class,
- * method, constructor and field that it could name is there, with the types that it had.
+ * Tests binary compatibility with programs compiled against commit {@code 8020d48} or {@code
+ * 44d2ffe2}: every public or protected class, method, constructor and field still exists with the
+ * same signature.
  *
- * <p>The list has one a line, as class files name them. Members that came later are not in it; a
- * release adds its own.
+ * <p>{@code public-api.txt} lists one of them per line, in class-file notation. Members added since
+ * then are not listed; each release adds its own.
  */
 class PublicApiTest {
   private static final int VISIBLE = Modifier.PUBLIC | Modifier.PROTECTED;
@@ -40,7 +41,10 @@ class PublicApiTest {
     }
   }
 
-  /** Such as {@code dev.ordeal.history.Op info(Ljava/lang/Object;)Ldev/ordeal/history/Op;}. */
+  /**
+   * Checks a line such as {@code dev.ordeal.history.Op
+   * info(Ljava/lang/Object;)Ldev/ordeal/history/Op;}.
+   */
   private static boolean isThere(String line) {
     int blank = line.indexOf(' ');
     try {
@@ -57,7 +61,7 @@ class PublicApiTest {
     return (type.getModifiers() & VISIBLE) != 0 && (outer == null || isVisible(outer));
   }
 
-  /** Its own, and those that it inherits. */
+  /** Returns the signatures of a type's declared and inherited members. */
   private static Stream<String> members(Class<?> type) {
     var own =
         Stream.of(

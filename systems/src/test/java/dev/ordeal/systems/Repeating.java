@@ -9,19 +9,19 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A request that is made again if it was not answered with success, as real clients do. */
+/** Retries a failed RPC request, as real clients do. */
 public final class Repeating {
   private static final int AGAIN = 3;
 
   private Repeating() {}
 
-  /** Makes a request up to four times, each with so much patience. */
+  /** Sends a request up to four times. {@code patience} is the timeout of each attempt. */
   public static CompletionStage<Map<String, @Nullable Object>> call(
       Rpc rpc, Map<String, ? extends @Nullable Object> request, Duration patience) {
     return call(rpc, request, patience, AGAIN);
   }
 
-  /** What one attempt may have done, the refusal of a later one does not undo. */
+  /** Retries a request. A later definite failure does not override an earlier indeterminate one. */
   private static CompletionStage<Map<String, @Nullable Object>> call(
       Rpc rpc, Map<String, ? extends @Nullable Object> request, Duration patience, int again) {
     var attempt = rpc.call(request, patience);
@@ -38,7 +38,7 @@ public final class Repeating {
     return isDefinite(failure) ? later : failure;
   }
 
-  /** A stage wraps what made the one before it fail. */
+  /** Returns whether a failure is definite, after unwrapping a {@code CompletionException}. */
   private static boolean isDefinite(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof RpcException refusal && refusal.definite();

@@ -16,7 +16,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a request that is made again tells all that it may have done. */
+/**
+ * Tests that {@link Repeating} reports a definite failure only if every attempt failed definitely.
+ * Otherwise the request may have taken effect.
+ */
 class RepeatingTest {
   private static final RpcException REFUSED = new RpcException(true, 11, "nothing was done");
   private static final RpcException SILENT = new RpcException(false, 0, "no answer in time");
@@ -42,7 +45,10 @@ class RepeatingTest {
     assertThat(outcome(REFUSED, SILENT)).containsEntry("type", "ok");
   }
 
-  /** Of a request whose attempts fail like this, and are answered after that. */
+  /**
+   * Returns the result of a request whose first attempts fail as given and whose next attempt
+   * succeeds.
+   */
   private static Map<String, @Nullable Object> outcome(RpcException... failures) {
     return Repeating.call(new Failing(failures), Map.of("type", "add"), Duration.ofSeconds(1))
         .toCompletableFuture()
@@ -56,7 +62,7 @@ class RepeatingTest {
       this.failures = new ArrayDeque<>(List.of(failures));
     }
 
-    /** The failure arrives wrapped, as that of any stage that depends on another. */
+    /** Wraps each failure in a {@code CompletionException}, as a dependent stage does. */
     @Override
     public CompletionStage<Map<String, @Nullable Object>> call(
         Map<String, ? extends @Nullable Object> body, Duration timeout) {

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A system's node program as a simulated node: the same class that runs in a real process. */
+/**
+ * Adapts a {@link NodeProgram} to the simulated backend, so that simulation runs the same class as
+ * a real process.
+ */
 record SimulatedProgram(NodeProgram program) implements SimulatedNode {
 
   @Override

@@ -12,14 +12,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The style of the house, as far as a machine can see it; each rule names its cure. */
+/**
+ * Tests the project's style rules that can be checked automatically, such as file length and banned
+ * calls.
+ */
 class TidyTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final int FILE_LINES_MAX = 400;
   private static final Pattern JAVADOC = Pattern.compile(" *(/\\*\\*|\\*( |/|$))");
   private static final int LINE_COLUMNS_MAX = 100;
 
-  /** What main sources must not say, and what to say instead. */
+  /** Text that is banned in main sources, mapped to the alternative. */
   private static final Map<String, String> BANNED =
       Map.of(
           "Thread.sleep(", "wait on a condition; in a printer loop, TimeUnit",
@@ -29,7 +32,7 @@ class TidyTest {
           "TODO", "write an issue",
           "FIXME", "write an issue");
 
-  /** Who may say it all the same, and why. */
+  /** Files that are exempt from the ban, mapped to the reason. */
   private static final Map<String, String> EXCEPTIONS =
       Map.of(
           "PortBlocks.java", "two JVMs with one seed must not fight for one port",
@@ -80,7 +83,10 @@ class TidyTest {
     assertThat(offences).isEmpty();
   }
 
-  /** The Java sources of all modules; a guard against looking in the wrong place. */
+  /**
+   * Returns the Java sources of all modules, and asserts a minimum count to catch a wrong root
+   * directory.
+   */
   private static List<Path> sources(String below) throws IOException {
     try (Stream<Path> files = Files.walk(ROOT)) {
       List<Path> found =

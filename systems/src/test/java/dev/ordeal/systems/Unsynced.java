@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A program on a host that says of everything written that it is durable, and syncs nothing. */
+/**
+ * Wraps a node program so that its storage reports every sync as complete without syncing anything.
+ */
 record Unsynced(NodeProgram program) implements NodeProgram {
 
   @Override

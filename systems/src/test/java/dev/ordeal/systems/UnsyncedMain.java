@@ -3,7 +3,7 @@ package dev.ordeal.systems;
 import dev.ordeal.systems.runtime.NodeServer;
 import java.io.IOException;
 
-/** Runs one node of a system that syncs nothing, until its stdin ends. */
+/** Runs one node with disk syncs disabled, until its standard input is closed. */
 public final class UnsyncedMain {
 
   private UnsyncedMain() {}

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /**
- * Runs the tests that have this extension one at a time, also across the JVMs of a build. Two
- * clusters of five containers starve each other on a small machine, and miss planned faults.
+ * A JUnit extension that runs its tests one at a time, even across the JVMs of a build. On a small
+ * machine, two clusters of five containers starve each other of CPU and miss planned faults.
  */
 public final class WholeMachine implements InvocationInterceptor {
   private static final Path LOCK = Path.of("target", "whole-machine.lock");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** What the original cannot do. */
+/** Tests the features that Ordeal's Toxiproxy server adds to Shopify's original. */
 @Timeout(60)
 class BeyondTest {
   private static JsonArray change(Rig rig, String body) throws IOException {

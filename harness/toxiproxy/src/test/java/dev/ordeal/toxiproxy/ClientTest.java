@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the Toxiproxy client for Java sees. */
+/** Tests the server through the Toxiproxy Java client. */
 class ClientTest {
   private ToxiproxyServer server;
   private Upstream upstream;

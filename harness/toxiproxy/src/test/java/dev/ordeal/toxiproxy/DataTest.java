@@ -26,7 +26,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What happens to the bytes. */
+/**
+ * Tests how a proxy forwards, delays and drops data, including while toxics are added and removed.
+ */
 @Timeout(60)
 class DataTest {
   private static final int HOUR_MILLIS = 3_600_000;
@@ -97,7 +99,7 @@ class DataTest {
       Socket socket = rig.connect();
       long before = System.nanoTime();
       Rig.echo(socket, 1);
-      // A lower bound only: the machine may be slow, the proxy must not be fast.
+      // Only a lower bound is asserted, because the machine may be slow.
       assertThat(Duration.ofNanos(System.nanoTime() - before))
           .isGreaterThanOrEqualTo(Duration.ofMillis(90));
     }
@@ -127,7 +129,7 @@ class DataTest {
       socket.getOutputStream().write(1);
       assertNothingComes(socket);
       long[] jitter = {0};
-      // The byte may reach the toxic after an update; the next one then finds it there.
+      // The byte may reach the toxic after an update, so repeat the update until it is released.
       await()
           .until(
               () -> {
@@ -296,7 +298,7 @@ class DataTest {
           .pollInterval(Duration.ofMillis(300))
           .atMost(Duration.ofSeconds(20))
           .until(() -> last[0] == (last[0] = written[0]));
-      // The kernel's buffers of four sockets, and at most what one link may hold.
+      // Allows for the kernel buffers of four sockets plus the buffer limit of one link.
       assertThat(written[0]).isLessThan(100L << 20);
       rig.proxy.disable();
     }
@@ -310,7 +312,10 @@ class DataTest {
     assertThat(chosen(43)).isNotEqualTo(first);
   }
 
-  /** Which of 40 connections, opened one after the other, a toxic of toxicity one half swallows. */
+  /**
+   * Opens 40 connections in turn, and returns which of them a timeout toxic with toxicity 0.5
+   * affects.
+   */
   private static List<Boolean> chosen(long seed) throws Exception {
     List<Boolean> swallowed = new ArrayList<>();
     try (Rig rig = new Rig(ToxiproxyServer.builder().seed(seed), Rig::echoing)) {

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** How a proxy reaches its upstream, or does not. */
+/** Tests how a proxy connects to its upstream, and what happens when it cannot. */
 @Timeout(60)
 class DialTest {
   @Test
@@ -51,7 +51,7 @@ class DialTest {
     }
   }
 
-  /** Connects until the kernel answers nobody any more. */
+  /** Opens connections until the accept backlog is full. */
   private static List<Socket> fill(ServerSocket server) throws IOException {
     List<Socket> fillers = new ArrayList<>();
     while (true) {

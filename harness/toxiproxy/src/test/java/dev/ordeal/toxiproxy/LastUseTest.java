@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** When somebody last used a proxy. */
+/** Tests that the server records when each proxy last carried traffic, excluding probes. */
 class LastUseTest {
 
   @Test

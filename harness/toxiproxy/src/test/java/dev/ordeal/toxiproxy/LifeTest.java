@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a server starts, bears many callers, and ends. */
+/**
+ * Tests the server's lifecycle: startup, command-line options, concurrent API calls and shutdown.
+ */
 @Timeout(60)
 class LifeTest {
   private static List<String> threads() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
-/** The page of metrics. */
+/** Tests the {@code /metrics} endpoint. */
 class MetricsTest {
   @Test
   void there_is_no_page_unless_one_is_asked_for() throws Exception {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Many proxies in one call. */
+/** Tests the {@code /populate} endpoint, which creates several proxies in one call. */
 class PopulateTest {
   private static final String PROXY =
       "{\"name\":\"a\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"127.0.0.1:1\"}";

@@ -8,9 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** A server, one upstream, one proxy between, and the connections a test has made through it. */
+/**
+ * A fixture with a Toxiproxy server, an upstream, a proxy to that upstream, and the connections
+ * that a test opens through it.
+ */
 final class Rig implements AutoCloseable {
-  /** A thread for each task: of tasks that wait for each other, a pool may run one alone. */
+  /**
+   * Runs each task on its own thread, because tasks that wait for each other could deadlock in a
+   * pool.
+   */
   static final Executor THREADS =
       task -> {
         Thread thread = new Thread(task, "test");

@@ -7,9 +7,9 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Random sessions of API calls and traffic. It keeps a rough picture of what should be there, so
- * that most calls make sense, and so that no step depends on who is faster: after whatever ends
- * connections it looks at them before it sends more. What kills the original is left out.
+ * Generates random sessions of API calls and traffic. It tracks the expected server state roughly,
+ * so that most calls are meaningful. To avoid races, it checks connections after any step that may
+ * close them, before it sends more data. Inputs that crash the original Toxiproxy are excluded.
  */
 final class SessionGenerator {
   private static final String[] NAMES = {"a", "b", "c d"};
@@ -68,7 +68,7 @@ final class SessionGenerator {
         + "{'name':'y','listen':'bad','upstream':'x:1'}]",
   };
 
-  /** What the generator believes of a proxy. */
+  /** The expected state of a proxy. */
   private static final class Picture {
     boolean enabled = true;
     boolean dead;
@@ -177,7 +177,7 @@ final class SessionGenerator {
       stream = ",'stream':'UPSTREAM'";
     }
     String toxicName = anyOf("", "", ",'name':'t'", ",'name':'u'");
-    // These two act in the original even where their toxicity keeps them off: defects of it.
+    // The original has a bug: these two toxics act even when their toxicity disables them.
     String toxicity =
         type.equals("reset_peer") || type.equals("timeout")
             ? ""
@@ -195,7 +195,10 @@ final class SessionGenerator {
     }
   }
 
-  /** Connections that a step may have ended are looked at, and used no more where it did. */
+  /**
+   * Stops using a proxy's connections. If {@code ends} is true, first adds a step that checks each
+   * of them.
+   */
   private void lookAtAll(Picture picture, boolean ends) {
     for (String connection : picture.connections) {
       if (ends) {

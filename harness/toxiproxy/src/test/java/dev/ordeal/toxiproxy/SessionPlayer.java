@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Plays the steps of a session against a server and tells what came of each, free of ports: {@code
- * METHOD path body}, {@code connect c proxy}, {@code echo c n}, {@code look c}, {@code finish c}.
+ * Plays the steps of a session against a server, and returns each outcome with port numbers masked.
+ * A step is {@code METHOD path body}, {@code connect c proxy}, {@code echo c n}, {@code look c} or
+ * {@code finish c}.
  */
 final class SessionPlayer implements AutoCloseable {
   private final Wire wire;
@@ -76,7 +77,7 @@ final class SessionPlayer implements AutoCloseable {
     for (Map.Entry<String, String> port : ports.entrySet()) {
       text = text.replace(":" + port.getValue(), ":" + port.getKey());
     }
-    // The field Logger is an accident of the original; its decoder's own words are Go's.
+    // Ignore the original's accidental Logger field and the error texts of Go's JSON decoder.
     return text.strip()
         .replaceAll("(127\\.0\\.0\\.1|\\[::\\]):\\d+", "$1:*")
         .replace("\"Logger\":{},", "")
@@ -167,7 +168,7 @@ final class SessionPlayer implements AutoCloseable {
     }
   }
 
-  /** Deletes what the session created; a server of its own need not be asked. */
+  /** Deletes all proxies. This is needed only if the server is reused for another session. */
   void deleteProxies() throws IOException {
     JsonObject proxies = JsonParser.parseString(wire.get("/proxies").body()).getAsJsonObject();
     for (String name : proxies.keySet()) {

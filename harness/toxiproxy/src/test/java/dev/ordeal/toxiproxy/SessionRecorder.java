@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Records what a Toxiproxy server that runs already does in random sessions: {@code SessionRecorder
- * apiPort firstSeed count file}. A session whose outcome differs between two playings depends on
- * who was faster, tells nothing, and is left out.
+ * Records how a running Toxiproxy server behaves in random sessions. Usage: {@code SessionRecorder
+ * apiPort firstSeed count file}. Each session is played twice and is discarded if the outcomes
+ * differ, because it then depends on a race.
  */
 final class SessionRecorder {
   private static final int PATIENCE_MILLIS = 400;

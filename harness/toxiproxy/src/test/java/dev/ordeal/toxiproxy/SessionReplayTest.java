@@ -17,13 +17,13 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random sessions whose outcomes were recorded from the original (Shopify's, at the state of May
- * 2026) by {@link SessionRecorder}, played against ours.
+ * Replays random sessions against Ordeal's server, and compares the outcomes with those that {@link
+ * SessionRecorder} recorded from Shopify's Toxiproxy (as of May 2026).
  */
 class SessionReplayTest {
   private static final int SESSIONS = 500;
 
-  /** A silence is believed only after the longer of these. */
+  /** Read timeouts. A session that differs with the short timeout is replayed with the long one. */
   private static final int[] PATIENCES_MILLIS = {150, 3_000};
 
   private record Recorded(String name, List<String> steps, List<String> outcomes) {}

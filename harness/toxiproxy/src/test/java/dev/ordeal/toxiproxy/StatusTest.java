@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The API byte for byte: status, headers, body. */
+/** Tests the exact status codes and response bodies of the Toxiproxy API. */
 class StatusTest {
   private static final String UPSTREAM = "\"upstream\":\"127.0.0.1:1\"";
   private static final String PROXY =

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What toxics do to real connections. Times are bounded from below only: the machine may be slow.
+ * Tests the effect of toxics on real connections. Durations have only lower bounds, because the
+ * machine may be slow.
  */
 @Timeout(60)
 class ToxicsTest {
@@ -161,7 +162,7 @@ class ToxicsTest {
     assertThat(hits(5)).isEqualTo(hits(5)).contains("x", ".").isNotEqualTo(hits(6));
   }
 
-  /** Which of some connections a toxic of toxicity one half runs on. */
+  /** Returns a pattern that shows which of 24 connections a toxic with toxicity 0.5 affects. */
   private static String hits(long seed) throws Exception {
     try (Rig rig = new Rig(ToxiproxyServer.builder().seed(seed), Rig::echoing)) {
       rig.proxy.toxics().limitData("l", DOWNSTREAM, 0).setToxicity(0.5f);

@@ -7,9 +7,9 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A server behind a proxy: every connection runs one handler on a thread of its own. */
+/** A test server behind a proxy. It runs a handler for each connection on a separate thread. */
 final class Upstream implements AutoCloseable {
-  /** What a server does with one connection; closed when it returns. */
+  /** Handles one connection, which is closed when the handler returns. */
   interface Handler {
     void handle(Socket socket) throws Exception;
   }
@@ -29,7 +29,7 @@ final class Upstream implements AutoCloseable {
     return new Upstream(handler);
   }
 
-  /** Sends back what comes. */
+  /** Starts a server that echoes its input. */
   static Upstream echo() throws IOException {
     return of(socket -> socket.getInputStream().transferTo(socket.getOutputStream()));
   }
@@ -38,7 +38,7 @@ final class Upstream implements AutoCloseable {
     return "127.0.0.1:" + server.getLocalPort();
   }
 
-  /** The connections it has taken, in order. */
+  /** Returns the accepted connections, in order. */
   List<Socket> sockets() {
     return sockets;
   }
@@ -75,7 +75,7 @@ final class Upstream implements AutoCloseable {
     try (socket) {
       handler.handle(socket);
     } catch (Exception e) {
-      // A proxy that cuts the connection ends the handler: what the test looks at is the client.
+      // The proxy may cut the connection, which ends the handler. Tests observe the client side.
       return;
     }
   }
@@ -83,7 +83,7 @@ final class Upstream implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
-    // A connection can still slip into an accept that is being closed; it must not stay open.
+    // A connection can still be accepted while the server is closing; it must be closed too.
     join(acceptor);
     for (Socket socket : sockets) {
       socket.close();

@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Requests as bytes on a socket, one connection each: nothing a client library would add. */
+/**
+ * A minimal HTTP client that writes raw requests to a socket, one connection per request, without
+ * the additions of a client library.
+ */
 record Wire(int port) {
   record Answer(int status, Map<String, String> headers, String body) {
     /** Asserts status and body. */
@@ -19,7 +22,7 @@ record Wire(int port) {
       assertThat(status).isEqualTo(expectedStatus);
     }
 
-    /** Asserts a refusal with this text. */
+    /** Asserts an error response with the given status and message. */
     void refuses(int expectedStatus, String error) {
       is(expectedStatus, "{\"error\":\"%s\",\"status\":%d}\n".formatted(error, expectedStatus));
     }
@@ -39,7 +42,10 @@ record Wire(int port) {
             .formatted(method, path, body.getBytes(ISO_8859_1).length, body));
   }
 
-  /** The answer to a HEAD has the length of a body, but none. */
+  /**
+   * Sends a request with any method, including HEAD, whose response has a content length but no
+   * body.
+   */
   Answer sendAnyMethod(String method, String path, String body) throws IOException {
     if (!method.equals("HEAD")) {
       return send(method, path, body);
@@ -65,7 +71,7 @@ record Wire(int port) {
     }
   }
 
-  /** Reads one answer; the connection may go on. */
+  /** Reads one response and leaves the connection open. */
   static Answer read(InputStream in) throws IOException {
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {

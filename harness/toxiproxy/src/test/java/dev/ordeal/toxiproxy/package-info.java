@@ -1,4 +1,7 @@
-/** The embedded server seen from outside: through the Toxiproxy client, raw HTTP, and its data. */
+/**
+ * Black-box tests of the embedded Toxiproxy server, through the Toxiproxy client, raw HTTP and
+ * proxied connections.
+ */
 @NullMarked
 package dev.ordeal.toxiproxy;
 

@@ -4,11 +4,11 @@ import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.CheckerProvider;
 import dev.ordeal.checkers.Verdict;
 
-/** Checkers that come to no verdict, each for another reason. */
+/** Checkers that each fail to produce a verdict in a different way. */
 final class BrokenCheckers {
   private BrokenCheckers() {}
 
-  /** Goes as deep as there is a stack. */
+  /** A checker that overflows the stack. */
   public static final class Recursive implements CheckerProvider {
     @Override
     public String name() {
@@ -20,13 +20,13 @@ final class BrokenCheckers {
       return history -> Verdict.unknown("depth " + depth(0));
     }
 
-    @SuppressWarnings("InfiniteRecursion") // which is what it is for
+    @SuppressWarnings("InfiniteRecursion") // the overflow is intended
     private static int depth(int above) {
       return depth(above + 1) + 1;
     }
   }
 
-  /** Asks for more memory than any JVM gives at once. */
+  /** A checker that throws {@code OutOfMemoryError}. */
   public static final class Greedy implements CheckerProvider {
     @Override
     public String name() {
@@ -39,7 +39,7 @@ final class BrokenCheckers {
     }
   }
 
-  /** Answers nothing. */
+  /** A checker that returns null. */
   public static final class Mute implements CheckerProvider {
     @Override
     public String name() {
@@ -47,7 +47,7 @@ final class BrokenCheckers {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // A checker that breaks its contract is what is tested.
+    @SuppressWarnings("NullAway") // The checker violates its contract on purpose.
     public Checker checker() {
       return history -> null;
     }

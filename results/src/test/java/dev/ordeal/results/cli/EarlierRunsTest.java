@@ -13,13 +13,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs in the first format, as the release that began it stored them, open whole. */
+/**
+ * Tests that runs stored by earlier releases in format version 1 can still be listed, shown,
+ * rechecked and reported.
+ */
 class EarlierRunsTest {
   private static final Path STORED = Path.of("src/test/resources/stored/format-1");
   private static final String SOUND = "register/2026-12-19T20.10.54.310Z";
   private static final String BROKEN = "register/2026-12-19T20.10.55.600Z";
 
-  /** Stored by commit 44d2ffe2, with faults of a plan. */
+  /** A run with a fault plan, stored by commit 44d2ffe2. */
   private static final String COUNTER = "BroadcastCounterTrial.simulated/2026-12-25T19.46.54.371Z";
 
   @TempDir private Path store;

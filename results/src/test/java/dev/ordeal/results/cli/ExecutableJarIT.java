@@ -15,7 +15,7 @@ import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jar that Maven packs, run as a user runs it. */
+/** Tests the executable jar that Maven builds by running it with {@code java -jar}. */
 class ExecutableJarIT {
   private static final Path JAR = Path.of("target", "ordeal.jar");
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Histories as people have them, in their own words, shapes and files, get the verdict they
- * deserve, or the answer says what was not understood.
+ * Tests that history files from other tools, with their own operation names, formats and encodings,
+ * get the right verdict or an error that explains what could not be read.
  */
 class FilesOfOthersTest {
   private static final Path FILES = Path.of("src/test/resources/files");
@@ -31,7 +31,7 @@ class FilesOfOthersTest {
   private final StringWriter out = new StringWriter();
   private final Terminal terminal = new Terminal(out, out);
 
-  /** A file, how it is judged, and what is answered. */
+  /** A sample file, the options to check it with, and the expected exit code and output. */
   record Sample(String file, List<String> options, int exit, String says) {
     static Sample of(String line) {
       String[] fields = line.split("\t", -1);
@@ -51,7 +51,7 @@ class FilesOfOthersTest {
     }
   }
 
-  /** Those that need no more than to be read. */
+  /** Returns the valid samples that need no {@code --initial} option. */
   static List<Sample> valid() {
     return samples().stream()
         .filter(sample -> sample.exit() == 0 && !sample.options().contains("--initial"))
@@ -81,7 +81,7 @@ class FilesOfOthersTest {
     }
   }
 
-  /** How editors and shells save a text. */
+  /** Encodings and whitespace variants that editors and shells produce. */
   enum Saved {
     WITH_A_BYTE_ORDER_MARK(text -> ("\ufeff" + text).getBytes(UTF_8)),
     IN_UTF_16_BY_WINDOWS(text -> ("\ufeff" + text.replace("\n", "\r\n")).getBytes(UTF_16LE)),

@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code check} says of faults that another tool's nemesis recorded. */
+/** Tests how the {@code check} command reports faults recorded by another tool's nemesis. */
 class ForeignFaultsTest {
   private static final String CALM =
       """

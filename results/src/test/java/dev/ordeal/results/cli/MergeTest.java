@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The stores that several machines left become one. */
+/** Tests the {@code merge} command, which combines the run stores of several machines. */
 class MergeTest extends StoreCommands {
   @TempDir private Path other;
 

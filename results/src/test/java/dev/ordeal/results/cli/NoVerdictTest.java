@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is missing, and a checker that breaks, is no verdict. */
+/**
+ * Tests that the command line never reports a run as valid when its history is incomplete or its
+ * checker fails.
+ */
 class NoVerdictTest extends StoreCommands {
   @ParameterizedTest
   @CsvSource({
@@ -101,7 +104,9 @@ class NoVerdictTest extends StoreCommands {
         .contains("The history is incomplete");
   }
 
-  /** Who was not served yet when the run was killed might have been a moment later. */
+  /**
+   * A client that was still waiting when the run was killed might have been served a moment later.
+   */
   @Test
   void a_run_that_was_killed_in_its_end_phase_does_not_convict_who_was_still_waiting() {
     var waiting =

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A recheck checks the liveness of each node, with the recovery time of the stored run. */
+/**
+ * Tests that {@code recheck} checks the liveness of each node, using the recovery time of the
+ * stored run.
+ */
 class RecheckLivenessTest extends StoreCommands {
   private static final String HUNG_NODE =
       """

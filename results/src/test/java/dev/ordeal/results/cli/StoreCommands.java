@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What tests of the commands share: a store of their own, and what was printed. */
+/** Base class for command-line tests. It provides a temporary run store and captures the output. */
 abstract class StoreCommands {
   static final History VIOLATION = History.parse(Samples.VIOLATION);
   static final History SOUND = History.parse(Samples.SOUND);
@@ -21,7 +21,7 @@ abstract class StoreCommands {
   final StringWriter err = new StringWriter();
   private final Terminal terminal = new Terminal(out, err);
 
-  /** A stored run that came to its end, and was judged. */
+  /** Stores a finished run with its verdict. */
   final RunFolder finished(String trial, History history) {
     RunFolder folder = Samples.store(store(), trial, history);
     folder.conclude(Samples.judge(history));
@@ -32,7 +32,7 @@ abstract class StoreCommands {
     return RunStore.at(temp);
   }
 
-  /** Runs a command on the store; an option alone goes as it is. */
+  /** Runs a command with {@code --store} added, unless the first argument is an option. */
   final int ordeal(String... args) {
     var all = new ArrayList<>(List.of(args));
     if (args.length > 0 && !args[0].startsWith("-")) {

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The store in a browser: what is shown, and to whom. */
+/**
+ * Tests the reports that {@link StoreServer} serves over HTTP, and the requests that it rejects.
+ */
 class StoreServerTest extends StoreCommands {
   private StoreServer server;
 

@@ -4,18 +4,21 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 
-/** Runs the command line as a user does, and keeps what it last printed. */
+/** Runs the command line in this JVM and captures the output of the last command. */
 final class Terminal {
   private final StringWriter out;
   private final StringWriter err;
 
-  /** What goes to the two streams is kept apart; one writer for both is what a user sees. */
+  /**
+   * Captures standard output and standard error. Pass the same writer twice to interleave them as a
+   * terminal does.
+   */
   Terminal(StringWriter out, StringWriter err) {
     this.out = out;
     this.err = err;
   }
 
-  /** The exit code. */
+  /** Runs a command and returns its exit code. */
   int ordeal(List<String> args) {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);

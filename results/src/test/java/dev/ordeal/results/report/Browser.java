@@ -11,13 +11,13 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 
-/** A real browser without a window, as large as a small screen. */
+/** Starts a headless browser with the window size of a small screen. */
 final class Browser {
   private Browser() {}
 
   /**
-   * Opens it. A test is skipped where there is no chromium with its chromedriver, but for {@code
-   * -Dordeal.browser=required}.
+   * Opens the browser. Skips the test if Chromium or chromedriver is missing, unless {@code
+   * -Dordeal.browser=required} is set.
    */
   static ChromeDriver open() {
     Optional<Path> chromium = onPath("chromium").or(() -> onPath("google-chrome"));

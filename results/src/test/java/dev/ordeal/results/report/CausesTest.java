@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A report elides operations, never the cause, and its hints do not depend on wording. */
+/**
+ * Tests that a report may omit operations but never the cause of a failure, and that its hints do
+ * not depend on the wording of messages.
+ */
 class CausesTest {
   private static final String ERROR =
       "42P01 ERROR: relation " + "ordeal_accounts and ".repeat(20) + "the rest does not exist";

@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What somebody who did not write the system finds in a conviction without digging. */
+/**
+ * Tests that the report of a violation shows the relevant values, faults and operations to a reader
+ * who does not know the system.
+ */
 class ConvictionsTest {
   private static final String TORN =
       """

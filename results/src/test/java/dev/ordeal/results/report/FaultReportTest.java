@@ -18,7 +18,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verdict, the console text and the HTML report agree on what the nemesis did. */
+/**
+ * Tests that the verdict, the console text and the HTML report agree on which faults were injected
+ * and took effect.
+ */
 class FaultReportTest {
   private static final String END =
       """

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A page says no more than was promised. */
+/**
+ * Tests that the HTML report describes exactly the guarantee that was checked, and nothing
+ * stronger.
+ */
 class GuaranteesTest {
 
   @Test

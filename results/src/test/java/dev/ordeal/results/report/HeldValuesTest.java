@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What stands on a page beside each operation: the value that was there after it. */
+/** Tests {@link HeldValues}, which computes the state after each operation for the HTML report. */
 class HeldValuesTest {
 
-  /** The operations of a history in the order in which they took effect, a line each. */
+  /** Returns one line per operation, in the order in which the operations took effect. */
   private static List<String> story(String checker, String text) {
     History history = History.parse(text);
     Checker judge = Checkers.named(checker).orElseThrow();

@@ -6,8 +6,8 @@ import java.util.List;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 /**
- * How long a browser takes until the page of a run is drawn, and for each frame while the wheel
- * zooms into its timeline and out again. The arguments are pages.
+ * Measures how long a browser takes to render an HTML report, and the frame times while the mouse
+ * wheel zooms its timeline in and out. The arguments are report files.
  */
 public final class PageBench {
   private static final String DRAWN =
@@ -16,7 +16,7 @@ public final class PageBench {
       requestAnimationFrame(() => setTimeout(() => done(performance.now())));
       """;
 
-  /** Turns the wheel once before each of 240 frames, and measures from frame to frame. */
+  /** Sends one wheel event before each of 240 frames, and measures the time between frames. */
   private static final String ZOOM =
       """
       const done = arguments[arguments.length - 1];
@@ -55,7 +55,7 @@ public final class PageBench {
         ((List<?>) browser.executeAsyncScript(ZOOM))
             .stream().map(frame -> ((Number) frame).doubleValue()).sorted().toList();
     System.out.printf(
-        "%s: %,d bytes, drawn after %.0f ms; a frame takes %.0f ms, p99 %.0f ms, at most %.0f ms%n",
+        "%s: %,d bytes, rendered after %.0f ms; frame time p50 %.0f ms, p99 %.0f ms, max %.0f ms%n",
         page, Files.size(page), drawn, frames.get(120), frames.get(237), frames.get(239));
   }
 }

@@ -18,7 +18,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.logging.LogType;
 
-/** The page in a real browser. */
+/** Tests the content and the controls of the HTML report in a real browser. */
 class PageInBrowserTest {
   @TempDir private static Path folder;
 

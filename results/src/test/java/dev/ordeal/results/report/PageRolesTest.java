@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Who led when, on the lanes of the nodes. */
+/**
+ * Tests how the HTML report derives each node's role over time, such as leader, from responses and
+ * logs.
+ */
 class PageRolesTest {
   private final PageRoles roles = new PageRoles(List.of("n1", "n2"));
 

@@ -19,11 +19,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The page's script is checked as Java is: names that are not there, types that do not fit. */
+/**
+ * Checks the JavaScript of the HTML reports for undefined names and type errors with the Closure
+ * Compiler.
+ */
 class PageScriptTest {
   private static final Path SCRIPTS = Path.of("src/main/resources/dev/ordeal/results/report/page");
 
-  /** What the scripts use of uPlot. */
+  /** Declarations for the parts of uPlot that the scripts use. */
   private static final SourceFile PLOT =
       SourceFile.fromCode(
           "uplot.js",

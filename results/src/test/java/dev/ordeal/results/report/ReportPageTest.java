@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page of a run: what it holds, how large it is, and that nothing in it comes to life. */
+/**
+ * Tests the content and size of a run's HTML report, and that untrusted text in it cannot run as a
+ * script.
+ */
 class ReportPageTest {
   private static final Pattern DATA =
       Pattern.compile("<script type=\"application/json\" id=\"run\">(.*?)</script>");

@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Every kind of report, pinned; {@code -Dordeal.golden=write} writes the files anew. */
+/**
+ * Compares every kind of text report with a golden file. Use {@code -Dordeal.golden=write} to
+ * regenerate the files.
+ */
 class ReportsTest {
   static final Path DIR = Path.of("results/runs/lock/2026-11-21T10.22.31.123Z");
   private static final RunInfo INFO = Samples.info("lock");

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Commands on a screen are pasted from there. */
+/**
+ * Tests that commands in console output are wrapped and quoted so that they can be pasted into a
+ * shell.
+ */
 class ScreenTest {
   private static final String PLAN = "'pause n1, once for 1 s after 2 s; kill one, every 3 s; %s'";
 

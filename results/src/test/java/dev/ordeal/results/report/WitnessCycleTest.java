@@ -8,7 +8,10 @@ import dev.ordeal.history.History;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Why the transactions of a witness have no order, as the page of a run draws it. */
+/**
+ * Tests the dependency cycle that the HTML report draws to explain why the transactions of a
+ * witness have no valid order.
+ */
 class WitnessCycleTest {
 
   private static List<String> reasons(String witness) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which commit a run names, and whether it says that files differed from it. */
+/** Tests which Git commit a run records, and whether it reports uncommitted changes. */
 class CommitTest {
   @TempDir private Path above;
   private Path top;

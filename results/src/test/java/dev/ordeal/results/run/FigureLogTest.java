@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Figures, as the logs of nodes tell them. */
+/** Tests how metrics ({@code figure} lines) are parsed from node logs and aggregated. */
 class FigureLogTest {
   @TempDir private Path run;
 

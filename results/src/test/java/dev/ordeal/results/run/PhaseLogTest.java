@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Phases, as the logs of nodes tell of them. */
+/** Tests how phase timings are parsed from node logs and aggregated. */
 class PhaseLogTest {
   @TempDir private Path run;
 

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Numbered views under loss, repetition, partitions, crashes and pauses, over many seeds; more with
- * {@code -Dordeal.backup.seeds=5000}.
+ * Tests that {@code backup-views} stays linearizable under random message loss, duplication,
+ * partitions, crashes and pauses. Use {@code -Dordeal.backup.seeds=5000} to run more seeds.
  */
 class BackupFuzzTest {
   private static final long SEEDS = Long.getLong("ordeal.backup.seeds", 6);

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Primaries with backups, whatever the seed: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/**
+ * Runs the trials of the primary-backup stores with many seeds: {@code mvn verify -Ptrials
+ * -Dordeal.seeds=200}.
+ */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class BackupSeedsTrial {

@@ -16,11 +16,14 @@ import dev.ordeal.nemesis.Shape;
 import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.workloads.Stores;
 
-/** What each primary with backups is tried with, in whichever world. */
+/**
+ * Defines the workloads and fault plans for the primary-backup stores, independently of the
+ * backend.
+ */
 public final class BackupTrials {
   private BackupTrials() {}
 
-  /** Copies that come later: the primary sleeps, and another one takes over meanwhile. */
+  /** For asynchronous replication: pauses the primary until another node takes over. */
   public static Trial later(Trial trial) {
     return trial
         .workload(Stores.of(RingClient.connector()).linearizable())
@@ -28,7 +31,7 @@ public final class BackupTrials {
         .time(ofSeconds(8));
   }
 
-  /** Numbered views, under all of it. */
+  /** For numbered views: combines slow links, partitions, pauses and crashes. */
   public static Trial views(Trial trial) {
     return trial
         .workload(Stores.of(RingClient.connector()).cas(0.2).linearizable())

@@ -4,7 +4,10 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 import java.util.Set;
 
-/** A primary that copies later loses writes, and goes on beside the one that replaced it. */
+/**
+ * Tests that Ordeal detects the bugs of {@code backup-later}: its primary replicates
+ * asynchronously, so it loses writes, and it keeps serving after it has been replaced.
+ */
 class LateBackupTrial extends ConvictedInEveryWorld {
   LateBackupTrial() {
     super("backup-later");

@@ -16,8 +16,8 @@ import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the rules of views are there for: each of these goes wrong without one of them, and by
- * chance it would happen only once in a great while.
+ * Tests the view-change rules of {@code backup-views}. Each test scripts a scenario that goes wrong
+ * without one rule and that random faults would rarely produce.
  */
 class ViewStepsTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
@@ -77,7 +77,7 @@ class ViewStepsTest {
     String away = backups.get(0);
     world.kill(away);
     world.run(UNTIL_SOMEBODY_LEADS);
-    // The register takes the view with him in, and the primary does not hear of it.
+    // The register accepts the view that includes the node, but the primary does not learn of it.
     world.filter((from, to, body) -> !(to.equals(primary) && World.is(body, "accepted")));
     world.start(away);
     world.run(LESS_THAN_A_SUSPICION);
@@ -129,7 +129,10 @@ class ViewStepsTest {
     assertThat(members).contains(away);
   }
 
-  /** From now on, notes who is a member, and lets only those entries through that pass. */
+  /**
+   * Records the members of each view from now on, and delivers only the entries that pass the
+   * predicate.
+   */
   private void noteMembers(Set<String> members, BiPredicate<String, List<?>> passes) {
     world.filter(
         (from, to, body) -> {

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Numbered views and copies before the answer keep a store linearizable, under all of it at once.
+ * Tests that {@code backup-views}, which uses numbered views and synchronous replication, stays
+ * linearizable under overlapping faults.
  */
 @ExtendWith(OrdealExtension.class)
 class ViewedBackupTrial {

@@ -7,24 +7,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nodes in JVMs of their own, which end when their stdin does. */
+/**
+ * Helps benchmarks to start nodes in child JVMs. A node exits when its standard input is closed.
+ */
 final class BenchNode {
   private BenchNode() {}
 
-  /** Ports below those that the system gives to whoever connects. */
+  /** Returns free ports from 24,000 upwards, below the range of ephemeral ports. */
   static List<Integer> freePorts(int count) {
     var ports = new ArrayList<Integer>();
     for (int port = 24_000; ports.size() < count; port++) {
       try (var free = new ServerSocket(port)) {
         ports.add(free.getLocalPort());
       } catch (IOException e) {
-        // Somebody has it.
+        // The port is in use.
       }
     }
     return ports;
   }
 
-  /** What starts the node with this place among the ports. */
+  /** Returns the command that starts the node that listens on {@code ports.get(node)}. */
   static ProcessBuilder command(String system, int node, List<Integer> ports, Path data) {
     var peers = new ArrayList<String>();
     for (int other = 0; other < ports.size(); other++) {

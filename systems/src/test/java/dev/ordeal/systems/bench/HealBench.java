@@ -25,9 +25,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Measures how late link faults heal while a node restarts: from the planned time to the end of the
- * heal, when the links are restored and verified. Three Raft processes run, and one of them is
- * killed again and again and takes over 3 s to start.
+ * Measures how late network faults are healed while a node restarts. The delay runs from the
+ * planned time until the links are restored and verified. The cluster has three Raft processes; one
+ * of them is killed repeatedly and takes over 3 s to start.
  */
 public final class HealBench {
   private static final double NANOS_PER_MILLI = 1e6;
@@ -37,7 +37,7 @@ public final class HealBench {
 
   private HealBench() {}
 
-  /** Runs it for the given number of seconds, 60 by default. */
+  /** Runs the benchmark for the given number of seconds, 60 by default. */
   public static void main(String[] arguments) throws IOException {
     var time = ofSeconds(arguments.length == 0 ? 60 : Long.parseLong(arguments[0]));
     var plan =

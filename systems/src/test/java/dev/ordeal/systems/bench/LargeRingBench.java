@@ -16,8 +16,8 @@ import java.nio.file.Files;
 import java.util.Map;
 
 /**
- * How long a trial of the atomic ring takes while its members come and go, and how much memory it
- * holds. The arguments are numbers of nodes.
+ * Measures the CPU time and heap usage of a simulated trial of {@code ring-atomic} while members
+ * leave and rejoin. Each argument is a number of nodes.
  */
 public final class LargeRingBench {
   private LargeRingBench() {}

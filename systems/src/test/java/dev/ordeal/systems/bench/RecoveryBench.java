@@ -19,9 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * How long a store takes until it serves again after it was killed, by the size of its state and
- * the speed of its disk: loading it, and resuming. It prints a table with commas, for whoever plots
- * it.
+ * Measures how long a killed store takes to serve requests again, depending on the size of its
+ * state and the read speed of its disk. Prints the times to load the state and to resume as CSV.
  */
 public final class RecoveryBench {
   private static final List<Integer> KEYS = List.of(1_000, 10_000, 100_000);
@@ -34,7 +33,7 @@ public final class RecoveryBench {
 
   private RecoveryBench() {}
 
-  /** Runs it for a store with transactions, {@code checkpoint-log} if none is named. */
+  /** Runs the benchmark for the named transactional store, {@code checkpoint-log} by default. */
   public static void main(String[] arguments) throws Exception {
     String system = arguments.length == 0 ? "checkpoint-log" : arguments[0];
     System.out.println("system,keys,megabytes,disk_mb_per_s,load_ms,resume_ms");
@@ -83,7 +82,7 @@ public final class RecoveryBench {
             ops.add(List.of("w", key, VALUE));
           }
           if (!"txn_ok".equals(client.ask("type", "txn", "ops", ops).get("type"))) {
-            throw new IllegalStateException("the store does not take what it is filled with");
+            throw new IllegalStateException("the store rejected the initial data");
           }
         }
       }
@@ -115,14 +114,14 @@ public final class RecoveryBench {
 
   private static void await(BufferedReader out, String text) throws IOException {
     while (!next(out).contains(text)) {
-      // The next line may have it.
+      // Skip lines until one contains the text.
     }
   }
 
   private static String next(BufferedReader out) throws IOException {
     String line = out.readLine();
     if (line == null) {
-      throw new IllegalStateException("the node ended");
+      throw new IllegalStateException("the node exited unexpectedly");
     }
     return line;
   }

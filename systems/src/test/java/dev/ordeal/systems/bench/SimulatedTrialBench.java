@@ -29,19 +29,28 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** Measures client operations per second of wall time of whole simulated trials of a lock. */
+/**
+ * Measures the throughput of complete simulated trials of a lock, in client operations per second
+ * of wall-clock time.
+ */
 public final class SimulatedTrialBench {
   private static final int WARM_UPS = 3;
   private static final int ROUNDS = 5;
   private static final String SYSTEM = "lock-fenced";
 
-  /** What one trial took, in nanoseconds; journal and check are what doing them again took. */
+  /**
+   * The timings of one trial, in nanoseconds. {@code journal} and {@code check} are measured by
+   * repeating those steps after the trial.
+   */
   private record Round(long operations, long whole, long busy, long journal, long check) {
     double rate() {
       return operations * 1e9 / whole;
     }
 
-    /** The rate on a machine that does nothing else: by the time that this thread had a core. */
+    /**
+     * Returns operations per second of this thread's CPU time, which estimates the rate on an idle
+     * machine.
+     */
     double undisturbed() {
       return operations * 1e9 / busy;
     }
@@ -57,7 +66,10 @@ public final class SimulatedTrialBench {
     this.store = store;
   }
 
-  /** The argument is the number of operations in each round of the trial without think time. */
+  /**
+   * Runs the benchmark. The argument is the number of operations per round of the trial without
+   * think time, 200,000 by default.
+   */
   public static void main(String[] arguments) throws IOException {
     int operations = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 200_000;
     Path root = Files.createTempDirectory("ordeal-bench");
@@ -68,7 +80,7 @@ public final class SimulatedTrialBench {
         bench.measure("no think time, %d clients".formatted(clients), busy);
       }
       var ordinary = LockTrials.fenced(bench.trial());
-      bench.measure("the ordinary trial, under faults", ordinary);
+      bench.measure("the standard trial, with faults", ordinary);
     } finally {
       delete(root);
     }
@@ -78,7 +90,10 @@ public final class SimulatedTrialBench {
     return Trial.named("bench").on(Clusters.simulated(SYSTEM)).store(store).seed(1).quiet();
   }
 
-  /** Whoever gets the lock reads, writes and lets go; nobody waits between two operations. */
+  /**
+   * Returns a trial in which each client acquires the lock, reads, writes and releases it, without
+   * think time.
+   */
   private Trial busy(int operations) {
     Workload locks = Locks.fenced(Clusters.CLIENT);
     Generator turns = eachProcess(turn().repeat()).limit(operations);
@@ -114,8 +129,8 @@ public final class SimulatedTrialBench {
     measured.sort(Comparator.comparing(Round::rate));
     Round median = measured.get(ROUNDS / 2);
     System.out.printf(
-        "%-34s %,9d ops %6.2f s %,9.0f ops/s (worst %,.0f, best %,.0f; %,.0f undisturbed);"
-            + " simulate %d%%, journal %d%%, check %d%%%n",
+        "%-34s %,9d ops %6.2f s %,9.0f ops/s (worst %,.0f, best %,.0f; %,.0f by CPU time); simulate"
+            + " %d%%, journal %d%%, check %d%%%n",
         what,
         median.operations(),
         median.whole() / 1e9,

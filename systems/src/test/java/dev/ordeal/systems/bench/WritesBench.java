@@ -21,14 +21,14 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Stream;
 
 /**
- * Measures durable writes of 100 bytes to key-value stores of three processes over the loopback, by
- * how many are under way: how many a second, how long each takes, and how much CPU time the servers
- * spend on one, which tells most on a machine that does other things, too. That of the JVMs'
- * compilers does not count: they soon have nothing more to do. Linux alone tells these times.
+ * Measures durable 100-byte writes to three-process key-value stores over loopback, with different
+ * numbers of writes in flight. Reports throughput, latency and server CPU time per write; CPU time
+ * is the most reliable metric on a busy machine. It excludes the JIT compiler threads, which soon
+ * become idle, and is available only on Linux.
  *
- * <p>Each argument is the name of a system, or {@code HOST:PORT} of the leader of anything else
- * that speaks the same lines, with {@code /PID,PID,PID} of its servers behind it. All of them run
- * at the same time and are measured in turn.
+ * <p>Each argument is either a system name or {@code HOST:PORT/PID,PID,PID}: the leader's address
+ * and the process IDs of another store that uses the same line protocol. All stores run at the same
+ * time and are measured in turn.
  */
 public final class WritesBench {
   private static final int[] UNDER_WAY = {256, 16, 1};
@@ -38,7 +38,7 @@ public final class WritesBench {
   private static final int KEYS = 1_000;
   private static final String VALUE = "x".repeat(100);
 
-  /** A store, and what was measured of it. */
+  /** A store and its measured latencies. */
   private record Store(String name, int port, List<Long> servers, List<Long> took) {
 
     Store(String name, int port, List<Long> servers) {
@@ -57,7 +57,7 @@ public final class WritesBench {
       return nanos;
     }
 
-    /** Counted in hundredths of a second, in user mode and in the kernel. */
+    /** Returns a thread's user and kernel CPU time, which Linux counts in units of 10 ms. */
     private static long cpuNanos(Path thread) throws IOException {
       try {
         String status = Files.readString(thread.resolve("stat"));
@@ -67,17 +67,17 @@ public final class WritesBench {
             ? 0
             : (Long.parseLong(fields[12]) + Long.parseLong(fields[13])) * 10_000_000;
       } catch (NoSuchFileException e) {
-        return 0; // It has ended.
+        return 0; // The thread has exited.
       }
     }
   }
 
-  /** Writes that failed. */
+  /** The number of failed writes. */
   private static final AtomicLong LOST = new AtomicLong();
 
   private WritesBench() {}
 
-  /** Runs it, and prints a line for each load and store. */
+  /** Runs the benchmark and prints one line per load level and store. */
   public static void main(String[] arguments) throws Exception {
     var nodes = new ArrayList<Process>();
     try {
@@ -90,7 +90,7 @@ public final class WritesBench {
       }
     } finally {
       for (Process node : nodes) {
-        // Their end is that of their stdin.
+        // A node exits when its standard input is closed.
         node.getOutputStream().close();
         node.waitFor();
       }
@@ -127,12 +127,12 @@ public final class WritesBench {
             return port;
           }
         } catch (IOException e) {
-          // It is not there yet.
+          // The node is not listening yet.
         }
       }
       TimeUnit.MILLISECONDS.sleep(50);
     }
-    throw new IllegalStateException("nobody leads");
+    throw new IllegalStateException("no leader was elected");
   }
 
   private static void measure(List<Store> stores, int underWay) throws Exception {
@@ -153,7 +153,7 @@ public final class WritesBench {
       Store store = stores.get(i);
       long[] took = store.took.stream().mapToLong(Long::longValue).sorted().toArray();
       System.out.printf(
-          "%3d under way: %,7d writes/s; p50 %.2f ms, p99 %.2f ms; %.1f us of CPU each; %s%n",
+          "%3d in flight: %,7d writes/s; p50 %.2f ms, p99 %.2f ms; %.1f us of CPU each; %s%n",
           underWay,
           took.length / (ROUNDS * SECONDS),
           took[took.length / 2] / 1e6,
@@ -162,11 +162,14 @@ public final class WritesBench {
           store.name);
     }
     if (LOST.get() > 0) {
-      System.out.println(LOST.getAndSet(0) + " writes failed, and are not counted");
+      System.out.println(LOST.getAndSet(0) + " writes failed and are not counted");
     }
   }
 
-  /** Keeps so many writes under way for some seconds; how long each took, in nanoseconds. */
+  /**
+   * Keeps {@code underWay} writes in flight for the given time and returns their latencies in
+   * nanoseconds.
+   */
   private static List<Long> run(int port, int underWay, int seconds) throws Exception {
     var free = new Semaphore(underWay);
     var sentAt = new AtomicLongArray(underWay * 4);

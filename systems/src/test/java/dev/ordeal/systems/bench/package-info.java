@@ -1,4 +1,4 @@
-/** How fast simulated trials of locks run. */
+/** Benchmarks of simulated trials, fault healing, crash recovery and write throughput. */
 @NullMarked
 package dev.ordeal.systems.bench;
 

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Recovery blocks, whatever the seed: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/**
+ * Runs the trials of the stores with recovery blocks with many seeds: {@code mvn verify -Ptrials
+ * -Dordeal.seeds=200}.
+ */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class BlockSeedsTrial {

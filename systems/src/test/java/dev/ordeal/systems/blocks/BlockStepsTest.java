@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Blocks that are restored together, led to where each of their promises decides. */
+/**
+ * Tests with scripted scenarios that {@code blocks-together} recovers a consistent state after disk
+ * corruption and crashes.
+ */
 class BlockStepsTest {
   private static final String NODE = "n1";
   private static final Duration UNTIL_SAVED = Duration.ofMillis(400);
@@ -33,7 +36,7 @@ class BlockStepsTest {
   private final World world = new World(1, 1, Watched::new);
   private final Teller teller = new Teller();
 
-  /** Shows its disk to this test. */
+  /** A node program that exposes its storage to this test. */
   private final class Watched implements NodeProgram {
     private final NodeProgram program = Systems.named("blocks-together", Map.of()).get();
 
@@ -76,7 +79,7 @@ class BlockStepsTest {
     world.run(UNTIL_READ);
   }
 
-  /** Puts something into a block that is saved, and something into the log. */
+  /** Writes one value that ends up in a saved block and one that is only in the log. */
   private void putAndSave() {
     teller.puts("a", 7);
     world.run(UNTIL_SAVED);
@@ -89,7 +92,7 @@ class BlockStepsTest {
     world.run(UNTIL_READ);
   }
 
-  /** All records that there may be. */
+  /** Returns the names of all possible records. */
   private static Stream<String> records() {
     return Stream.concat(
         IntStream.range(0, 2 * Memory.BLOCKS).mapToObj(i -> "block/" + i / 2 + "/" + i % 2),
@@ -135,7 +138,10 @@ class BlockStepsTest {
     assertThat(teller.reads("b")).isEqualTo(8);
   }
 
-  /** A little later each time, so that it hits every step of a save; each write is kept or not. */
+  /**
+   * Crashes slightly later each time to hit every step of a save. Each unsynced write survives at
+   * random.
+   */
   @Test
   void whenever_power_fails_the_blocks_are_of_one_moment_and_nothing_answered_is_lost() {
     teller.puts("a", 1_000);

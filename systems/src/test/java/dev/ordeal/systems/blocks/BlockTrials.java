@@ -21,16 +21,19 @@ import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Bank;
 import dev.ordeal.workloads.TransactionClient;
 
-/** What stores with recovery blocks are tried with, in whichever world. */
+/**
+ * Defines the workloads and fault plans for the stores with recovery blocks, independently of the
+ * backend.
+ */
 public final class BlockTrials {
   private static final Client.Connector CLIENT = TransactionClient.connector(ofSeconds(3));
 
-  /** It has the store. */
+  /** The node that holds the store. */
   private static final String FIRST = "n1";
 
   private BlockTrials() {}
 
-  /** The node that has the store is killed whenever it has moved some money again. */
+  /** Kills the node that holds the store after every few transfers. */
   public static Trial restarts(Trial trial) {
     return trial
         .workload(Bank.of(CLIENT).pace(700).strictlySerializable())
@@ -38,7 +41,10 @@ public final class BlockTrials {
         .time(ofSeconds(12));
   }
 
-  /** A few bytes on its disk are flipped right before it is killed, so that it finds them so. */
+  /**
+   * Corrupts a few bytes on the store's disk just before its node is killed, so that recovery reads
+   * them.
+   */
   public static Trial damage(Trial trial) {
     return trial
         .workload(Appends.of(CLIENT).pace(500).strictlySerializable())
@@ -55,17 +61,17 @@ public final class BlockTrials {
             .after(ofMillis(499)));
   }
 
-  /** Money is moved, and nothing else happens. */
+  /** Runs transfers without faults. */
   public static Trial calm(Trial trial) {
     return trial.workload(Bank.of(CLIENT).strictlySerializable()).time(ofSeconds(5));
   }
 
-  /** Restarts, pauses and partitions. */
+  /** Combines restarts, pauses and partitions. */
   public static Trial crashes(Trial trial) {
     return bank(trial, crashes());
   }
 
-  /** The same on slow disks that lose power, and damage what they hold. */
+  /** Combines restarts, pauses and partitions with slow syncs, power loss and disk corruption. */
   public static Trial onDisks(Trial trial) {
     return bank(
         trial,
@@ -76,7 +82,7 @@ public final class BlockTrials {
             damaged(20)));
   }
 
-  /** So little is done that a block may rest from one save to the next. */
+  /** Uses so little load that a block may stay unchanged between two saves. */
   public static Trial slowly(Trial trial) {
     return trial
         .workload(Bank.of(CLIENT).pace(15).strictlySerializable())
@@ -85,8 +91,8 @@ public final class BlockTrials {
   }
 
   /**
-   * When the node has saved once, it is killed whenever it has begun to save again. Lists are so
-   * short that what a crash interrupts is often all that there is of one.
+   * Kills the node during each save after the first. The lists are so short that the interrupted
+   * append is often a list's only element.
    */
   public static Trial shortLists(Trial trial) {
     return trial
@@ -103,7 +109,7 @@ public final class BlockTrials {
         kills);
   }
 
-  /** All that a sound system withstands. */
+  /** Applies all faults that a correct system must tolerate. */
   public static Trial everything(Trial trial) {
     return trial
         .workload(Appends.of(CLIENT).pace(500).strictlySerializable())
@@ -126,8 +132,8 @@ public final class BlockTrials {
   }
 
   /**
-   * By what clients got done, not by the clock: a real node may need seconds to start. They are
-   * answered between two saves, so the kill comes at random after that, to hit a save.
+   * Triggers kills by client progress rather than by time, because a real node may take seconds to
+   * start. Responses are sent between saves, so a random delay lets the kill hit a save.
    */
   private static Plan whileSaving() {
     return Plan.whenever(

@@ -6,7 +6,10 @@ import dev.ordeal.systems.ConvictedInEveryWorld;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Blocks that are saved and restored one by one are of different ages, and damaged ones count. */
+/**
+ * Tests that Ordeal detects the bugs of {@code blocks-apart}: it saves and restores each block
+ * separately, so it mixes blocks of different ages, and it accepts corrupted blocks.
+ */
 class BlocksApartTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "blocks-apart";
 
@@ -16,7 +19,7 @@ class BlocksApartTrial extends ConvictedInEveryWorld {
 
   @Override
   protected void convict(Trial trial) {
-    // A read of all that comes before the damage and one after it may tell the same as a skew.
+    // Reads before and after the damage may reveal the same bug as read skew.
     BlockTrials.restarts(trial).run().assertAnomaly(Set.of("wrong-total", "read-skew"));
   }
 

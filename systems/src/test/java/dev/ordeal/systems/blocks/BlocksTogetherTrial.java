@@ -3,7 +3,10 @@ package dev.ordeal.systems.blocks;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.AcquittedInEveryWorld;
 
-/** Blocks that are restored together are of one moment, and whole, whatever a disk did to them. */
+/**
+ * Tests that {@code blocks-together} restores a consistent, intact state after crashes and disk
+ * faults.
+ */
 class BlocksTogetherTrial extends AcquittedInEveryWorld {
   BlocksTogetherTrial() {
     super("blocks-together");

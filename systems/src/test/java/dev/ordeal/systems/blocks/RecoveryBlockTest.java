@@ -10,7 +10,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What is noticed of a wrong result, and what is undone of it. */
+/**
+ * Tests that the acceptance test of a recovery block detects wrong results, and that a rollback
+ * undoes them.
+ */
 class RecoveryBlockTest {
   private final Memory memory = new Memory();
 
@@ -24,7 +27,9 @@ class RecoveryBlockTest {
     return new TxnOp(f, key, value);
   }
 
-  /** Does it, with a mistake, and has it tested. */
+  /**
+   * Executes the operations, applies the mistake, and returns the result of the acceptance test.
+   */
   private boolean accepts(List<TxnOp> ops, List<@Nullable Object> read, Runnable mistake) {
     var test = new AcceptanceTest(ops, memory);
     new CarefulRoutine().run(ops, memory);

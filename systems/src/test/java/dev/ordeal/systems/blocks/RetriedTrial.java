@@ -3,7 +3,10 @@ package dev.ordeal.systems.blocks;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 
-/** Whoever does it another way, and does not undo it first, does it twice. It takes no fault. */
+/**
+ * Tests that Ordeal detects the bug of {@code blocks-retried}: it runs the alternative routine
+ * without rolling back the first attempt, so changes are applied twice. No fault is needed.
+ */
 class RetriedTrial extends ConvictedInEveryWorld {
 
   RetriedTrial() {

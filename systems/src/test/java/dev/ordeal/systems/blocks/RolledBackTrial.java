@@ -3,7 +3,10 @@ package dev.ordeal.systems.blocks;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.AcquittedInEveryWorld;
 
-/** A mistake of the fast routine is found, undone and made good before anybody can see it. */
+/**
+ * Tests that {@code blocks-rolled-back} detects, rolls back and corrects errors of its fast routine
+ * before a client can observe them.
+ */
 class RolledBackTrial extends AcquittedInEveryWorld {
   RolledBackTrial() {
     super("blocks-rolled-back");

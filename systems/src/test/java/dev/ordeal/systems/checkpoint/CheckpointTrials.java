@@ -18,13 +18,15 @@ import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Bank;
 import dev.ordeal.workloads.TransactionClient;
 
-/** What stores with checkpoints are tried with, in whichever world. */
+/**
+ * Defines the workloads and fault plans for the checkpointing stores, independently of the backend.
+ */
 public final class CheckpointTrials {
   private static final Client.Connector CLIENT = TransactionClient.connector(ofSeconds(3));
 
   private CheckpointTrials() {}
 
-  /** The node that has the store is killed between two checkpoints. */
+  /** Kills the node that holds the store between two checkpoints. */
   public static Trial restarts(Trial trial) {
     return trial
         .workload(Appends.of(CLIENT).strictlySerializable())
@@ -32,7 +34,7 @@ public final class CheckpointTrials {
         .time(ofSeconds(10));
   }
 
-  /** The same on a disk so slow that it is mostly killed while it writes one. */
+  /** Kills the node while its disk is so slow that most kills interrupt a checkpoint. */
   public static Trial restartsWhileSaving(Trial trial) {
     return trial
         .workload(Bank.of(CLIENT).strictlySerializable())
@@ -44,17 +46,20 @@ public final class CheckpointTrials {
     return kill(leader()).every(ofMillis(1700)).lasting(ofMillis(100)).after(ofSeconds(1));
   }
 
-  /** Restarts, pauses and partitions. */
+  /** Combines restarts, pauses and partitions. */
   public static Trial crashes(Trial trial) {
     return bank(trial, crashes());
   }
 
-  /** The same on slow disks that lose power. */
+  /** Combines restarts, pauses and partitions with slow syncs and power loss. */
   public static Trial onDisks(Trial trial) {
     return bank(trial, powerLosses());
   }
 
-  /** The same with lists, which tell of each transaction whether it came. */
+  /**
+   * Applies the faults of {@link #onDisks} to a list-append workload, whose reads reveal whether
+   * each transaction committed.
+   */
   public static Trial listsOnDisks(Trial trial) {
     return onDisks(trial).workload(Appends.of(CLIENT).strictlySerializable());
   }

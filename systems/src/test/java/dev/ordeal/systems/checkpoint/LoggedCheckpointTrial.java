@@ -3,7 +3,10 @@ package dev.ordeal.systems.checkpoint;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.AcquittedInEveryWorld;
 
-/** A checkpoint that replaces the head of a log loses nothing, whenever its node is killed. */
+/**
+ * Tests that {@code checkpoint-log}, which combines checkpoints with a log, loses no data when its
+ * node is killed.
+ */
 class LoggedCheckpointTrial extends AcquittedInEveryWorld {
   LoggedCheckpointTrial() {
     super("checkpoint-log");

@@ -5,7 +5,10 @@ import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 import org.junit.jupiter.api.Test;
 
-/** A state that is written over one file loses what came after, and is torn by a crash. */
+/**
+ * Tests that Ordeal detects the bugs of {@code checkpoint-overwritten}: it loses changes made since
+ * the last checkpoint, and a crash can tear the checkpoint that it overwrites in place.
+ */
 class OverwrittenCheckpointTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "checkpoint-overwritten";
 

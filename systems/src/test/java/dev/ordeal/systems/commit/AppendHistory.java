@@ -9,9 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether transactions that append unique elements to lists and read them were strictly
- * serializable. A list tells the order of its writers; the graph of who must have come before whom,
- * by lists, reads and real time, has no cycle exactly if there is an order (Adya 1999; Kingsbury
+ * Checks whether a history of list-append transactions is strictly serializable. Elements are
+ * unique, so each list reveals the order of its writers. A serial order exists if and only if the
+ * dependency graph built from the lists, the reads and real time is acyclic (Adya 1999; Kingsbury
  * and Alvaro, Elle, 2020).
  */
 final class AppendHistory {
@@ -36,8 +36,8 @@ final class AppendHistory {
   /**
    * Checks a history.
    *
-   * @param lists what each key held in the end
-   * @return what is wrong; null if nothing is
+   * @param lists the final value of each key
+   * @return a description of the violation, or null if there is none
    */
   static @Nullable String flaw(List<Seen> history, Map<Object, List<?>> lists) {
     for (Seen seen : history) {
@@ -74,7 +74,10 @@ final class AppendHistory {
     return cycle();
   }
 
-  /** What it appended must be there all together or not at all. */
+  /**
+   * Checks that a transaction's appends are either all present or all absent, as its outcome
+   * requires.
+   */
   private static @Nullable String half(Seen seen, Map<Object, List<?>> lists) {
     int all = 0;
     int there = 0;
@@ -141,7 +144,7 @@ final class AppendHistory {
     }
   }
 
-  /** Takes away whoever nobody must precede, until nobody is left. */
+  /** Finds a cycle by repeatedly removing transactions that have no predecessor. */
   private @Nullable String cycle() {
     var before = new int[history.size()];
     edges.forEach(targets -> targets.forEach(target -> before[target]++));

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Messages that come again, or late, over restarts too, change nothing. */
+/**
+ * Tests that duplicated or delayed messages have no effect on two-phase commit, even across
+ * restarts.
+ */
 class AtMostOnceTest {
 
   @ParameterizedTest
@@ -44,7 +47,10 @@ class AtMostOnceTest {
     }
   }
 
-  /** It is committed, its answer is lost, and copies come to that and to the next life. */
+  /**
+   * The call commits, its response is lost, and duplicates reach both this incarnation and the
+   * next.
+   */
   @Test
   void a_call_of_another_node_is_executed_once_however_often_it_comes() {
     var stage = new Stage("2pc-durable");
@@ -122,7 +128,7 @@ class AtMostOnceTest {
     assertThat(stage.lists()).isEqualTo(List.of(List.of(1L), List.of(1L)));
   }
 
-  /** A restarted node counts its calls from one again. */
+  /** A restarted node numbers its calls from one again. */
   @Test
   void an_answer_to_a_former_life_is_not_taken_for_one_to_this_life() {
     var stage = new Stage("2pc-durable");

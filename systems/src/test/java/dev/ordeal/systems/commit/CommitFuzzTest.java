@@ -16,15 +16,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What the sound variants promise under loss, repetition, cuts, crashes and pauses. The properties
- * {@code commit.seeds} (how many, 10) and {@code commit.seed} (the first, 0) ask for more.
+ * Tests the correct two-phase commit variants under random message loss, duplication, partitions,
+ * crashes and pauses. The system property {@code commit.seeds} sets the number of seeds (default
+ * 10), and {@code commit.seed} sets the first seed (default 0).
  */
 class CommitFuzzTest {
   private static final long FIRST = Long.getLong("commit.seed", 0);
   private static final long SEEDS = Long.getLong("commit.seeds", 10);
   private static final int STEPS = 1_500;
 
-  /** Appends and reads on few keys, so that many conflict. */
+  /** Appends to and reads few keys, so that many transactions conflict. */
   private static final class Appends implements Torment.Load {
     private static final List<Long> KEYS = List.of(0L, 1L, 2L, 3L, 4L);
     private long last;
@@ -70,7 +71,7 @@ class CommitFuzzTest {
     assertThat(committed).as("commits").isGreaterThan(30 * SEEDS);
   }
 
-  /** Transfers between accounts on all shards, and reads of all. */
+  /** Transfers money between accounts on all shards, and reads all balances. */
   private static final class Bank implements Torment.Load {
     private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e", "f");
     private static final long EACH = 20;

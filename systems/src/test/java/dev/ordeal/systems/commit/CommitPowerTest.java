@@ -13,12 +13,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The power fails at the very moment at which something was promised: none of it is lost. */
+/**
+ * Tests that votes, decisions and acknowledgements of two-phase commit survive a power loss
+ * immediately after they are sent.
+ */
 class CommitPowerTest {
   private static final Duration SOON = Duration.ofMillis(100);
   private static final List<?> ONE_IN_BOTH = List.of(List.of(1L), List.of(1L));
 
-  /** These nodes lose all that they did not sync, as soon as a node has sent this; it arrives. */
+  /**
+   * Makes the nodes lose all unsynced writes as soon as {@code sender} has sent a message of the
+   * given type. The message is still delivered.
+   */
   private static void loseAllWhen(Stage stage, String type, String sender, String... nodes) {
     var done = new boolean[1];
     stage
@@ -102,7 +108,7 @@ class CommitPowerTest {
     assertThat(stage.client("n1").must(r(stage.right), r(stage.neighbour))).containsExactly(1L, 2L);
   }
 
-  /** The log is read in the order of its slots, and the later record is in the earlier slot. */
+  /** The log is read in slot order, and the later record is in the earlier slot. */
   @ParameterizedTest
   @ValueSource(strings = {"2pc-durable", "2pc-replicated"})
   void a_redo_leaves_alone_what_is_newer(String system) {
@@ -122,7 +128,10 @@ class CommitPowerTest {
     assertThat(stage.client("n1").must(r(stage.right))).containsExactly(2L);
   }
 
-  /** A former life wrote the page already, under a number that is less than that of the redo. */
+  /**
+   * An earlier incarnation already wrote the page, with a lower sequence number than the redo
+   * record.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"2pc-durable", "2pc-replicated"})
   void a_page_that_was_lost_is_written_again_from_the_log(String system) {
@@ -140,7 +149,9 @@ class CommitPowerTest {
     assertThat(stage.client("n1").must(r(stage.right))).containsExactly(2L);
   }
 
-  /** It is carried out, the next vote is written, and then only the log survives. */
+  /**
+   * The commit is applied, the next vote is written, and then only the log survives a power loss.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"2pc-durable", "2pc-replicated"})
   void a_vote_that_is_written_with_a_commit_takes_no_room_from_it(String system) {
@@ -164,9 +175,9 @@ class CommitPowerTest {
   }
 
   /**
-   * The power fails as a commit is carried out. Of all that was not synced, what the next
-   * transaction may have written survives, in an earlier slot. That one is aborted, and an older
-   * one waits for the key.
+   * Power is lost while a commit is applied. The only unsynced write that survives is the next
+   * transaction's record, in an earlier slot. That transaction is aborted, and an older one waits
+   * for the key.
    */
   @Test
   void what_was_committed_and_not_carried_out_yet_is_passed_by_no_older_transaction() {

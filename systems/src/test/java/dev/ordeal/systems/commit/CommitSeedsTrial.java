@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Two-phase commit, whatever the seed: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/**
+ * Runs the two-phase commit trials with many seeds: {@code mvn verify -Ptrials -Dordeal.seeds=200}.
+ */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class CommitSeedsTrial {
@@ -107,7 +109,7 @@ class CommitSeedsTrial {
         (system, plan) -> CommitTrials.alone(trial.on(world.apply(system)), plan));
   }
 
-  /** Each sound kind, each time with something else. */
+  /** Asserts that each correct variant passes with each of the given workloads or plans. */
   private static void acquitEach(
       Collection<String> with, BiFunction<String, String, Trial> trialOf) {
     for (String system : CommitTrials.SOUND) {

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What single steps of sound two-phase commit are there for: each of these goes wrong without one
- * of them, and by chance it would happen only once in a great while.
+ * Tests the protocol rules of the correct two-phase commit variants. Each test scripts a scenario
+ * that goes wrong without one rule and that random faults would rarely produce.
  */
 class CommitStepsTest {
   private static final Duration SOON = Duration.ofMillis(100);
@@ -38,7 +38,7 @@ class CommitStepsTest {
             });
   }
 
-  /** From the first message of a type on, the coordinator neither hears nor is heard. */
+  /** Isolates the coordinator from the first message of the given type onwards. */
   private static void isolateCoordinatorAt(Stage stage, String type) {
     var gone = new boolean[1];
     stage
@@ -54,7 +54,7 @@ class CommitStepsTest {
     stage.world().filter((from, to, body) -> true);
   }
 
-  /** The votes are lost, which is an abort; or all word of the commit is lost. */
+  /** Either the votes are lost, which causes an abort, or all commit messages are lost. */
   @ParameterizedTest
   @ValueSource(strings = {"vote", "decision"})
   void a_participant_in_doubt_ends_nothing_by_itself_however_long_the_coordinator_is_gone(
@@ -84,7 +84,7 @@ class CommitStepsTest {
     assertThat(stage.lists()).isEqualTo(ONE_IN_BOTH);
   }
 
-  /** It wakes up with all votes in its hands, after the participants agreed to abort. */
+  /** The coordinator resumes with all votes after the participants have agreed to abort. */
   @Test
   void a_coordinator_does_not_commit_what_the_participants_settled() {
     var stage = new Stage("2pc-replicated");
@@ -97,7 +97,10 @@ class CommitStepsTest {
     assertThat(stage.lists()).isEqualTo(NONE_IN_BOTH);
   }
 
-  /** A commit is chosen; its coordinator is restarted at once, and nobody was told. */
+  /**
+   * Commits a transaction and restarts the coordinator before any participant learns of the
+   * decision.
+   */
   private static TxnClient commitAndRestartCoordinatorBeforeItTells(Stage stage) {
     var restarted = new boolean[1];
     stage
@@ -172,7 +175,7 @@ class CommitStepsTest {
     assertThat(stage.lists()).isEqualTo(Arrays.asList(1L, null));
   }
 
-  /** The coordinator sleeps while the participants wait for its word, and tire of waiting. */
+  /** The coordinator is paused until the participants time out waiting for its decision. */
   @ParameterizedTest
   @ValueSource(strings = {"2pc-durable", "2pc-replicated"})
   void a_participant_that_gave_up_the_locks_of_a_reader_says_so(String system) {
@@ -281,7 +284,10 @@ class CommitStepsTest {
     assertThat(stage.doubts(stage.leftNode())).isEmpty();
   }
 
-  /** The older one's request is late; a word of the commit is missing where it comes to. */
+  /**
+   * The older transaction's request is delayed, and reaches a node that has not yet received the
+   * commit.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"2pc-durable", "2pc-replicated"})
   void what_is_decided_is_not_undone_for_an_older_transaction(String system) {

@@ -33,22 +33,27 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What each kind of two-phase commit is tried with: the same for its tests and for sweeps. */
+/**
+ * Defines the workloads and fault plans for the two-phase commit variants. The regular tests and
+ * the multi-seed runs share them on every backend.
+ */
 public final class CommitTrials {
-  /** The kinds that keep their promises. */
+  /** The correct variants. */
   static final List<String> SOUND = List.of("2pc-durable", "2pc-replicated");
 
-  /** Longer than any pause: a request that a paused node holds is answered when it wakes up. */
+  /**
+   * The timeout is longer than any pause, so that a paused node can still respond after it resumes.
+   */
   private static final Client.Connector CLIENT = TransactionClient.connector(ofSeconds(3));
 
   private static final String COORDINATOR = "n1";
 
-  /** So many successes tell that it has come back, and is at work. */
+  /** The number of successful transactions that shows that the coordinator has recovered. */
   private static final int BUSY = 60;
 
   private CommitTrials() {}
 
-  /** The workloads by name. */
+  /** Returns the workloads by name. */
   static Map<String, Function<Client.Connector, Workload>> workloads() {
     var workloads = new LinkedHashMap<String, Function<Client.Connector, Workload>>();
     workloads.put("bank", Bank::transfers);
@@ -57,7 +62,10 @@ public final class CommitTrials {
     return workloads;
   }
 
-  /** No log: the coordinator is killed while, on slow links, much is between execute and decide. */
+  /**
+   * For the variant without a log: kills the coordinator while slow links keep many transactions
+   * between the two phases.
+   */
   static Trial forgetful(Trial trial) {
     return trial
         .workload(Appends.lists(CLIENT))
@@ -69,7 +77,10 @@ public final class CommitTrials {
         .time(ofSeconds(9));
   }
 
-  /** No patience: what the coordinator says to one of the shards comes late, or it stands still. */
+  /**
+   * For the variant that aborts on timeout: delays the coordinator's messages to one shard, and
+   * pauses the coordinator.
+   */
   static Trial impatient(Trial trial) {
     return trial
         .workload(Appends.lists(CLIENT))
@@ -86,7 +97,7 @@ public final class CommitTrials {
         .time(ofSeconds(8));
   }
 
-  /** No locks while in doubt: no fault needed. */
+  /** For the variant that holds no locks while in doubt: needs no faults. */
   static Trial unlocked(Trial trial) {
     return trial
         .workload(Registers.updates(CLIENT, ofMillis(1)))
@@ -94,7 +105,10 @@ public final class CommitTrials {
         .time(ofSeconds(4));
   }
 
-  /** Whatever is sound, under one fault after the other, with calm between, with this workload. */
+  /**
+   * For the correct variants: runs the named workload under one fault after another, with
+   * fault-free periods between them.
+   */
   static Trial sound(Trial trial, String workload) {
     return trial
         .workload(workload(workload))
@@ -110,9 +124,9 @@ public final class CommitTrials {
   }
 
   /**
-   * Whatever is sound, on disks that lose power. In each period syncs are slow, and so is one node,
-   * so that much is between its phases when single nodes lose what they had not synced, and then
-   * all do. Some answers are cut off, so that decisions are told again.
+   * For the correct variants: injects power loss, first on single nodes and then on all. Syncs and
+   * one node's links are slow, so that many transactions are between the phases. One-way partitions
+   * drop some responses, so that decisions are resent.
    */
   static Trial onDisks(Trial trial, String workload) {
     return trial
@@ -131,8 +145,8 @@ public final class CommitTrials {
   }
 
   /**
-   * Whatever is sound, under all that the named plan has, with each workload whose reads tell what
-   * became of a transaction: one finds what the other overlooks.
+   * For the correct variants: returns trials under {@code Plan.everything()} for both workloads
+   * whose reads reveal each transaction's outcome. Each finds bugs that the other misses.
    */
   public static List<Trial> everything(Trial trial) {
     return Stream.of("registers", "appends")
@@ -140,15 +154,16 @@ public final class CommitTrials {
         .toList();
   }
 
-  /** Once in every period of 2.5 s, from so many milliseconds on, for so many. */
+  /** Schedules a fault every 2.5 s, with the offset and duration in milliseconds. */
   private static Plan in(Fault fault, long from, long lasting) {
     return fault.every(ofMillis(2500)).lasting(ofMillis(lasting)).after(ofMillis(from));
   }
 
   /**
-   * Whatever is sound, with one node far away: what it has a part in is in doubt for long, while
-   * others stop, come back at once, and have their answers cut off. Of transfers too many would end
-   * unseen to tell what became of them: this is for workloads whose reads tell.
+   * For the correct variants: slows one node's links, so that its transactions stay in doubt for a
+   * long time, while other nodes restart and responses are dropped. Use it only with workloads
+   * whose reads reveal each transaction's outcome; the bank would have too many indeterminate
+   * transfers.
    */
   static Trial farApart(Trial trial, String workload) {
     return trial
@@ -167,7 +182,7 @@ public final class CommitTrials {
         .time(ofSeconds(10));
   }
 
-  /** Nothing but that the first node, which may be the coordinator, is gone for some time. */
+  /** Kills only the first node, which may be the coordinator, for two seconds at a time. */
   static Trial withoutCoordinator(Trial trial, String workload) {
     return trial
         .workload(workload(workload))
@@ -175,7 +190,10 @@ public final class CommitTrials {
         .time(ofSeconds(10));
   }
 
-  /** Whatever is sound, under one of {@link #faults}; the workloads take turns. */
+  /**
+   * For the correct variants: applies one plan from {@link #faults}. The workload rotates with the
+   * plan.
+   */
   static Trial alone(Trial trial, String plan) {
     var workloads = List.copyOf(workloads().keySet());
     int turn = List.copyOf(faults().keySet()).indexOf(plan) % workloads.size();
@@ -185,7 +203,7 @@ public final class CommitTrials {
         .time(ofSeconds(10));
   }
 
-  /** Each fault by itself, and all together, for the long trials. */
+  /** Returns the plans for the long trials by name: each fault separately, and combinations. */
   static Map<String, Plan> faults() {
     var plans = new LinkedHashMap<String, Plan>();
     for (Shape shape :
@@ -203,7 +221,7 @@ public final class CommitTrials {
           "partition " + shape.word(),
           partition(shape).every(ofMillis(3000)).lasting(ofMillis(1500)));
     }
-    // Links are slow meanwhile, so that many transactions are between their phases.
+    // Slow links keep many transactions between the two phases.
     plans.put(
         "partition while links are slow",
         Plan.together(
@@ -221,7 +239,7 @@ public final class CommitTrials {
     plans.put("kill one", kill(one()).every(ofMillis(2500)).lasting(ofMillis(800)));
     plans.put("kill minority", kill(minority()).every(ofMillis(4000)).lasting(ofMillis(1500)));
     plans.put("power", powerLoss(all()).every(ofMillis(4000)).lasting(ofMillis(500)));
-    // Syncs take long meanwhile, so that there is something to lose.
+    // Slow syncs leave unsynced data to lose.
     plans.put(
         "power while syncs are slow",
         Plan.together(
@@ -251,7 +269,7 @@ public final class CommitTrials {
     return plans;
   }
 
-  /** A workload by name. */
+  /** Returns the workload with the given name. */
   static Workload workload(String name) {
     var workload = workloads().get(name);
     if (workload == null) {

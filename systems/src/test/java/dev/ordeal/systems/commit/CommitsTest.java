@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What all variants of two-phase commit do when nothing goes wrong. */
+/** Tests the behaviour of all two-phase commit variants without faults. */
 class CommitsTest {
 
   static World world(String system) {

@@ -16,12 +16,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How long records are kept: until all have carried them out, and not for ever. */
+/**
+ * Tests that two-phase commit keeps a decision record until all participants have applied it, and
+ * then reuses its slot.
+ */
 class DecisionSlotsTest {
   private static final int ROOM = LocalDecisionLog.SLOTS;
   private static final Duration SOON = Duration.ofMillis(100);
 
-  /** So many commits, one after another, whose acknowledgements do not arrive. */
+  /** Fills all decision slots with commits. The caller must hold back their acknowledgements. */
   private static void fill(Stage stage) {
     for (long i = 1; i <= ROOM; i++) {
       stage.client("n1").must(append(stage.right, i));
@@ -59,7 +62,7 @@ class DecisionSlotsTest {
     assertThat(stage.lists()).isEqualTo(List.of(ROOM + 1L, all()));
   }
 
-  /** The word of the commit gets lost; a later transaction uses the same logs. */
+  /** The commit message is lost, and a later transaction uses the same logs. */
   @ParameterizedTest
   @CsvSource({
     "2pc-durable, coordinator",
@@ -84,7 +87,10 @@ class DecisionSlotsTest {
     assertThat(stage.client("n1").must(r(stage.neighbour))).containsExactly(2L);
   }
 
-  /** The next life of the coordinator counts from one again, and uses the same slot. */
+  /**
+   * The coordinator's next incarnation numbers its transactions from one again and uses the same
+   * slot.
+   */
   @Test
   void who_settles_the_doubt_of_a_former_life_unmakes_no_commit_of_a_later_one() {
     var stage = new Stage("2pc-replicated");
@@ -105,7 +111,10 @@ class DecisionSlotsTest {
     assertThat(stage.lists()).isEqualTo(List.of(List.of(1L), List.of(1L)));
   }
 
-  /** Nobody can claim a slot, and nobody can settle; a commit of the former life is in the slot. */
+  /**
+   * No node can claim a slot or settle a transaction, and the slot holds a commit of the previous
+   * incarnation.
+   */
   @Test
   void a_slot_that_could_not_be_claimed_is_not_used() {
     var stage = new Stage("2pc-replicated");
@@ -125,7 +134,7 @@ class DecisionSlotsTest {
     assertThat(stage.lists()).isEqualTo(List.of(List.of(1L), List.of(1L)));
   }
 
-  /** The right node has prepared it when the left one refuses. */
+  /** The right node has already prepared the transaction when the left node rejects it. */
   @ParameterizedTest
   @ValueSource(strings = {"2pc-durable", "2pc-replicated"})
   void there_is_room_for_any_number_of_transactions_one_after_another(String system) {
@@ -143,7 +152,10 @@ class DecisionSlotsTest {
     assertThat(stage.lists()).isEqualTo(Arrays.asList(null, (long) ParticipantLog.SLOTS));
   }
 
-  /** One participant did not hear of the abort, and settles when a later commit has the slot. */
+  /**
+   * One participant misses the abort, and settles the transaction after a later commit has reused
+   * the slot.
+   */
   @Test
   void what_was_aborted_is_not_taken_for_a_later_commit_in_its_slot() {
     var stage = new Stage("2pc-replicated");

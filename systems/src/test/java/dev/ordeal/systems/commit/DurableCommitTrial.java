@@ -11,7 +11,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two-phase commit with one coordinator that keeps a log: it blocks rather than guesses. */
+/**
+ * Tests {@code 2pc-durable}, whose single coordinator logs its decisions. It stays correct under
+ * faults, but blocks while the coordinator is down.
+ */
 class DurableCommitTrial extends SimulatedSoundCommit {
   private static final String SYSTEM = "2pc-durable";
 
@@ -32,7 +35,7 @@ class DurableCommitTrial extends SimulatedSoundCommit {
     acquit(trial.on(Clusters.containers(SYSTEM)), "appends");
   }
 
-  /** That it blocks is what it promises; it comes back when its coordinator does. */
+  /** Blocking is the expected behaviour. The system recovers when its coordinator returns. */
   @Test
   void simulated_without_its_coordinator_nothing_is_committed_until_it_is_back(Trial trial) {
     var run =

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What breaks the flawed variants, each in its own way, and leaves the sound ones whole. */
+/**
+ * Tests that scripted scenarios break each buggy two-phase commit variant but not the correct ones.
+ */
 class FlawsTest {
 
   private static boolean isHalf(Stage stage) {
@@ -88,7 +90,7 @@ class FlawsTest {
     boolean done = "txn_ok".equals(second.txn(add(stage.left, 1)).get("type"));
     first.await(pending);
     stage.heal();
-    // The first one's vote was lost, so it is aborted; the second one counted it in.
+    // The first transaction aborts because its vote was lost; the second may have seen its write.
     Object sum = stage.lists().get(0);
     assertThat(done && !Long.valueOf(1).equals(sum)).as("sum %s", sum).isEqualTo(lost);
   }

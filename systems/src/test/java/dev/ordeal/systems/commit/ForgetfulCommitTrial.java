@@ -3,7 +3,10 @@ package dev.ordeal.systems.commit;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 
-/** A coordinator without a log that is killed between two phases leaves half a transaction. */
+/**
+ * Tests that Ordeal detects the bug of {@code 2pc-forgetful}: its coordinator has no log, so a
+ * crash between the two phases leaves a transaction partly committed.
+ */
 class ForgetfulCommitTrial extends ConvictedInEveryWorld {
   ForgetfulCommitTrial() {
     super("2pc-forgetful");

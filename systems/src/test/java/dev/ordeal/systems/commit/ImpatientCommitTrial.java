@@ -3,7 +3,10 @@ package dev.ordeal.systems.commit;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 
-/** A participant that aborts on its own after a yes is without what the others have. */
+/**
+ * Tests that Ordeal detects the bug of {@code 2pc-impatient}: a participant aborts on its own after
+ * voting yes, while the others commit.
+ */
 class ImpatientCommitTrial extends ConvictedInEveryWorld {
   ImpatientCommitTrial() {
     super("2pc-impatient");

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Who gets a lock, who waits for whom, and who is in whose way. */
+/**
+ * Tests how {@link LockTable} grants shared and exclusive locks, orders waiting transactions and
+ * reports conflicts.
+ */
 class LockTableTest {
   private final LockTable table = new LockTable();
   private final List<String> granted = new ArrayList<>();

@@ -15,7 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What the log holds over restarts, and that it does not grow. */
+/**
+ * Tests that {@link ParticipantLog} keeps its entries across restarts and stays bounded in size.
+ */
 class ParticipantLogTest {
   private final Map<String, Map<String, @Nullable Object>> records = new HashMap<>();
 

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node stops at each point of a transaction, and comes back: what became of it, for all. */
+/**
+ * Crashes and restarts a node at each step of two-phase commit, and tests that all nodes agree on
+ * the outcome.
+ */
 class RecoveryTest {
 
   private enum End {
@@ -23,34 +26,35 @@ class RecoveryTest {
   }
 
   /**
-   * The node stops when the message would be sent for the first time, which is lost with it.
+   * Crashes the node when the message would first be sent; the message is lost.
    *
-   * @param told what the client is told in the end; if nothing, it does not know
+   * @param told the response that the client finally receives, or null if it receives none
    */
   @ParameterizedTest(name = "{0}: {1} stops when {2} would be sent: {3}")
   @CsvSource({
-    // A participant stops before it was asked: no vote, and that is a no.
+    // A participant crashes before it receives the request. A missing vote counts as no.
     "2pc-durable,    participant, execute,  ABORTED,   11",
     "2pc-replicated, participant, execute,  ABORTED,   11",
-    // It stops when it is prepared, and nobody knows: no vote; it learns that this was a no.
+    // It crashes after preparing but before voting, and later learns of the abort.
     "2pc-durable,    participant, vote,     ABORTED,   11",
     "2pc-replicated, participant, vote,     ABORTED,   11",
-    // It voted yes and stops before it hears the decision: it finds its yes in the log.
+    // It crashes after voting yes but before the decision, and finds its vote in the log.
     "2pc-durable,    participant, decision, COMMITTED, txn_ok",
     "2pc-replicated, participant, decision, COMMITTED, txn_ok",
-    // It has committed and stops before it says so: it is told again.
+    // It crashes after committing but before acknowledging, so the decision is resent.
     "2pc-durable,    participant, ack,      COMMITTED, txn_ok",
     "2pc-replicated, participant, ack,      COMMITTED, txn_ok",
-    // The coordinator stops before it asked all: nothing was decided, so it is presumed aborted.
+    // The coordinator crashes before it has sent all requests. Without a decision, abort is
+    // presumed.
     "2pc-durable,    coordinator, execute,  ABORTED,",
     "2pc-replicated, coordinator, execute,  ABORTED,",
-    // It stops while votes come in: the same.
+    // It crashes while votes arrive, so abort is presumed too.
     "2pc-durable,    coordinator, vote,     ABORTED,",
     "2pc-replicated, coordinator, vote,     ABORTED,",
-    // It stops when the decision is durable, but told to nobody, or not to all: it is found.
+    // It crashes after logging the decision but before sending it to all, and recovers it.
     "2pc-durable,    coordinator, decision, COMMITTED, txn_ok",
     "2pc-replicated, coordinator, decision, COMMITTED, txn_ok",
-    // It stops before it hears that all is done: it tells once more, and is told once more.
+    // It crashes before it has all acknowledgements, so it resends the decision.
     "2pc-durable,    coordinator, ack,      COMMITTED, txn_ok",
     "2pc-replicated, coordinator, ack,      COMMITTED, txn_ok",
   })
@@ -73,7 +77,7 @@ class RecoveryTest {
     assertThat((List<?>) stage.lists().get(0)).last().isEqualTo(2L);
   }
 
-  /** One shard answers, and is restarted; the other one is asked after both were changed. */
+  /** One shard responds and then restarts. The other shard is read after both keys have changed. */
   @ParameterizedTest
   @ValueSource(strings = {"2pc-durable", "2pc-replicated"})
   void who_lost_its_locks_spoils_what_was_read(String system) {
@@ -92,7 +96,10 @@ class RecoveryTest {
     assertThat(stage.lists()).isEqualTo(List.of(List.of(1L), List.of(1L)));
   }
 
-  /** Its greeting was lost, so it is asked in its former life once, and refuses. */
+  /**
+   * The restarted node's greeting is lost, so it rejects one request addressed to its previous
+   * incarnation.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"2pc-durable", "2pc-replicated"})
   void a_restart_that_nobody_was_told_of_costs_a_coordinator_one_transaction(String system) {

@@ -8,7 +8,10 @@ import dev.ordeal.systems.Clusters;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two-phase commit with replicated decisions: no single node's stop keeps others in doubt. */
+/**
+ * Tests {@code 2pc-replicated}, which replicates its decisions so that a single crash leaves no
+ * transaction in doubt.
+ */
 class ReplicatedCommitTrial extends SimulatedSoundCommit {
   private static final String SYSTEM = "2pc-replicated";
 
@@ -28,7 +31,10 @@ class ReplicatedCommitTrial extends SimulatedSoundCommit {
     acquit(trial.on(Clusters.containers(SYSTEM)), "bank");
   }
 
-  /** Others coordinate while the first node is gone, and what needs no shard of it goes on. */
+  /**
+   * Other nodes coordinate while the first node is down, so transactions that avoid its shard
+   * continue.
+   */
   @Test
   void simulated_without_its_first_node_others_go_on(Trial trial) {
     CommitTrials.withoutCoordinator(trial.on(Clusters.simulated(SYSTEM)), "registers")

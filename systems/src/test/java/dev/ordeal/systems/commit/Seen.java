@@ -7,12 +7,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction as its client saw it.
+ * A transaction as observed by its client.
  *
- * @param began when it was sent, in virtual time
- * @param ended when it was answered; the end of time if it never was, or with an error that leaves
- *     open whether it happened
- * @param values what the operations came to, if it committed
+ * @param began the virtual time at which the request was sent
+ * @param ended the virtual time of the response, or {@code Long.MAX_VALUE} if the outcome is
+ *     indeterminate
+ * @param values the results of the operations, if the transaction committed
  */
 record Seen(
     List<List<@Nullable Object>> ops,
@@ -41,7 +41,7 @@ record Seen(
         : new Seen(ops, began, ended, Outcome.FAIL, List.of());
   }
 
-  /** The elements that it appends to a key, in order. */
+  /** Returns the elements that this transaction appends to a key, in order. */
   List<Object> appends(Object key) {
     var elements = new ArrayList<Object>();
     for (List<@Nullable Object> op : ops) {

@@ -7,12 +7,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every sound kind of two-phase commit withstands in virtual time. */
+/** Base class with the simulated trials that every correct two-phase commit variant must pass. */
 @ExtendWith(OrdealExtension.class)
 abstract class SimulatedSoundCommit {
   private final String system;
 
-  /** The trials of the kind of this name. */
+  /** Creates the tests for the variant with the given name. */
   SimulatedSoundCommit(String system) {
     this.system = system;
   }
@@ -39,7 +39,7 @@ abstract class SimulatedSoundCommit {
         .assertValid();
   }
 
-  /** The trial that each kind passes in every world. */
+  /** Runs the trial that every correct variant must pass on every backend. */
   static void acquit(Trial trial, String workload) {
     CommitTrials.sound(trial, workload).run().assertValid();
   }

@@ -11,12 +11,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The sound kinds of two-phase commit, under each fault by itself and all together. */
+/**
+ * Runs the correct two-phase commit variants under each fault separately and under combined faults.
+ */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class SoundCommitLongTrial {
 
-  /** Each system under each plan. */
+  /** Returns every combination of a correct variant and a plan. */
   static Stream<Arguments> all() {
     return CommitTrials.SOUND.stream()
         .flatMap(

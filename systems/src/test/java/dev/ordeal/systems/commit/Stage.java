@@ -14,19 +14,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One transaction that appends to two keys on two shards, and what happens to it on the way. Its
- * client talks to n1, which coordinates it in every variant.
+ * A fixture for scripted two-phase commit scenarios. It starts a transaction that appends to two
+ * keys on different shards, and lets a test drop, delay or replay messages. The client connects to
+ * n1, which is the coordinator in every variant.
  */
 final class Stage {
   private final World world;
   private final Shards shards;
 
-  /** The keys, and the nodes that keep them; neither is n1. */
+  /** Two keys on different nodes. Neither is on n1. */
   final Object left = 6L;
 
   final Object right = 7L;
 
-  /** A key of the same node as the right one: its hash is the same modulo four, and modulo five. */
+  /**
+   * A key on the same node as {@link #right}: their hashes are equal modulo four and modulo five.
+   */
   final Object neighbour = 27L;
 
   Stage(String system) {
@@ -48,14 +51,14 @@ final class Stage {
     return shards.of(right);
   }
 
-  /** Begins it; its client's name differs each time. */
+  /** Starts the transaction with a new client, which is named after the element. */
   TxnClient begin(long element) {
     var client = new TxnClient(world, "writer-" + element, "n1");
     client.begin(List.of(append(left, element), append(right, element)));
     return client;
   }
 
-  /** Another client of a node; its name differs each time. */
+  /** Returns a new client of a node, named after the current time. */
   TxnClient client(String node) {
     return new TxnClient(world, "client-" + world.now(), node);
   }
@@ -63,12 +66,18 @@ final class Stage {
   /** A message from one node to another. */
   record Sent(String from, String to, Map<String, @Nullable Object> body) {}
 
-  /** From now on, messages like these are noted, in the order of sending, and arrive. */
+  /**
+   * Returns a list that records matching messages from now on, in sending order. They are still
+   * delivered.
+   */
   List<Sent> watch(World.Filter like) {
     return watch(like, (from, to, body) -> true);
   }
 
-  /** From now on, messages like these are noted, in the order of sending; what passes arrives. */
+  /**
+   * Returns a list that records matching messages from now on. Only messages accepted by {@code
+   * passes} are delivered.
+   */
   List<Sent> watch(World.Filter like, World.Filter passes) {
     var noted = new ArrayList<Sent>();
     world.filter(
@@ -81,17 +90,20 @@ final class Stage {
     return noted;
   }
 
-  /** From now on, messages like these do not arrive, but are kept here, in the order of sending. */
+  /**
+   * Withholds matching messages from now on, and collects them in the returned list in sending
+   * order.
+   */
   List<Sent> keepBack(World.Filter like) {
     return watch(like, (from, to, body) -> !like.passes(from, to, body));
   }
 
-  /** Those of a type. */
+  /** Returns the messages of the given type. */
   static List<Sent> ofType(List<Sent> sent, String type) {
     return sent.stream().filter(message -> World.is(message.body, type)).toList();
   }
 
-  /** From now on, messages of a type to a node are late by so much. */
+  /** Delays all further messages of the given type to a node. */
   void delay(String type, String node, Duration by) {
     world.filter(
         (from, to, body) -> {
@@ -103,23 +115,23 @@ final class Stage {
         });
   }
 
-  /** A message that was kept back arrives now, or a copy of one that has arrived before. */
+  /** Delivers a withheld message, or a duplicate of a delivered one. */
   void deliver(Sent message) {
     world.request(message.from, message.to, message.body);
   }
 
-  /** It arrives in this very moment, before anything else can happen. */
+  /** Delivers a message immediately, before any other event. */
   void deliverAtOnce(Sent message) {
     world.program(message.to).receive(new Message(message.from, message.body));
   }
 
-  /** Stops a node at once, and starts it again. */
+  /** Crashes a node and restarts it. */
   void restart(String node) {
     world.kill(node);
     world.start(node);
   }
 
-  /** Does something when the first message of a type is to be sent to or by a node; it is lost. */
+  /** Drops the first message of the given type to or from a node, and runs the action instead. */
   void instead(String type, String node, Runnable happens) {
     var done = new boolean[1];
     world.filter(
@@ -134,13 +146,13 @@ final class Stage {
         });
   }
 
-  /** No message of a type gets to or from a node any more. */
+  /** Drops all further messages of the given type to or from a node. */
   void lose(String type, String node) {
     world.filter(
         (from, to, body) -> !(World.is(body, type) && (from.equals(node) || to.equals(node))));
   }
 
-  /** All messages get through again, and all nodes run; then there is time to recover. */
+  /** Restores the network, resumes and starts all nodes, and gives them time to recover. */
   void heal() {
     world.filter((from, to, body) -> true);
     world.mend();
@@ -151,12 +163,12 @@ final class Stage {
     world.run(Duration.ofSeconds(2));
   }
 
-  /** What both keys hold, by a transaction that must commit. */
+  /** Reads both keys in a transaction that must commit. */
   List<@Nullable Object> lists() {
     return new TxnClient(world, "reader-" + world.now(), "n2").must(r(left), r(right));
   }
 
-  /** The doubts of all nodes that run. */
+  /** Returns the in-doubt transactions of the given nodes. */
   List<Object> doubts(String... nodes) {
     var doubts = new ArrayList<Object>();
     for (String node : nodes) {
@@ -165,7 +177,7 @@ final class Stage {
     return doubts;
   }
 
-  /** What the client was told; null if nothing. */
+  /** Returns the error code or type of the client's first response, or null if there is none. */
   static @Nullable Object told(TxnClient client) {
     return client
         .answer(1)

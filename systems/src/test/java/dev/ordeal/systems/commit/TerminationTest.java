@@ -8,11 +8,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What participants do about their doubts while the coordinator is gone. */
+/** Tests how participants resolve in-doubt transactions while the coordinator is unavailable. */
 class TerminationTest {
   private static final Duration LONG = Duration.ofSeconds(5);
 
-  /** The coordinator decides, and stops when it has told this node alone. */
+  /** Makes the coordinator crash after its decision has reached only the given node. */
   private static void coordinatorTells(Stage stage, String node) {
     stage
         .world()
@@ -48,7 +48,7 @@ class TerminationTest {
     assertThat(stage.lists()).isEqualTo(Arrays.asList(null, null));
   }
 
-  /** It has carried the commit out, and remembers nothing of it. */
+  /** The participant has applied the commit and no longer remembers it. */
   @Test
   void one_that_was_restarted_since_it_voted_does_not_say_that_it_never_did() {
     var stage = new Stage("2pc-durable");
@@ -63,7 +63,7 @@ class TerminationTest {
     assertThat(stage.lists()).isEqualTo(List.of(List.of(1L), List.of(1L)));
   }
 
-  /** It is asked while it waits for a lock, which is free soon after. */
+  /** The participant is queried while it waits for a lock that becomes free soon afterwards. */
   @Test
   void one_that_waits_for_a_lock_gives_up_its_vote_for_good() {
     var stage = new Stage("2pc-durable");
@@ -88,7 +88,7 @@ class TerminationTest {
     assertThat(stage.lists()).isEqualTo(Arrays.asList(null, List.of(5L)));
   }
 
-  /** It is asked by another one first, and by the coordinator only then. */
+  /** Another participant's query arrives before the coordinator's request. */
   @Test
   void one_that_gave_up_its_vote_does_not_vote_yes_afterwards() {
     var stage = new Stage("2pc-durable");
@@ -107,7 +107,7 @@ class TerminationTest {
     assertThat(stage.lists()).isEqualTo(Arrays.asList(null, null));
   }
 
-  /** Its key is free again before the coordinator tires of waiting. */
+  /** The key becomes free before the coordinator times out. */
   @Test
   void nobody_gives_up_a_vote_while_the_coordinator_is_there() {
     var stage = new Stage("2pc-durable");

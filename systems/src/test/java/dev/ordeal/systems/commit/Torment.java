@@ -11,7 +11,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients at work on a system whose network loses and repeats, and whose nodes stop and restart.
+ * Runs transaction clients against a cluster under random message loss, duplication, partitions,
+ * crashes and pauses, and records the history.
  */
 final class Torment {
   private static final int NODES = 5;
@@ -25,7 +26,7 @@ final class Torment {
   private final List<Worker> workers = new ArrayList<>();
   private final List<Seen> history = new ArrayList<>();
 
-  /** What clients ask for. */
+  /** Generates the clients' transactions. */
   interface Load {
     List<List<@Nullable Object>> next(RandomGenerator random);
   }
@@ -94,12 +95,12 @@ final class Torment {
     return world;
   }
 
-  /** What was asked for, and what came of it. */
+  /** Returns the transactions and their outcomes. */
   List<Seen> history() {
     return history;
   }
 
-  /** Runs for so many steps of a few milliseconds with faults; then all heals. */
+  /** Runs the given number of 4 ms steps with faults, and then heals all faults. */
   void run(int steps) {
     double loss = world.random().nextInt(3) * 0.01;
     world.unreliable(loss, 0.02, Duration.ofMillis(1 + world.random().nextInt(15)));
@@ -114,7 +115,7 @@ final class Torment {
     workers.forEach(Worker::stop);
   }
 
-  /** A copy may come when those who sent and got the first one have long been restarted. */
+  /** Sometimes schedules a duplicate so late that its sender and receiver may have restarted. */
   private boolean sometimesAgainMuchLater(
       String from, String to, Map<String, @Nullable Object> body) {
     if (world.random().nextInt(100) == 0) {
@@ -146,7 +147,7 @@ final class Torment {
     }
   }
 
-  /** The transactions that any node is still in doubt about. */
+  /** Returns the transactions that are still in doubt on any node. */
   List<Object> doubts() {
     var doubts = new ArrayList<Object>();
     for (int node = 1; node <= NODES; node++) {
@@ -155,7 +156,9 @@ final class Torment {
     return doubts;
   }
 
-  /** What the keys hold in the end, by one transaction that must commit. */
+  /**
+   * Reads the final values of the keys in one transaction, which must commit within three attempts.
+   */
   List<@Nullable Object> read(List<?> keys) {
     var ops = keys.stream().map(TxnClient::r).toList();
     for (int attempt = 0; attempt < 3; attempt++) {

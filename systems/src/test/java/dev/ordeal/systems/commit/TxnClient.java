@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A client of transactions at one node of a world. */
+/** A test client that sends transactions to one node of a {@link World}. */
 final class TxnClient extends WorldClient {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
@@ -44,12 +44,12 @@ final class TxnClient extends WorldClient {
     return send("type", "txn", "ops", ops);
   }
 
-  /** Runs a transaction to its end. */
+  /** Runs a transaction and returns its response. */
   Map<String, @Nullable Object> txn(List<?>... ops) {
     return await(begin(List.of(ops)));
   }
 
-  /** Runs a transaction that must commit, and tells what its operations came to. */
+  /** Runs a transaction that must commit, and returns the results of its operations. */
   List<@Nullable Object> must(List<?>... ops) {
     Map<String, @Nullable Object> answer = txn(ops);
     assertThat(answer).containsEntry("type", "txn_ok");

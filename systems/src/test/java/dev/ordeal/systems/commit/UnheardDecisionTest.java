@@ -10,13 +10,16 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A coordinator proposes to commit, and does not hear what was chosen: it was the commit. */
+/**
+ * Tests a coordinator of {@code 2pc-replicated} that proposes to commit but does not learn the
+ * outcome of its proposal.
+ */
 class UnheardDecisionTest {
   private static final List<?> ONE_IN_BOTH = List.of(List.of(1L), List.of(1L));
 
   private final Stage stage = new Stage("2pc-replicated");
 
-  /** Once votes are asked for, only messages that pass arrive. */
+  /** Applies the filter once the coordinator has requested votes. */
   private void onceAsked(World.Filter passes) {
     var asked = new boolean[1];
     stage
@@ -28,7 +31,10 @@ class UnheardDecisionTest {
             });
   }
 
-  /** Once it asks for votes the coordinator hears nothing else any more. */
+  /**
+   * Starts a transaction whose coordinator, after requesting votes, receives only votes and wound
+   * messages.
+   */
   private TxnClient begin(boolean andAsksForNothingAgain, String... deaf) {
     onceAsked(
         (from, to, body) -> {
@@ -68,7 +74,7 @@ class UnheardDecisionTest {
     assertThat(stage.lists().get(0)).isEqualTo(List.of(1L));
   }
 
-  /** One participant settles; the other one cannot, and hears only the coordinator. */
+  /** One participant settles the transaction. The other cannot, and depends on the coordinator. */
   @Test
   void it_aborts_nothing_when_it_cannot_even_ask_again() {
     TxnClient client = begin(true, stage.rightNode());
@@ -80,7 +86,9 @@ class UnheardDecisionTest {
     assertThat(stage.lists()).isEqualTo(ONE_IN_BOTH);
   }
 
-  /** Here nothing was chosen; a participant asks, and then the coordinator stops. */
+  /**
+   * No decision has been chosen here. A participant queries the coordinator, which then crashes.
+   */
   @Test
   void it_tells_nobody_of_a_commit_before_that_is_chosen() {
     onceAsked(

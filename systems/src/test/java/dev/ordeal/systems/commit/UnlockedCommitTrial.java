@@ -6,7 +6,10 @@ import dev.ordeal.systems.ConvictedInEveryWorld;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Locks that are given back before the decision let two transactions read the same. */
+/**
+ * Tests that Ordeal detects the bug of {@code 2pc-unlocked}: it releases locks before the decision,
+ * so two transactions can read the same value and one update is lost.
+ */
 class UnlockedCommitTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "2pc-unlocked";
 

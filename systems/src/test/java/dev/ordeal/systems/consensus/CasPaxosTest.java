@@ -11,11 +11,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Whatever goes wrong by chance, the states of a register are one chain. */
+/**
+ * Tests that the states of a {@link CasPaxos} register form a single sequence, even under random
+ * faults.
+ */
 class CasPaxosTest {
   private static final int NODES = 5;
 
-  /** What was submitted, when, and how it ended. */
+  /** A submitted read or change, with its timing and outcome. */
   private static final class Submission {
     private final long id;
     private final boolean read;
@@ -146,7 +149,10 @@ class CasPaxosTest {
     assertThat(unknown).as("unknown").isGreaterThan(0);
   }
 
-  /** Contending changes and reads, lossy links, crashes; then all heals and everybody reads. */
+  /**
+   * Runs contending changes and reads under message loss and crashes, heals all faults, and reads
+   * at every node.
+   */
   private void torment(long seed) {
     World world = world(seed);
     world.unreliable(0.05, 0.05, Duration.ofMillis(1 + world.random().nextInt(20)));
@@ -198,7 +204,10 @@ class CasPaxosTest {
     checkRealTime(seed, byEnd);
   }
 
-  /** What began after another ended sees at least what that one saw. */
+  /**
+   * Checks that an operation sees at least the state seen by every operation that ended before it
+   * began.
+   */
   private static void checkRealTime(long seed, List<Submission> chosen) {
     for (Submission one : chosen) {
       for (Submission later : chosen) {

@@ -13,15 +13,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that is nothing but registers. Each holds a list of ids; a change appends one, and answers
- * with the list it made.
+ * A test node that hosts only {@link CasPaxos} registers. Each register holds a list of IDs. A
+ * change appends an ID and returns the new list.
  */
 final class Registers implements NodeProgram {
   static final Change READ = state -> new Change.Keep(Bodies.of("ids", ids(state)));
 
   private @Nullable CasPaxos paxos;
 
-  /** Those of a running node. */
+  /** Returns the registers of a running node. */
   static CasPaxos of(World world, String node) {
     CasPaxos paxos = ((Registers) world.program(node)).paxos;
     if (paxos == null) {

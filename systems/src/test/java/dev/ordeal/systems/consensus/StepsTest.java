@@ -16,11 +16,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What single steps of the algorithm are there for: each of these goes wrong without one of them,
- * and by chance it would happen only once in a great while.
+ * Tests the protocol rules of {@link CasPaxos}. Each test scripts a scenario that goes wrong
+ * without one rule and that random faults would rarely produce.
  */
 class StepsTest {
-  /** Not one of the nodes: a proposer whose messages the tests write themselves. */
+  /** A proposer outside the cluster whose messages the tests write. */
   private static final String STRANGER = "stranger";
 
   private static final long STRANGERS = Ballot.proposer(100, 1);
@@ -31,12 +31,12 @@ class StepsTest {
     world.run(Duration.ofMillis(20));
   }
 
-  /** Whether it is one of the two that are no majority, and whom all proposers ask first. */
+  /** Returns whether the node is n1 or n2, the minority that all proposers contact first. */
   private static boolean isMinor(String node) {
     return List.of("n1", "n2").contains(node);
   }
 
-  /** Asks an acceptor, and waits for its answer. */
+  /** Sends a request to an acceptor and returns its response. */
   private Map<String, @Nullable Object> ask(String node, Map<String, @Nullable Object> request) {
     int before = world.inbox(STRANGER).size();
     world.request(STRANGER, node, request);
@@ -54,7 +54,7 @@ class StepsTest {
     return Bodies.of("type", "prepare", "key", "r", "round", 1L, "ballot", ballot);
   }
 
-  /** To accept the list of one id. */
+  /** Returns an accept request for a list with one ID. */
   private static Map<String, @Nullable Object> accept(long ballot, long id) {
     Map<String, @Nullable Object> request =
         Bodies.of("type", "accept", "key", "r", "round", 1L, "ballot", ballot);
@@ -216,7 +216,9 @@ class StepsTest {
     assertThat(rounds).hasSize(4).doesNotHaveDuplicates();
   }
 
-  /** Its ballot was promised to it along with the change before, and one acceptor took it. */
+  /**
+   * The ballot was promised together with the previous change, and only one acceptor accepted it.
+   */
   @Test
   void a_change_that_reached_one_acceptor_only_leaves_its_ballot_to_no_other() {
     chosen(settled(change("n1", 0)));
@@ -266,7 +268,7 @@ class StepsTest {
     assertThat(listAt("n4")).containsExactly(70L);
   }
 
-  /** Proposes a change at n1, and has it hear nothing any more once others accepted it. */
+  /** Proposes a change at n1, and drops all messages to n1 once it has sent its accept requests. */
   private List<Outcome> proposeAndHearNothing(long id) {
     var proposed = new boolean[1];
     world.filter(

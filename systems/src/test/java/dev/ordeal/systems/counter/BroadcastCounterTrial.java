@@ -6,7 +6,10 @@ import dev.ordeal.systems.ConvictedInEveryWorld;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A counter that tells whoever answers loses what others missed, and counts twice what is late. */
+/**
+ * Tests that Ordeal detects the bugs of {@code counter-broadcast}: unreachable replicas miss
+ * increments, and retransmitted increments are counted twice.
+ */
 class BroadcastCounterTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "counter-broadcast";
 

@@ -15,15 +15,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Clients of a counter, in the words of {@code Counters}, that ask again. */
+/** A client for the {@code Counters} workload that retries failed updates. */
 public final class CounterClient implements AsyncClient {
-  /** Longer than any pause: a paused node answers when it wakes up. */
+  /** Longer than any pause, so that a paused node can still respond after it resumes. */
   private static final Duration PATIENCE = ofSeconds(3);
 
-  /** Those of a counter that takes each request for another one. */
+  /** Clients without sessions, whose retries count as new requests. */
   public static final Client.Connector PLAIN = node -> new CounterClient(node.rpc(), false);
 
-  /** Those that have a session, in which a request counts once. */
+  /** Clients with sessions, whose retries are deduplicated. */
   public static final Client.Connector IN_SESSIONS = node -> new CounterClient(node.rpc(), true);
 
   private final Rpc rpc;
@@ -60,7 +60,9 @@ public final class CounterClient implements AsyncClient {
     return count == null ? 0L : count;
   }
 
-  /** The fields that say which request it is. */
+  /**
+   * Returns the session and serial number that identify a request, opening a session if necessary.
+   */
   private CompletionStage<Map<String, @Nullable Object>> opened() {
     if (!isInSession) {
       return CompletableFuture.completedFuture(Map.of());

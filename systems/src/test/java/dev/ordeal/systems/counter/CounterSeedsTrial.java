@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The fault-tolerant counters, whatever the seed: {@code mvn verify -Ptrials -Dordeal.seeds=200}.
+ * Runs the trials of the replicated counters with many seeds: {@code mvn verify -Ptrials
+ * -Dordeal.seeds=200}.
  */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)

@@ -10,7 +10,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The counters, led to where they differ. */
+/**
+ * Tests with scripted scenarios how {@code counter-replicated} and {@code counter-broadcast}
+ * differ.
+ */
 class CounterStepsTest {
   private static final String KEY = "visits";
 
@@ -65,7 +68,10 @@ class CounterStepsTest {
     assertThat(visitor.reads()).isEqualTo("many");
   }
 
-  /** That is the flaw: all agree again that it is a replica, and nobody tells it. */
+  /**
+   * This is the bug: the restarted node is readmitted as a replica without receiving the missed
+   * updates.
+   */
   @Test
   void a_replica_of_a_broadcast_never_hears_what_it_missed() {
     World world = world("counter-broadcast");

@@ -11,11 +11,13 @@ import dev.ordeal.nemesis.Shape;
 import dev.ordeal.systems.ClusterFaults;
 import dev.ordeal.workloads.Counters;
 
-/** What each fault-tolerant counter is tried with, in whichever world. */
+/**
+ * Defines the workloads and fault plans for the replicated counters, independently of the backend.
+ */
 public final class CounterTrials {
   private CounterTrials() {}
 
-  /** Replicas that are cut off for longer than others look for them miss what is counted. */
+  /** Partitions replicas for longer than the others retry, so that they miss updates. */
   public static Trial cutOff(Trial trial) {
     return trial
         .workload(Counters.of(CounterClient.PLAIN).named().exact())
@@ -24,14 +26,14 @@ public final class CounterTrials {
   }
 
   /**
-   * The same with one counter, which all clients read in the end, each at its node, and a second
-   * after all nodes hear each other again.
+   * Applies the faults of {@link #cutOff} to a single counter. Each client reads it at its own node
+   * at the end, a second after the partition has healed.
    */
   public static Trial apart(Trial trial) {
     return cutOff(trial).workload(Counters.of(CounterClient.PLAIN).exact()).time(ofSeconds(4));
   }
 
-  /** Replicas that are told again count again. */
+  /** Slows links, so that updates are retransmitted and counted twice. */
   public static Trial slowLinks(Trial trial) {
     return trial
         .workload(Counters.of(CounterClient.PLAIN).named().exact())
@@ -46,22 +48,22 @@ public final class CounterTrials {
         .recovery(ofSeconds(40));
   }
 
-  /** Nodes crash, sleep and are cut off, the leader above all. */
+  /** Pauses the leader, partitions the network and kills nodes. */
   public static Trial crashes(Trial trial) {
     return sound(trial).faults(ClusterFaults.crashes()).time(ofSeconds(13));
   }
 
-  /** All that a sound system withstands. */
+  /** Applies all faults that a correct system must tolerate. */
   public static Trial everything(Trial trial) {
     return sound(trial).faults(Plan.everything()).time(ofSeconds(10));
   }
 
-  /** Leaders change faster than they finish what they began. */
+  /** Changes leaders faster than they can finish their work. */
   public static Trial turnover(Trial trial) {
     return sound(trial).faults(Plan.turnover(ofMillis(600))).time(ofSeconds(30));
   }
 
-  /** Replicas leave, also for good, and others join, also empty ones. */
+  /** Makes replicas leave and rejoin, or replaces them with empty nodes. */
   public static Trial members(Trial trial) {
     return sound(trial).faults(ClusterFaults.memberChanges()).time(ofSeconds(10));
   }

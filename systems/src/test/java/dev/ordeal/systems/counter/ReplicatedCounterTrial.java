@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A counter whose changes are in one log counts each request once, whoever comes and goes. */
+/**
+ * Tests that {@code counter-replicated}, which orders all updates in one log, counts each request
+ * exactly once under faults and membership changes.
+ */
 @ExtendWith(OrdealExtension.class)
 class ReplicatedCounterTrial {
   private static final String SYSTEM = "counter-replicated";

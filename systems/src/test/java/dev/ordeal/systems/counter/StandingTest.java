@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Who is told of changes by the counter that tells whoever answers. */
+/**
+ * Tests when {@link Standing} drops an unresponsive node from the replicas of the broadcast
+ * counter, and when it readmits the node.
+ */
 class StandingTest {
   private final Standing standing = new Standing(2);
 

@@ -3,7 +3,10 @@ package dev.ordeal.systems.cut;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.AcquittedInEveryWorld;
 
-/** A consistent cut has all money once, whatever is under way and whoever crashes. */
+/**
+ * Tests that the consistent cuts of {@code checkpoint-cut} count all money exactly once, despite
+ * transfers in flight and crashes.
+ */
 class CutCheckpointTrial extends AcquittedInEveryWorld {
   CutCheckpointTrial() {
     super("checkpoint-cut");

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Banks with branches, whatever the seed: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/**
+ * Runs the trials of the multi-branch banks (distributed snapshots) with many seeds: {@code mvn
+ * verify -Ptrials -Dordeal.seeds=200}.
+ */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class CutSeedsTrial {

@@ -13,7 +13,10 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Banks with branches, led to where money is under way. n1 has account c, n2 has a, n3 has b. */
+/**
+ * Tests distributed snapshots of a multi-branch bank with scripted scenarios in which a transfer is
+ * in flight. Account c is on n1, a is on n2, and b is on n3.
+ */
 class CutStepsTest {
   private static final Duration SOON = Duration.ofMillis(200);
 
@@ -45,7 +48,7 @@ class CutStepsTest {
       return send("type", "txn", "ops", ops);
     }
 
-    /** What is on a, b and c. */
+    /** Returns the balances of a, b and c. */
     List<Long> learns(long read) {
       return ((List<?>) await(read).get("ops"))
           .stream().map(op -> (Long) ((List<?>) op).get(2)).toList();
@@ -60,7 +63,7 @@ class CutStepsTest {
     return world;
   }
 
-  /** Nobody's letters reach a branch; calls do. */
+  /** Drops the transfer messages to a branch, but delivers client calls. */
   private static void silence(World world, String branch) {
     world.filter((from, to, body) -> !to.equals(branch) || !World.is(body, "letters"));
   }
@@ -91,7 +94,10 @@ class CutStepsTest {
     assertThat(customer.learns(customer.reads())).containsExactly(70L, 100L, 100L);
   }
 
-  /** Else whoever is answered could have something done elsewhere that is in the cut. */
+  /**
+   * Otherwise the client could follow up with an operation at another branch that ends up inside
+   * the cut.
+   */
   @Test
   void what_happens_after_a_cut_is_answered_when_all_have_recorded_it() {
     World world = world("checkpoint-cut");

@@ -16,11 +16,14 @@ import dev.ordeal.systems.ClusterFaults;
 import dev.ordeal.workloads.Bank;
 import dev.ordeal.workloads.TransactionClient;
 
-/** What banks with branches are tried with, in whichever world. */
+/**
+ * Defines the workload and fault plans for the multi-branch banks (distributed snapshots),
+ * independently of the backend.
+ */
 public final class CutTrials {
   private CutTrials() {}
 
-  /** Links are slow now and then, so that more money is under way. */
+  /** Slows links periodically, so that more transfers are in flight. */
   public static Trial slowLinks(Trial trial) {
     return trial
         .workload(bank())
@@ -28,12 +31,12 @@ public final class CutTrials {
         .time(ofSeconds(6));
   }
 
-  /** Branches crash, sleep and are cut off, the first above all. */
+  /** Pauses the first branch, partitions the network and kills branches. */
   public static Trial crashes(Trial trial) {
     return trial.workload(bank()).faults(ClusterFaults.crashes()).time(ofSeconds(14));
   }
 
-  /** The same, and all of them lose power. */
+  /** Adds power loss on all nodes to the faults of {@link #crashes}. */
   public static Trial powerLosses(Trial trial) {
     return trial
         .workload(bank())
@@ -45,9 +48,9 @@ public final class CutTrials {
   }
 
   /**
-   * Nodes lose power, one or all; links and disks are slow, so that much is under way. Few clients,
-   * for each loss leaves some transfers whose end nobody saw: of many, balances do not tell what
-   * came.
+   * Injects power loss on one or all nodes, with slow links and disks so that many transfers are in
+   * flight. Uses few clients, because each power loss leaves indeterminate transfers, and the
+   * balances cannot resolve many of them.
    */
   public static Trial losses(Trial trial) {
     return trial

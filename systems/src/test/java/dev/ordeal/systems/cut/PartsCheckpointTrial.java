@@ -3,7 +3,10 @@ package dev.ordeal.systems.cut;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 
-/** Parts that are saved one by one lack money, or have it twice. */
+/**
+ * Tests that Ordeal detects the bug of {@code checkpoint-parts}: each branch takes its snapshot
+ * independently, so money is missed or counted twice.
+ */
 class PartsCheckpointTrial extends ConvictedInEveryWorld {
   PartsCheckpointTrial() {
     super("checkpoint-parts");

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How a transaction ends, told by where it failed and by what the database said. */
+/**
+ * Tests the JDBC client {@link Database} against H2, in particular how the failing call and the SQL
+ * state determine whether an operation is {@code fail} or {@code info}.
+ */
 class DatabaseTest {
   private static final Op APPEND = Op.invoke("txn", List.of(List.of("append", "k", 1L)));
   private static final Op READ = Op.invoke("txn", List.of(Arrays.asList("r", "k", null)));
@@ -281,7 +284,10 @@ class DatabaseTest {
     return database.forRun().connect(new NamedNode("n1"));
   }
 
-  /** Connections of H2 on which this method fails, but for the commit that makes the table. */
+  /**
+   * Returns H2 connections on which the named method fails, except for the commit that creates the
+   * table.
+   */
   private DataSource failing(String failing, String state) {
     var isTableMade = new AtomicBoolean(!failing.equals("commit"));
     return intercepted(

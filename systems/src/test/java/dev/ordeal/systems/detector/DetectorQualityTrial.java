@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How good the detectors are under the same faults: the figures of the manual. */
+/**
+ * Measures the quality of the failure detectors under the same faults, and prints the metrics that
+ * the manual quotes.
+ */
 @Tag("long")
 class DetectorQualityTrial {
   private static final int TRIALS = Integer.getInteger("ordeal.seeds", 20);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whom a detector suspects, step by step. */
+/** Tests with scripted scenarios which nodes each failure detector suspects. */
 class DetectorStepsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final Duration LONG = Duration.ofSeconds(5);
@@ -42,7 +42,7 @@ class DetectorStepsTest {
     assertThat(suspects(world, "n3")).isEqualTo(List.of());
   }
 
-  /** It does not hear of them, either: soon it has struck off everybody itself. */
+  /** The resumed node receives no heartbeats either, so it soon suspects all the others. */
   @Test
   void with_a_fixed_time_out_who_was_silent_once_is_dead_for_ever() {
     World world = world("detector-fixed");

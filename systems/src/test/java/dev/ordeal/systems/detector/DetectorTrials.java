@@ -17,14 +17,17 @@ import dev.ordeal.systems.Clusters;
 import dev.ordeal.workloads.Detectors;
 import java.time.Duration;
 
-/** What each detector is tried with, in whichever world: the same for its tests and for sweeps. */
+/**
+ * Defines the workloads and fault plans for the failure detectors. The regular tests and the
+ * multi-seed runs share them on every backend.
+ */
 public final class DetectorTrials {
-  /** Several times as long as any of them takes where nobody else needs the processor. */
+  /** Several times the detection time of any detector on an idle machine. */
   private static final Duration WITHIN = ofSeconds(4);
 
   private DetectorTrials() {}
 
-  /** One time-out that is short: a node stands still for a little longer. */
+  /** For a short fixed timeout: pauses a node for slightly longer than the timeout. */
   public static Trial impatient(Trial trial) {
     return trial
         .workload(Detectors.within(Clusters.CLIENT, ofSeconds(2)))
@@ -32,7 +35,7 @@ public final class DetectorTrials {
         .time(ofSeconds(3));
   }
 
-  /** One time-out that is long: a node is dead for not quite as long. */
+  /** For a long fixed timeout: kills a node for slightly less than the timeout. */
   public static Trial patient(Trial trial) {
     return trial
         .workload(Detectors.within(Clusters.CLIENT, WITHIN))
@@ -40,7 +43,7 @@ public final class DetectorTrials {
         .time(ofSeconds(8));
   }
 
-  /** Nodes die, stand still, and are hard to reach, all of it at once. */
+  /** Combines crashes, pauses, slow links and partitions. */
   public static Trial sound(Trial trial) {
     return trial
         .workload(Detectors.within(Clusters.CLIENT, WITHIN))
@@ -59,7 +62,10 @@ public final class DetectorTrials {
         .time(ofSeconds(20));
   }
 
-  /** A node is dead while another one starts anew, which has never heard of it. */
+  /**
+   * Restarts one node while another is down, so that it has never received a heartbeat from the
+   * dead node.
+   */
   public static Trial restarted(Trial trial) {
     return trial
         .workload(Detectors.within(Clusters.CLIENT, WITHIN))
@@ -71,8 +77,8 @@ public final class DetectorTrials {
   }
 
   /**
-   * Nodes are cut off for long, again and again, and some die meanwhile: whoever learns from each
-   * mistake to wait for longer must not learn too much.
+   * Combines repeated long partitions with crashes. A detector that raises its timeout after each
+   * false suspicion must still detect the crashes in time.
    */
   public static Trial mistaken(Trial trial) {
     return trial

@@ -6,7 +6,10 @@ import dev.ordeal.systems.ConvictedInEveryWorld;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** One time-out for all: who is silent for longer is dead for ever, or the dead live on. */
+/**
+ * Tests that Ordeal detects the bugs of {@code detector-fixed}: with a short timeout it suspects a
+ * paused node for ever, and with a long timeout it misses crashes.
+ */
 class FixedDetectorTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "detector-fixed";
 

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How long a silence must be to be suspicious, after heartbeats like these. */
+/**
+ * Tests how the intervals between past heartbeats determine when {@link PhiAccrual} suspects a
+ * silent node.
+ */
 class PhiAccrualTest {
   private static final Duration BEAT = Duration.ofMillis(50);
 
@@ -22,7 +25,7 @@ class PhiAccrualTest {
     }
   }
 
-  /** After how many milliseconds of silence the node is suspected. */
+  /** Returns the milliseconds of silence after which the node is suspected. */
   private long patience() {
     long millis = 0;
     while (!listener.suspects(now + millis * 1_000_000)) {
@@ -31,7 +34,7 @@ class PhiAccrualTest {
     return millis;
   }
 
-  /** The tail of the normal distribution, from tables. */
+  /** The expected values come from tables of the normal distribution's tail. */
   @ParameterizedTest
   @CsvSource({"1.2816, 1", "2.3263, 2", "3.0902, 3", "5.6120, 8", "6.3613, 10"})
   void phi_is_the_logarithm_of_how_rare_such_a_silence_is(double deviations, double phi) {

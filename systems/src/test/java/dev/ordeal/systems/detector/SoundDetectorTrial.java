@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three ways to tell the dead from the slow: all keep the promise, each at its own price. */
+/** Tests that the three correct failure detectors pass under crashes, pauses and network faults. */
 @ExtendWith(OrdealExtension.class)
 class SoundDetectorTrial {
 

@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How the greatest node comes to lead, and what the bully algorithm does not know. */
+/**
+ * Tests that the bully algorithm elects the node with the greatest name, and that it elects a
+ * leader on each side of a partition.
+ */
 class BullyTest {
   private static final Duration LONG_ENOUGH = Duration.ofSeconds(3);
 

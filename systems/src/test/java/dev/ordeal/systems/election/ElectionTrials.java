@@ -20,14 +20,19 @@ import dev.ordeal.systems.Clusters;
 import dev.ordeal.workloads.Elections;
 import java.time.Duration;
 
-/** What each election is tried with, in whichever world: the same for its tests and for sweeps. */
+/**
+ * Defines the workloads and fault plans for the leader election systems. The regular tests and the
+ * multi-seed runs share them on every backend.
+ */
 public final class ElectionTrials {
-  /** Several times as long as a lost leader is waited for. */
+  /** Several times the timeout for a lost leader. */
   private static final Duration WITHIN = ofSeconds(4);
 
   private ElectionTrials() {}
 
-  /** The greatest leads: a partition has two sides, and each has a greatest. */
+  /**
+   * For the bully algorithm: partitions the network, so that each side elects its greatest node.
+   */
   public static Trial greatest(Trial trial) {
     return trial
         .workload(Elections.exclusive(Clusters.CLIENT, ofSeconds(1)))
@@ -35,7 +40,7 @@ public final class ElectionTrials {
         .time(ofMillis(4500));
   }
 
-  /** Terms and leases: leaders are killed, paused and cut off, also while another one is so. */
+  /** For terms and leases: kills, pauses and partitions leaders, with overlapping faults. */
   public static Trial terms(Trial trial) {
     return trial
         .workload(Elections.exclusiveTerms(Clusters.CLIENT, WITHIN))
@@ -47,7 +52,10 @@ public final class ElectionTrials {
         .time(ofSeconds(20));
   }
 
-  /** Also clocks that jump, and disks that lose power: what was granted is remembered. */
+  /**
+   * Applies {@code Plan.everything()}, including clock jumps and power loss, which granted leases
+   * must survive.
+   */
   public static Trial everything(Trial trial) {
     return trial
         .workload(Elections.exclusiveTerms(Clusters.CLIENT, WITHIN))
@@ -56,8 +64,8 @@ public final class ElectionTrials {
   }
 
   /**
-   * Partitions without a break, each as long as another leader takes, while disks are slow and lose
-   * what they had not synced.
+   * Applies back-to-back partitions, each about as long as an election, together with slow syncs
+   * and power loss.
    */
   public static Trial shifts(Trial trial) {
     return trial

@@ -4,7 +4,10 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 import org.junit.jupiter.api.Test;
 
-/** Each side of a partition has a greatest node, and so a leader. */
+/**
+ * Tests that Ordeal detects the split brain of {@code election-greatest}: each side of a partition
+ * elects its own greatest node.
+ */
 class GreatestElectionTrial extends ConvictedInEveryWorld {
   GreatestElectionTrial() {
     super("election-greatest");
@@ -15,7 +18,7 @@ class GreatestElectionTrial extends ConvictedInEveryWorld {
     ElectionTrials.greatest(trial).run().assertAnomaly("split-brain");
   }
 
-  /** One of its family is tried on real nodes in every build. */
+  /** Runs in every build, so that one system of this family is always tested on real processes. */
   @Test
   @Override
   protected void processes(Trial trial) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Leases under loss, repetition, crashes, pauses and cuts, over many seeds, looked at at every
- * millisecond; more with {@code -Dordeal.election.seeds=5000}.
+ * Tests that lease-based election never has two leaders under random message loss, duplication,
+ * crashes, pauses and partitions. Use {@code -Dordeal.election.seeds=5000} to run more seeds.
  */
 class LeaseFuzzTest {
   private static final long SEEDS = Long.getLong("ordeal.election.seeds", 30);
@@ -29,7 +29,7 @@ class LeaseFuzzTest {
     assertThat(terms).as("terms with a leader").isGreaterThan(3 * SEEDS);
   }
 
-  /** One cluster, and what befalls it. */
+  /** One cluster under random faults. */
   private static final class Torment {
     private final Voters voters;
     private final World world;
@@ -53,7 +53,7 @@ class LeaseFuzzTest {
                       .isIn(null, node.leader()));
     }
 
-    /** How many terms had a leader. */
+    /** Runs the faults and returns the number of terms that had a leader. */
     int run() {
       for (int step = 0; step < STEPS; step++) {
         strike(world.random().nextBoolean() ? anyNode() : leaderOrAny());
@@ -75,7 +75,7 @@ class LeaseFuzzTest {
       return voters.leaders().stream().findFirst().orElseGet(this::anyNode);
     }
 
-    /** Each fault comes half as often as its end. */
+    /** Injects or heals a fault. Each fault is injected less often than it is healed. */
     private void strike(String node) {
       switch (world.random().nextInt(9)) {
         case 0 -> world.kill(node);

@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What single rules of leases are there for: each of these goes wrong without one of them, and by
- * chance it would happen only once in a great while.
+ * Tests the lease rules of {@code election-terms}. Each test scripts a scenario that goes wrong
+ * without one rule and that random faults would rarely produce.
  */
 class LeaseStepsTest {
   private static final Duration LEASE = Duration.ofMillis(500);
@@ -17,7 +17,9 @@ class LeaseStepsTest {
   private final Voters voters = new Voters(23, "election-terms");
   private final String leader = voters.awaitLeader();
 
-  /** The answers to its renewal are the last that it hears, and take long. */
+  /**
+   * The responses to the leader's renewal are delayed, and are the last messages that it receives.
+   */
   @Test
   void the_holder_counts_its_lease_from_before_it_asked() {
     var isCutOff = new boolean[1];

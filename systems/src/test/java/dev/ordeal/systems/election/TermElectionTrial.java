@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Leases from a majority: one leader at a time, whatever befalls them. */
+/**
+ * Tests that {@code election-terms}, in which a majority grants a lease, has at most one leader at
+ * a time under faults.
+ */
 @ExtendWith(OrdealExtension.class)
 class TermElectionTrial {
   private static final String SYSTEM = "election-terms";

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Five nodes that elect a leader, and somebody who watches them. */
+/** A fixture that runs a five-node leader election and observes which nodes lead. */
 final class Voters {
   static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
   private static final Duration MOMENT = Duration.ofMillis(1);
@@ -28,17 +28,17 @@ final class Voters {
     return world;
   }
 
-  /** Who leads now, by their own account. */
+  /** Returns the nodes that currently consider themselves leader. */
   List<String> leaders() {
     return reigning().map(ElectionNode::leader).toList();
   }
 
-  /** The nodes that run and lead. */
+  /** Returns the running nodes that consider themselves leader. */
   Stream<ElectionNode> reigning() {
     return world.programs().stream().map(ElectionNode.class::cast).filter(ElectionNode::leads);
   }
 
-  /** Lets time pass in which, at every moment, at most one node leads. */
+  /** Runs the simulation and asserts after every event that at most one node leads. */
   void leadOneByOne(Duration time) {
     world.watch(() -> assertThat(leaders()).as("leaders at %d ms", now()).hasSizeLessThan(2));
     world.run(time);
@@ -48,7 +48,7 @@ final class Voters {
     return world.now() / 1_000_000;
   }
 
-  /** Waits until a node leads. */
+  /** Waits until a node leads, and returns its name. */
   String awaitLeader() {
     long end = world.now() + PATIENCE.toNanos();
     while (leaders().isEmpty() && world.now() < end) {
@@ -58,20 +58,20 @@ final class Voters {
     return leaders().get(0);
   }
 
-  /** What a node says of who leads. */
+  /** Queries a node for the current leader. */
   Map<String, @Nullable Object> ask(String node) {
     var client = new WorldClient(world, "client-" + world.now(), node, PATIENCE) {};
     return client.ask("type", "leader");
   }
 
-  /** The term in which a node leads. */
+  /** Returns the term in which the given node leads. */
   long term(String leader) {
     Map<String, @Nullable Object> answer = ask(leader);
     assertThat(answer).containsEntry("leader", leader);
     return Bodies.number(answer, "term");
   }
 
-  /** From now on nobody hears these nodes, nor they anybody but each other. */
+  /** Partitions the given nodes from the rest. */
   void cutOff(List<String> some) {
     for (String one : some) {
       for (String other : NODES) {

@@ -14,16 +14,16 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Clients that ask again when they were not answered in time, over HTTP or, in virtual time, by
- * messages. An operation is one request, which has the same key each time.
+ * Clients for the counter endpoints that retry after a timeout. They use HTTP, or messages in
+ * simulation. Every attempt of an operation carries the same idempotency key.
  *
- * <p>They speak the words of {@code Counters} and of {@code Requests}.
+ * <p>They support the operations of the {@code Counters} and {@code Requests} workloads.
  */
 public final class EndpointClient implements AsyncClient {
   private static final Duration PATIENCE = ofSeconds(1);
   private static final int AGAIN = 3;
 
-  /** Clients of a real service. */
+  /** Clients for a real HTTP service. */
   public static final Client.Connector HTTP =
       Http.within(PATIENCE)
           .retrying(Retries.upTo(AGAIN))
@@ -34,7 +34,7 @@ public final class EndpointClient implements AsyncClient {
                           .idempotencyKey(key(op))
                           .complete(op, answer -> answered(op, answer.text())));
 
-  /** Clients of a simulated one. */
+  /** Clients for a simulated service. */
   public static final Client.Connector MESSAGES = node -> new EndpointClient(node.rpc());
 
   private final Rpc rpc;
@@ -55,7 +55,10 @@ public final class EndpointClient implements AsyncClient {
     };
   }
 
-  /** A request that is to be known again has a name; any other one is made once. */
+  /**
+   * Returns the idempotency key: the value of a {@code request} operation, or a unique key for any
+   * other operation.
+   */
   private static String key(Op op) {
     return op.f().equals("request") ? "" + op.value() : op.process() + "." + op.time();
   }

@@ -9,16 +9,19 @@ import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The HTTP services as their users run them: a main class that is told where to listen. */
+/**
+ * Creates backends that run an HTTP service as its users would: as a main class that takes the
+ * listen address as arguments.
+ */
 final class EndpointServers {
   private EndpointServers() {}
 
-  /** A child JVM on loopback. */
+  /** Runs the service in a child JVM on the loopback interface. */
   static ProcessBackend process(Class<?> server) {
     return ProcessBackend.of(1, JavaCommand.of(server).arguments(EndpointServers::listen));
   }
 
-  /** A container, of an image made on the spot. */
+  /** Runs the service in a container whose image is built on demand. */
   static Backend container(Class<?> server) {
     return ContainerBackend.of(1, JavaImage.holding(server).modules("jdk.httpserver"))
         .command(

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The idempotent endpoint, led to where each of its promises decides. */
+/**
+ * Tests with scripted scenarios that the idempotent endpoint applies each request once, despite
+ * retries, concurrent duplicates and power loss.
+ */
 class EndpointStepsTest {
   private static final String NODE = "n1";
   private static final Duration MOMENT = Duration.ofNanos(50_000);
@@ -63,7 +66,7 @@ class EndpointStepsTest {
     assertThat(browser.gets("/count")).isEqualTo("2");
   }
 
-  /** The power fails a little later each time, until the answer is out. */
+  /** Power is lost slightly later each time, until the response has been sent. */
   @Test
   void what_a_loss_of_power_undoes_was_not_answered() {
     long answered = 0;

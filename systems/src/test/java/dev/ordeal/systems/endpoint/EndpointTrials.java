@@ -16,19 +16,22 @@ import dev.ordeal.workloads.Counters;
 import dev.ordeal.workloads.Requests;
 import java.time.Duration;
 
-/** What each endpoint is tried with, in whichever world. */
+/**
+ * Defines the workloads and fault plans for the HTTP counter endpoints, independently of the
+ * backend.
+ */
 public final class EndpointTrials {
-  /** So long that a server is there again before the next fault. */
+  /** Long enough for the server to restart before the next fault. */
   private static final Duration ROUND = ofSeconds(7);
 
-  /** Longer than clients wait. */
+  /** Longer than the client timeout. */
   private static final Duration LAG = ofMillis(1400);
 
   private EndpointTrials() {}
 
   /**
-   * Answers come when clients do not wait for them any more, but ask again; for long enough that
-   * who had half an answer before has given up a later request, too.
+   * Delays responses beyond the client timeout, so that clients retry. The fault lasts long enough
+   * that a client with a partial response at its start also times out on a later request.
    */
   public static Trial slowAnswers(Trial trial, Client.Connector clients) {
     return trial
@@ -37,7 +40,7 @@ public final class EndpointTrials {
         .time(ofSeconds(8));
   }
 
-  /** It is started again. */
+  /** Kills the server and restarts it. */
   public static Trial crash(Trial trial, Client.Connector clients) {
     return trial
         .workload(Counters.of(clients).growing().exact())
@@ -46,8 +49,8 @@ public final class EndpointTrials {
   }
 
   /**
-   * Links are slow or cut, and it is killed and loses power. Requests are made again all the time,
-   * also while they are under way.
+   * Combines slow links, partitions, crashes and power loss. The workload repeats requests
+   * constantly, even while they are in flight.
    */
   public static Trial everything(Trial trial, Client.Connector clients) {
     return trial

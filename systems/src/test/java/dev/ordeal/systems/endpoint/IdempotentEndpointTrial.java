@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** An endpoint that keeps keys with their effects has one for each, and one answer. */
+/**
+ * Tests that an endpoint that stores idempotency keys applies each request once and returns the
+ * same response to every retry.
+ */
 @ExtendWith(OrdealExtension.class)
 class IdempotentEndpointTrial {
 
@@ -26,7 +29,7 @@ class IdempotentEndpointTrial {
     EndpointTrials.everything(trial.on(node), EndpointClient.HTTP).run().assertValid();
   }
 
-  /** On a disk that can lose what was not synced. */
+  /** Uses a disk that can lose unsynced data. */
   @Test
   @Tag("long")
   void processes_with_disks(Trial trial) {

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** An endpoint that adds whenever it is called adds twice for clients that were not answered. */
+/**
+ * Tests that Ordeal detects the bugs of an endpoint without idempotency keys: it counts a retried
+ * request twice, and it loses its count in a crash.
+ */
 @ExtendWith(OrdealExtension.class)
 class NaiveEndpointTrial {
   private static final String TWICE = "repeated-increment";
@@ -20,7 +23,7 @@ class NaiveEndpointTrial {
     EndpointTrials.slowAnswers(trial.on(node), EndpointClient.MESSAGES).run().assertAnomaly(TWICE);
   }
 
-  /** It keeps its count in memory only. */
+  /** The endpoint keeps its count only in memory. */
   @Test
   void simulated_crash(Trial trial) {
     var node = Clusters.simulatedAlone("endpoint-naive");

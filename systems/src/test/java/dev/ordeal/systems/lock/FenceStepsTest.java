@@ -10,7 +10,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What the fence lets pass and what it stops, and how tokens grow, one step at a time. */
+/**
+ * Tests with scripted scenarios which writes the fenced lock accepts and rejects, and how its
+ * fencing tokens increase.
+ */
 class FenceStepsTest {
   private static final Duration LESS_THAN_THE_LEASE = Duration.ofMillis(200);
   private static final Duration MORE_THAN_THE_LEASE = Duration.ofMillis(700);

@@ -14,7 +14,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The fenced lock's promises under loss, repetition, crashes and pauses, over many seeds. */
+/**
+ * Tests the fencing guarantees of {@code lock-fenced} with many seeds, under random message loss,
+ * duplication, crashes and pauses.
+ */
 class FencedLockFuzzTest {
   private static final int NODES = 5;
   private static final int CLIENTS = 6;
@@ -25,7 +28,9 @@ class FencedLockFuzzTest {
   private final List<Seen> reads = new ArrayList<>();
   private final List<Seen> writes = new ArrayList<>();
 
-  /** Acquires, writes and releases over and over, and notes what it saw. */
+  /**
+   * A client that repeatedly acquires, writes and releases, and records the tokens that it sees.
+   */
   private final class Worker {
     private final World world;
     private final int number;
@@ -57,7 +62,7 @@ class FencedLockFuzzTest {
       ask();
     }
 
-    /** A client that got no answer does not know, and another takes its place. */
+    /** Replaces the client after a timeout, because its operation is indeterminate. */
     private void retireIfLate() {
       if (world.now() - began > Duration.ofSeconds(2).toNanos()) {
         client = new LockClient(world, node + "-" + number + "-" + ++life, node);
@@ -177,7 +182,10 @@ class FencedLockFuzzTest {
     inOrder(seed, "read", reads, reads, 0);
   }
 
-  /** What began after another ended bears a token at least as great. */
+  /**
+   * Asserts that an operation's token exceeds by at least {@code growth} that of every operation
+   * that ended before it began.
+   */
   private static void inOrder(
       long seed, String what, List<Seen> earlier, List<Seen> later, int growth) {
     for (Seen one : earlier) {

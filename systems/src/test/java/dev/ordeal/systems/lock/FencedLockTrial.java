@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A replicated lock with fencing tokens keeps its promise under all of it at once. */
+/**
+ * Tests that {@code lock-fenced}, a replicated lock with fencing tokens, stays correct under
+ * overlapping faults.
+ */
 @ExtendWith(OrdealExtension.class)
 class FencedLockTrial {
   private static final String SYSTEM = "lock-fenced";

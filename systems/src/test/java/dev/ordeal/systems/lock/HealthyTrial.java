@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Evidence that is asked for must be there where a sound system meets faults that bite. */
+/**
+ * Tests that trials of a correct lock under real faults gather all required evidence, so that none
+ * is inconclusive.
+ */
 class HealthyTrial {
   private static final int TRIALS = Integer.getInteger("ordeal.healthy", 5);
 

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A lease without fencing: a holder that sleeps past its lease wakes up and still writes. */
+/**
+ * Tests that Ordeal detects the bug of {@code lock-lease}: without fencing, a holder that is paused
+ * beyond its lease can still write when it resumes.
+ */
 @ExtendWith(OrdealExtension.class)
 class LeaseLockTrial {
   private static final String SYSTEM = "lock-lease";

@@ -4,7 +4,10 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 import org.junit.jupiter.api.Test;
 
-/** A mutex per node is no distributed lock: convicted with no fault at all. */
+/**
+ * Tests that Ordeal detects, without any fault, that {@code lock-local} violates mutual exclusion:
+ * each node has its own mutex.
+ */
 class LocalLockTrial extends ConvictedInEveryWorld {
   LocalLockTrial() {
     super("lock-local");
@@ -15,7 +18,7 @@ class LocalLockTrial extends ConvictedInEveryWorld {
     LockTrials.local(trial).run().assertAnomaly("mutual-exclusion");
   }
 
-  /** One of its family is tried on real nodes in every build. */
+  /** Runs in every build, so that one system of this family is always tested on real processes. */
   @Test
   @Override
   protected void processes(Trial trial) {

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A client of a lock at one node of a world; its name is also the owner. */
+/**
+ * A test client that uses the lock through one node of a {@link World}. The client's name is also
+ * its owner ID.
+ */
 final class LockClient extends WorldClient {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A lock that writes ahead and syncs outlives losses of power; one that does not sync is caught.
+ * Tests in simulation that a lock that syncs its write-ahead log survives disk faults, and that
+ * Ordeal detects a lock that does not sync.
  */
 class LockDisksTest {
   private static final String SYSTEM = "lock-fenced";

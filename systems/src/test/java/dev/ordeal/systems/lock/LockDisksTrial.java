@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The same on real processes, whose data lie on disks that really lose what was not synced. */
+/**
+ * Runs the scenarios of {@link LockDisksTest} on real processes, with FUSE disks that drop unsynced
+ * data on power loss.
+ */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class LockDisksTrial {

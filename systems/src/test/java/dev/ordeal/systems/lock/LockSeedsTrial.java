@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The locks, whatever the seed: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/** Runs the lock trials with many seeds: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class LockSeedsTrial {

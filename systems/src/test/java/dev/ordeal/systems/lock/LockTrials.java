@@ -24,14 +24,17 @@ import dev.ordeal.workloads.Locks;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 
-/** What each lock is tried with, in whichever world: the same for its tests and for sweeps. */
+/**
+ * Defines the workloads and fault plans for the locks. The regular tests and the multi-seed runs
+ * share them on every backend.
+ */
 public final class LockTrials {
-  /** How long the locks of this module are held by who is not heard of, unless told otherwise. */
+  /** The default lease duration of this module's locks. */
   private static final Duration LEASE = ofMillis(500);
 
   private LockTrials() {}
 
-  /** A mutex per node: no fault needed. */
+  /** For the per-node mutex: needs no faults. */
   public static Trial local(Trial trial) {
     return trial
         .workload(Locks.exclusive(Clusters.CLIENT))
@@ -40,8 +43,8 @@ public final class LockTrials {
   }
 
   /**
-   * A lease without fencing: the holder's node sleeps past the lease, but not so long that it gives
-   * up the request that it holds.
+   * For the lease without fencing: pauses the holder's node beyond the lease, but not so long that
+   * its pending request times out.
    */
   public static Trial lease(Trial trial) {
     return trial
@@ -50,7 +53,7 @@ public final class LockTrials {
         .time(ofSeconds(12));
   }
 
-  /** Leases, and a grantor whose wall clock goes to and fro by more than a lease. */
+  /** For leases: makes the grantor's wall clock jump back and forth by more than a lease. */
   public static Trial clocks(Trial trial) {
     return trial
         .workload(Locks.fenced(Clusters.CLIENT, LEASE))
@@ -61,7 +64,7 @@ public final class LockTrials {
         .time(ofSeconds(12));
   }
 
-  /** With a fence that refuses no more than it must. */
+  /** Returns the fenced lock workload with an additional check that no valid write is rejected. */
   private static Workload fenced() {
     Workload locks = Locks.fenced(Clusters.CLIENT, LEASE);
     var checkers = new LinkedHashMap<String, Checker>();
@@ -77,19 +80,19 @@ public final class LockTrials {
         locks.expected());
   }
 
-  /** A replicated lock with fencing tokens: all faults at once. */
+  /** For the replicated lock with fencing tokens: combines pauses, partitions and crashes. */
   public static Trial fenced(Trial trial) {
     return trial.workload(fenced()).faults(ClusterFaults.crashes()).time(ofSeconds(20));
   }
 
-  /** The same lock under all that the named plan has. */
+  /** For the replicated lock: applies {@code Plan.everything()}. */
   public static Trial everything(Trial trial) {
     return trial.workload(fenced()).faults(Plan.everything()).time(ofSeconds(20));
   }
 
   /**
-   * A replicated lock on disks that lose power, with the last write torn and without. Syncs take
-   * long meanwhile, so that there is something to lose.
+   * For the replicated lock: injects power loss with and without a torn write. Slow syncs leave
+   * unsynced data to lose.
    */
   public static Trial onDisks(Trial trial) {
     return trial
@@ -105,7 +108,10 @@ public final class LockTrials {
         .time(ofSeconds(18));
   }
 
-  /** The same on disks that run full and whose syncs fail: nodes end, and come back. */
+  /**
+   * For the replicated lock: injects full disks and failing syncs, which make nodes exit and
+   * restart.
+   */
   public static Trial onBadDisks(Trial trial) {
     return trial
         .workload(fenced())

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What each lock promises, and which promise it breaks. */
+/** Tests with scripted scenarios which guarantees each lock keeps and which it violates. */
 class LocksTest {
   private static final Duration MORE_THAN_THE_LEASE = Duration.ofMillis(700);
 
@@ -84,7 +84,10 @@ class LocksTest {
     assertThat(other.mustAcquire()).isEqualTo(token + 1);
   }
 
-  /** The holder's agent n2 is paused; meanwhile the next holder writes; then the agent wakes up. */
+  /**
+   * Pauses the holder's node n2, lets the next holder write, resumes n2, and returns the final
+   * read.
+   */
   private static Map<String, @Nullable Object> afterThePause(String system) {
     World world = world(system);
     var slow = new LockClient(world, "slow", "n2");
@@ -121,7 +124,7 @@ class LocksTest {
     client.release(token);
     world.kill("n1");
     world.start("n1");
-    // Until others know that it is another life, what they ask for may or may not have happened.
+    // Until the other nodes learn of the new incarnation, their requests are indeterminate.
     world.run(Duration.ofMillis(50));
     assertThat(client.read()).containsEntry("value", 7L);
     assertThat(client.mustAcquire()).isGreaterThan(token);

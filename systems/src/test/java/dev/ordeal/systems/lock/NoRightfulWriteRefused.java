@@ -12,12 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Judges whether a fence refuses only what it must: no write is refused as stale while nobody can
- * have been granted a newer token. A resource that refuses too much keeps all that {@code
- * lock-fenced} asks for, and is of no use.
+ * Checks that a write is rejected as stale only if a newer fencing token may have been granted.
+ * Without this check, a resource that rejects too many writes would pass the {@code lock-fenced}
+ * checker although it is useless.
  */
 final class NoRightfulWriteRefused implements Checker {
-  /** As the lock says it: other refusals, such as without a majority, are its right. */
+  /**
+   * The lock's error text for a stale token. Other rejections, such as for a missing majority, are
+   * allowed.
+   */
   private static final String STALE = "stale token";
 
   @Override
@@ -39,7 +42,7 @@ final class NoRightfulWriteRefused implements Checker {
         && String.valueOf(operation.completion().orElseThrow().error()).contains(STALE);
   }
 
-  /** Whether it may have granted a newer token before the write was refused. */
+  /** Returns whether the acquire may have granted a newer token before the write was rejected. */
   private static boolean excuses(Operation acquire, Operation write) {
     boolean isBegun = acquire.invoke().index() < write.completion().orElseThrow().index();
     return isBegun

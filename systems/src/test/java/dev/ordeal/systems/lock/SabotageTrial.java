@@ -31,7 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Where real processes are told to fail and do not, the trial is never green. */
+/**
+ * Tests that a trial on real processes is inconclusive, never valid, when its faults silently have
+ * no effect.
+ */
 @Tag("long")
 class SabotageTrial {
   @TempDir private Path store;
@@ -62,7 +65,7 @@ class SabotageTrial {
                     "The fault " + fault.inject() + " was never confirmed to take effect"));
   }
 
-  /** Does nothing of what it is told, and answers truly. */
+  /** A backend that ignores all fault commands but reports the true state of its nodes. */
   private static final class Idle extends ForwardingBackend {
     Idle(Backend inner) {
       super(inner);

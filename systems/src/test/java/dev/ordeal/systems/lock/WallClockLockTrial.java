@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Leases by the wall clock: who sets it forward has two holders; the monotonic twin has one. */
+/**
+ * Tests that Ordeal detects the bug of {@code lock-wall}: it times leases with the wall clock, so a
+ * forward clock jump creates two holders. The variant with a monotonic clock passes.
+ */
 @ExtendWith(OrdealExtension.class)
 class WallClockLockTrial {
   private static final String SYSTEM = "lock-wall";

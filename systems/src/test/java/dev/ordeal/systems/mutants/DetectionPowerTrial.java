@@ -45,14 +45,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * How surely the ordinary trials convict systems with small bugs: {@code mvn verify -Ptrials
- * -Dit.test=DetectionPowerTrial}. It prints the table of {@code docs/detection-power.md}.
+ * Measures how reliably the standard trials detect small injected bugs (mutants), and prints the
+ * table of {@code docs/detection-power.md}. Run it with {@code mvn verify -Ptrials
+ * -Dit.test=DetectionPowerTrial}.
  */
 @Tag("long")
 class DetectionPowerTrial {
   private static final double NEARLY_ALWAYS = 0.9;
 
-  /** What is found less surely, and in which share of the seeds at least. */
+  /**
+   * The mutants that are harder to detect, each with the minimum fraction of seeds that must detect
+   * it.
+   */
   private static final Map<String, Double> SELDOM =
       Map.of(
           "backup-keeps-conflicting-tail", 0.0,
@@ -88,13 +92,15 @@ class DetectionPowerTrial {
         anomalies(convictions));
     double share = SELDOM.getOrDefault(mutant.name(), NEARLY_ALWAYS);
     assertThat(convicted)
-        .as("of %d seeds; %s", seeds.size(), mutant.promise())
+        .as(
+            "seeds that detected the bug, out of %d; violated guarantee: %s",
+            seeds.size(), mutant.promise())
         .isGreaterThanOrEqualTo((long) (seeds.size() * share));
   }
 
   /**
-   * Of each seed the runs that convict. Not in the common pool: there the checkers work, and
-   * whoever waits for one blocks others.
+   * Returns, for each seed, the runs that detected the bug. Uses its own thread pool, because the
+   * checkers run in the common pool and waiting for them there would block other tasks.
    */
   private static List<List<Run>> convictions(List<Trial> trials, List<Long> seeds)
       throws Exception {
@@ -112,7 +118,7 @@ class DetectionPowerTrial {
     }
   }
 
-  /** The first run that convicts; no other is needed. */
+  /** Returns the first invalid run, if any, and skips the remaining trials. */
   private static List<Run> convictions(List<Trial> trials, long seed) {
     return trials.stream()
         .map(trial -> trial.seed(seed).run())
@@ -121,7 +127,7 @@ class DetectionPowerTrial {
         .toList();
   }
 
-  /** An endpoint is a service with one node. */
+  /** Returns a simulated cluster, which has a single node for the endpoint. */
   private static SimulatedBackend simulated(String system, Supplier<NodeProgram> programs) {
     return system.equals("endpoint-idempotent")
         ? Clusters.simulatedAlone(programs)
@@ -132,7 +138,10 @@ class DetectionPowerTrial {
     return system.equals("raft") ? RaftTrials.SNAPSHOTS_SOON : Map.of();
   }
 
-  /** What its sound twin is tried with as well: a seed convicts if it does so in one of them. */
+  /**
+   * Returns the trials that the unmodified system must pass. A seed detects a mutant if one of them
+   * is invalid.
+   */
   private static List<Trial> trials(String system, SimulatedBackend simulated) {
     Trial trial = Trial.named(system);
     Backend nodes = Clusters.unreliable(simulated);
@@ -167,7 +176,7 @@ class DetectionPowerTrial {
     };
   }
 
-  /** The same for systems that keep their state and their service through a fault. */
+  /** Returns the trials for the routing, endpoint, checkpoint, counter and storage systems. */
   private static List<Trial> surviving(String system, SimulatedBackend simulated) {
     Trial trial = Trial.named(system);
     Backend nodes = Clusters.unreliable(simulated);
@@ -199,11 +208,13 @@ class DetectionPowerTrial {
               BlockTrials.damage(trial.on(nodes)),
               BlockTrials.onDisks(trial.on(nodes)),
               BlockTrials.everything(trial.on(nodes)));
-      default -> throw new IllegalArgumentException("say here what " + system + " is tried with");
+      default ->
+          throw new IllegalArgumentException(
+              "no trials are defined for " + system + "; add them to DetectionPowerTrial");
     };
   }
 
-  /** The names that were found, the most frequent first. */
+  /** Formats the detected anomalies with their counts, the most frequent first. */
   private static String anomalies(List<List<Run>> convictions) {
     Map<String, Long> counts =
         convictions.stream()

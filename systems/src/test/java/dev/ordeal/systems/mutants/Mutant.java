@@ -22,11 +22,11 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sound system with one bug, as people make them: a patch in {@code src/test/mutants}.
+ * A correct system with one realistic bug, defined by a patch in {@code src/test/mutants}.
  *
- * @param name that of the file
- * @param system the name of the sound system
- * @param promise which promise the bug breaks
+ * @param name the name of the patch file, without its suffix
+ * @param system the name of the correct system
+ * @param promise the guarantee that the bug violates
  */
 record Mutant(String name, String system, String promise, Patch patch) {
   private static final Path PATCHES = Path.of("src/test/mutants");
@@ -34,17 +34,17 @@ record Mutant(String name, String system, String promise, Patch patch) {
 
   private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
 
-  /** One for all mutants: it remembers the classes of the JDK. */
+  /** Shared by all mutants, because it caches the JDK classes. */
   private static final StandardJavaFileManager FILES =
       COMPILER.getStandardFileManager(null, null, null);
 
-  /** Where the systems are compiled to, and all that they use. */
+  /** The class path of the compiled systems and their dependencies. */
   private static final String CLASS_PATH =
       Stream.of(Systems.class, Nullable.class)
           .map(known -> Path.of(URI.create(locationOf(known).toString())).toString())
           .collect(Collectors.joining(File.pathSeparator));
 
-  /** All there are, by name. */
+  /** Returns all mutants, sorted by name. */
   static List<Mutant> all() throws IOException {
     try (Stream<Path> files = Files.list(PATCHES)) {
       var mutants = new ArrayList<Mutant>();
@@ -55,7 +55,10 @@ record Mutant(String name, String system, String promise, Patch patch) {
     }
   }
 
-  /** The first line names the system and the promise: {@code lock-fenced: Tokens grow.} */
+  /**
+   * Parses a patch whose first line names the system and the guarantee, such as {@code lock-fenced:
+   * Tokens grow.}
+   */
   private static Mutant of(String file, List<String> lines) {
     String[] head = lines.get(0).split(": ", 2);
     if (head.length < 2) {
@@ -67,11 +70,11 @@ record Mutant(String name, String system, String promise, Patch patch) {
   }
 
   /**
-   * What makes its nodes. The sources stay as they are: copies of the files that it changes are
-   * patched and compiled in this folder.
+   * Returns a factory for the mutant's node programs. Copies of the affected sources are patched
+   * and compiled in the given directory; the originals are not changed.
    *
-   * @param options what the system is told
-   * @throws IllegalStateException if the patch does not apply any more, or does not compile
+   * @param options the system's options
+   * @throws IllegalStateException if the patch no longer applies or does not compile
    */
   Supplier<NodeProgram> programs(Path folder, Map<String, String> options) throws IOException {
     Path classes = Files.createDirectories(folder.resolve("classes"));
@@ -100,7 +103,7 @@ record Mutant(String name, String system, String promise, Patch patch) {
     }
   }
 
-  @SuppressWarnings("unchecked") // it is the method of the class that this one is compiled against
+  @SuppressWarnings("unchecked") // the method has the same signature as Systems.named
   private Supplier<NodeProgram> programsOf(Path classes, Map<String, String> options)
       throws IOException {
     URL[] urls = {classes.toUri().toURL(), locationOf(Systems.class)};

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The bugs that the trials are measured by follow the sources that they are put into. */
+/** Tests that every mutant's patch is small, still applies to the current sources, and compiles. */
 class MutantsTest {
   private static final int CHANGED_LINES_MAX = 3;
 

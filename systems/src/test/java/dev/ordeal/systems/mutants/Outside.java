@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All classes but those of the systems, of which each mutant has its own; what a node and its world
- * speak through they share.
+ * A parent class loader that hides the classes of the reference systems, so that each mutant loads
+ * its own copies. The types through which a node communicates with its host remain shared.
  */
 final class Outside extends ClassLoader {
   private static final String SYSTEMS = "dev.ordeal.systems.";

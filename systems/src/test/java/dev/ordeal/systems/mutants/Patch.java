@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A unified diff. Its lines are found by what they say and not by their numbers, so that it
- * outlives changes elsewhere in the file.
+ * A unified diff whose hunks are located by content rather than by line number, so that it still
+ * applies after unrelated changes to the file.
  *
- * @param hunks by file, as the diff names it
+ * @param hunks the hunks, keyed by the file name in the diff
  */
 record Patch(Map<String, List<Hunk>> hunks) {
   private static final String FILE = "+++ b/";
 
-  /** Lines that are replaced, with some around them that stay. */
+  /** The text before and after a change, including context lines. */
   record Hunk(String before, String after) {}
 
-  /** The diff in these lines; those before its first file are no part of it. */
+  /** Parses a diff. Lines before the first file header are ignored. */
   static Patch parse(List<String> lines) {
     var hunks = new LinkedHashMap<String, List<Hunk>>();
     String file = "";
@@ -47,9 +47,9 @@ record Patch(Map<String, List<Hunk>> hunks) {
   }
 
   /**
-   * The patched text of a file.
+   * Returns the patched text of a file.
    *
-   * @throws IllegalStateException if the lines that it replaces are not there exactly once
+   * @throws IllegalStateException if the lines to replace do not occur exactly once
    */
   String apply(String file, String text) {
     String patched = text;

@@ -3,7 +3,10 @@ package dev.ordeal.systems.network;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 
-/** A second way helps nobody whose table does not know it. */
+/**
+ * Tests that Ordeal detects the bug of {@code route-fixed}: static routing tables ignore the
+ * alternative path when a link fails.
+ */
 class FixedRoutesTrial extends ConvictedInEveryWorld {
 
   FixedRoutesTrial() {

@@ -5,7 +5,7 @@ import dev.ordeal.systems.AcquittedInEveryWorld;
 import dev.ordeal.systems.Clusters;
 import org.junit.jupiter.api.Test;
 
-/** Whichever link or node is lost, routes lead around it soon. */
+/** Tests that link-state routing soon routes around any failed link or node. */
 class LinkStateRoutingTrial extends AcquittedInEveryWorld {
   LinkStateRoutingTrial() {
     super("route-link-state");
@@ -21,7 +21,7 @@ class LinkStateRoutingTrial extends AcquittedInEveryWorld {
     return NetworkTrials.crashes(trial);
   }
 
-  /** What convicts fixed routes, for the figures of the manual. */
+  /** Runs the trial that fixed routes fail, to produce the metrics in the manual. */
   @Test
   void simulated_while_one_link_is_lost(Trial trial) {
     NetworkTrials.oneLink(trial.on(Clusters.simulated("route-link-state"))).run().assertValid();

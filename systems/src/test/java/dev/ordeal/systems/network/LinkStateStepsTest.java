@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Which way link-state routing takes, step by step. */
+/** Tests with scripted scenarios which path link-state routing chooses. */
 class LinkStateStepsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final Duration SOON = Duration.ofMillis(500);
   private static final String SQUARE = "n1|n2,n2|n3,n3|n4,n4|n1";
 
-  /** Five nodes on a ring, and a link between n1 and n3. */
+  /** Five nodes in a ring, with an extra link between n1 and n3. */
   private final World world = world(5, Map.of());
 
   private static World world(int nodes, Map<String, String> options) {
@@ -60,8 +60,8 @@ class LinkStateStepsTest {
   }
 
   /**
-   * n4 has not heard that n1 and n2 lost their link, and would send what is for n2 back to n1. It
-   * may not choose: who was asked did.
+   * n4 has not learnt that the link between n1 and n2 is down, and would send traffic for n2 back
+   * to n1. It must follow the route that the source node chose.
    */
   @Test
   void while_nodes_disagree_nothing_goes_round_in_a_circle() {
@@ -76,7 +76,10 @@ class LinkStateStepsTest {
     assertThat(way(square, "n4", "n2")).isEqualTo(List.of("n4", "n3", "n2"));
   }
 
-  /** n3 said last that it has no link to n4, and its new life begins to count anew. */
+  /**
+   * n3 last announced that it has no link to n4, and its new incarnation restarts its sequence
+   * numbers.
+   */
   @Test
   void what_a_restarted_node_says_is_news() {
     cut(world, "n3", "n4");
@@ -96,7 +99,7 @@ class LinkStateStepsTest {
     assertThat(known()).isEqualTo(Set.of("n1", "n2", "n4", "n5"));
   }
 
-  /** Of whom nodes tell each other that they have heard. */
+  /** Returns the nodes that the routers currently advertise as known. */
   private Set<String> known() {
     var known = new HashSet<String>();
     world.filter(

@@ -22,14 +22,14 @@ import dev.ordeal.nemesis.Trigger;
 import dev.ordeal.workloads.Routes;
 import java.time.Duration;
 
-/** What networks are tried with, in whichever world. */
+/** Defines the workload and fault plans for the routing systems, independently of the backend. */
 public final class NetworkTrials {
   private static final Client.Connector CLIENT = RpcClient.connector(ofSeconds(2));
 
-  /** Several times as long as another way takes where nobody else needs the processor. */
+  /** Several times the rerouting time on an idle machine. */
   private static final Duration WITHIN = ofSeconds(2);
 
-  /** A ring with one more link, as the systems have it if nobody says otherwise. */
+  /** The default topology of the systems: a ring with one extra link. */
   private static final String[] LINKS = {"n1|n2", "n2|n3", "n3|n4", "n4|n5", "n5|n1", "n1|n3"};
 
   private static final Shape OF_TRIANGLE =
@@ -38,14 +38,14 @@ public final class NetworkTrials {
   private static final Shape OF_THE_REST =
       Shape.oneOf(Shape.pair("n3", "n4"), Shape.pair("n4", "n5"), Shape.pair("n5", "n1"));
 
-  /** Routers need no disk. */
+  /** Omits slow syncs, because routers do not use a disk. */
   private static final Plan EVERYTHING = Plan.everything().without(slowSync(all(), ofMillis(10)));
 
   private NetworkTrials() {}
 
   /**
-   * One link is cut, for several times as long as another way takes. Before that the nodes have
-   * spoken: so it is known which links there are.
+   * Cuts one link for several times the rerouting time. The cut waits for some traffic, so that the
+   * links in use are known.
    */
   public static Trial oneLink(Trial trial) {
     return routes(trial)
@@ -54,8 +54,9 @@ public final class NetworkTrials {
   }
 
   /**
-   * A link is lost, then another one while news travels slowly, which leaves just one way to each
-   * node; then a node, and at last a node and a link; each for long enough to see who is reached.
+   * Cuts one link, and then a second one while updates travel slowly, which leaves one path to each
+   * node. Then fails a node, and finally a node and a link. Each fault lasts long enough to check
+   * reachability.
    */
   public static Trial crashes(Trial trial) {
     return routes(trial)
@@ -71,8 +72,8 @@ public final class NetworkTrials {
   }
 
   /**
-   * Nodes with two links have now only the one, now only the other, and are restarted in between:
-   * what they said before is wrong in each part.
+   * Cuts one of a node's two links, restarts the node, and cuts the other link instead, so that its
+   * earlier announcements are entirely wrong.
    */
   public static Trial otherLink(Trial trial) {
     return routes(trial)
@@ -95,17 +96,17 @@ public final class NetworkTrials {
     return fault.once(ofMillis(lasting)).after(ofMillis(after));
   }
 
-  /** Links come and go as fast as nodes learn of it, so that these rarely agree. */
+  /** Cuts and restores links as fast as nodes learn of it, so that the nodes rarely agree. */
   public static Trial restless(Trial trial) {
     return storm(trial, partition(OF_THE_REST).every(ofSeconds(1)).lasting(ofMillis(600)));
   }
 
-  /** All that there is. */
+  /** Applies all faults that affect routers. */
   public static Trial everything(Trial trial) {
     return storm(trial, EVERYTHING);
   }
 
-  /** Whatever nodes went through, they then notice that a link is lost. */
+  /** Applies the plan and then cuts one link, which the nodes must still detect. */
   private static Trial storm(Trial trial, Plan plan) {
     var lost = partition(Shape.ONE_PAIR).once(ofSeconds(4));
     return routes(trial)
@@ -113,7 +114,7 @@ public final class NetworkTrials {
         .time(ofSeconds(35));
   }
 
-  /** Many ask at once: what is under way while nodes disagree shows what that leads to. */
+  /** Uses many clients, so that requests are in flight while the nodes disagree. */
   private static Trial routes(Trial trial) {
     return trial.workload(Routes.within(CLIENT, WITHIN, LINKS)).concurrency(25);
   }

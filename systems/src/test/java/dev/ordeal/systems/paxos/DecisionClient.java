@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Has slots decided, through any node. */
+/**
+ * A client for the {@code Decisions} workload that proposes a value for a slot through any node.
+ */
 public final class DecisionClient implements Wording {
-  /** Longer than any pause: a request that a paused node holds is answered when it wakes up. */
+  /** Longer than any pause, so that a paused node can still respond after it resumes. */
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private DecisionClient() {}

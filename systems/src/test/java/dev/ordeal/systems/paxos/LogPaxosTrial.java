@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A log decided by Paxos carries a linearizable store, under all of it at once. */
+/**
+ * Tests that {@code paxos-log}, a key-value store on a Paxos log, stays linearizable under
+ * overlapping faults.
+ */
 @ExtendWith(OrdealExtension.class)
 class LogPaxosTrial {
   private static final String SYSTEM = "paxos-log";

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * What single sentences of the paper are there for, for a log: each of these goes wrong without one
- * of them, and by chance it would happen only once in a great while.
+ * Tests the Paxos rules that {@code paxos-log} implements. Each test scripts a scenario that goes
+ * wrong without one rule and that random faults would rarely produce.
  */
 class LogStepsTest {
-  /** It is down, and the tests write its messages. */
+  /** A node that is down and whose messages the tests write. */
   private static final String PUPPET = "n5";
 
   private static final long PROPOSER = Ballot.proposer(4, 1);
@@ -36,7 +36,10 @@ class LogStepsTest {
     heedOnly("n1", "n2", "n3", "n4");
   }
 
-  /** From now on, only these nodes hear each other; what is said to the puppet is noted. */
+  /**
+   * Delivers messages only among the given nodes from now on, and records messages to the puppet
+   * node.
+   */
   private void heedOnly(String... nodes) {
     List<String> heeded = List.of(nodes);
     world.filter(
@@ -62,7 +65,7 @@ class LogStepsTest {
     return Bodies.of("type", "prepare", "ballot", Ballot.of(counter, PROPOSER), "from", 1L);
   }
 
-  /** To accept a write of a value to the key k. */
+  /** Returns an accept request for a write of the value to key k. */
   private static Map<String, @Nullable Object> accept(long counter, long slot, long value) {
     Map<String, @Nullable Object> write = Bodies.of("type", "write", "key", "k", "value", value);
     return Bodies.of(

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The log under loss, repetition, partitions, crashes and pauses, over many seeds; more with {@code
- * -Dordeal.paxos.seeds=5000}.
+ * Tests that {@code paxos-log} stays linearizable under random message loss, duplication,
+ * partitions, crashes and pauses. Use {@code -Dordeal.paxos.seeds=5000} to run more seeds.
  */
 class PaxosFuzzTest {
   private static final long SEEDS = Long.getLong("ordeal.paxos.seeds", 6);

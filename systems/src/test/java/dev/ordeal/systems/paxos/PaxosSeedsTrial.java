@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The Paxoses, whatever the seed: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/**
+ * Runs the trials of the Paxos variants with many seeds: {@code mvn verify -Ptrials
+ * -Dordeal.seeds=200}.
+ */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class PaxosSeedsTrial {

@@ -17,13 +17,14 @@ import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.workloads.Decisions;
 import dev.ordeal.workloads.Stores;
 
-/** What each Paxos is tried with, in whichever world. */
+/** Defines the workloads and fault plans for the Paxos variants, independently of the backend. */
 public final class PaxosTrials {
   private PaxosTrials() {}
 
   /**
-   * Majorities alone: where news travel slowly, the next round begins before it has arrived. Many
-   * propose at once, so that there are several candidates also where each has to wait for long.
+   * For majority votes alone: slows links, so that the next round starts before the previous result
+   * has arrived. Many clients propose at once, so that there are competing proposals despite the
+   * delays.
    */
   public static Trial votes(Trial trial) {
     return trial
@@ -33,7 +34,7 @@ public final class PaxosTrials {
         .time(ofSeconds(8));
   }
 
-  /** Single decisions, under all of it. */
+  /** For single-decree Paxos: combines slow links, partitions, pauses and crashes. */
   public static Trial single(Trial trial) {
     return trial
         .workload(Decisions.of(DecisionClient.connector()))
@@ -46,7 +47,7 @@ public final class PaxosTrials {
         .time(ofSeconds(16));
   }
 
-  /** Single decisions, under all that the named plan has. */
+  /** For single-decree Paxos: applies {@code Plan.everything()}. */
   public static Trial everything(Trial trial) {
     return trial
         .workload(Decisions.of(DecisionClient.connector()))
@@ -55,7 +56,10 @@ public final class PaxosTrials {
         .time(ofSeconds(20));
   }
 
-  /** The log, under all of it, with its leader as the first who is missing. */
+  /**
+   * For the Paxos log: combines slow links, partitions, pauses and crashes, aimed mainly at the
+   * leader.
+   */
   public static Trial log(Trial trial) {
     return trial
         .workload(Stores.of(RingClient.connector()).cas(0.2).linearizable())

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Paxos decides each slot once, under all of it at once. */
+/** Tests that {@code paxos-single} decides only one value per slot under overlapping faults. */
 @ExtendWith(OrdealExtension.class)
 class SinglePaxosTrial {
   private static final String SYSTEM = "paxos-single";

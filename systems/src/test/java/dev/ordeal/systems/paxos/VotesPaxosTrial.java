@@ -3,7 +3,10 @@ package dev.ordeal.systems.paxos;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 
-/** Majorities alone decide a slot twice. */
+/**
+ * Tests that Ordeal detects the bug of {@code paxos-votes}: it relies on majority votes alone, so
+ * it can decide two values for one slot.
+ */
 class VotesPaxosTrial extends ConvictedInEveryWorld {
   VotesPaxosTrial() {
     super("paxos-votes");

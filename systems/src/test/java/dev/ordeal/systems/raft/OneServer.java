@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of which only n1 is heard and hears: a test plays the other four. */
+/** A fixture that isolates the Raft node n1, so that a test can play the other four nodes. */
 final class OneServer {
   private static final Duration MOMENT = Duration.ofMillis(20);
 
@@ -20,15 +20,15 @@ final class OneServer {
   private final List<Said> said = new ArrayList<>();
   private boolean electing;
 
-  /** What n1 said to another node. */
+  /** A message from n1 to another node. */
   record Said(String to, Map<String, @Nullable Object> body) {}
 
-  /** One that never stands for election. */
+  /** Returns a server that never starts an election. */
   static OneServer passive(String system) {
     return new OneServer(system, "1000000000");
   }
 
-  /** One that soon stands for election. */
+  /** Returns a server that soon starts an election. */
   static OneServer ambitious(String system) {
     return new OneServer(system, "200");
   }
@@ -53,7 +53,7 @@ final class OneServer {
     return (RaftNode) world.program("n1");
   }
 
-  /** What its log has, as terms. */
+  /** Returns the terms of the entries in n1's log. */
   List<Long> terms() {
     var log = node().server().log;
     return LongStream.rangeClosed(log.first(), log.last()).mapToObj(log::termOf).toList();
@@ -63,33 +63,36 @@ final class OneServer {
     return node().server().applier.commit();
   }
 
-  /** It loses power, and all that it had not synced, and comes back. */
+  /** Restarts n1 after a power loss that drops all unsynced writes. */
   void restart() {
     world.powerLoss("n1", record -> false);
     world.start("n1");
   }
 
-  /** Another node says something. */
+  /** Sends n1 a message from another node. */
   void tell(String from, @Nullable Object... body) {
     world.request(from, "n1", Bodies.of(body));
     world.run(MOMENT);
   }
 
-  /** Another node says something, and hears an answer of this type. */
+  /** Sends n1 a message from another node, and returns the response of the given type. */
   Map<String, @Nullable Object> ask(String from, String answer, @Nullable Object... body) {
     said.clear();
     tell(from, body);
     return lastSaid(from, answer);
   }
 
-  /** The last message of a type to a node. */
+  /** Returns the last message of the given type that n1 sent to a node. */
   Map<String, @Nullable Object> lastSaid(String to, String type) {
     List<Map<String, @Nullable Object>> matching = said(to, type);
     assertThat(matching).as("%s to %s among %s", type, to, said).isNotEmpty();
     return matching.get(matching.size() - 1);
   }
 
-  /** All messages of a type to a node, since it was last told to forget them. */
+  /**
+   * Returns the messages of the given type that n1 sent to a node since the record was last
+   * cleared.
+   */
   List<Map<String, @Nullable Object>> said(String to, String type) {
     return said.stream()
         .filter(one -> one.to.equals(to) && World.is(one.body, type))
@@ -101,7 +104,7 @@ final class OneServer {
     said.clear();
   }
 
-  /** A candidate asks for its vote. */
+  /** Requests n1's vote for a candidate, and returns whether it was granted. */
   boolean votes(String candidate, long term, long last, long lastTerm) {
     return vote(candidate, term, last, lastTerm, false);
   }
@@ -128,7 +131,7 @@ final class OneServer {
         .equals(true);
   }
 
-  /** A leader sends entries, of which only the terms matter. */
+  /** Sends n1 a leader's entries with the given terms, and returns the response. */
   Map<String, @Nullable Object> append(
       String leader, long term, long after, long afterTerm, long commit, long... terms) {
     return ask(
@@ -150,7 +153,7 @@ final class OneServer {
         LongStream.of(terms).mapToObj(one -> Bodies.of("term", one)).toList());
   }
 
-  /** Lets it win an election with the votes of n2 and n3. */
+  /** Lets n1 win an election with the votes of n2 and n3. */
   void elect() {
     electing = true;
     for (int i = 0; i < 100 && !node().leads(); i++) {
@@ -179,14 +182,17 @@ final class OneServer {
             true));
   }
 
-  /** Other nodes answer the last message that they got: they have all entries up to this one. */
+  /**
+   * Makes the nodes respond to their last append request that they have all entries up to {@code
+   * match}.
+   */
   void acknowledge(long match, String... nodes) {
     for (String node : nodes) {
       answer(node, lastSaid(node, "append"), true, match);
     }
   }
 
-  /** A node answers a message with entries. */
+  /** Sends a node's response to an append request. */
   void answer(String node, Map<String, @Nullable Object> message, boolean ok, long match) {
     tell(
         node,

@@ -10,8 +10,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Raft under loss, repetition, crashes, pauses and changes of its members, over many seeds, looked
- * at after each event; more with {@code -Dordeal.raft.seeds=5000}.
+ * Tests Raft under random message loss, duplication, crashes, pauses and membership changes, and
+ * checks its safety properties after every event. Use {@code -Dordeal.raft.seeds=5000} to run more
+ * seeds.
  */
 class RaftFuzzTest {
   private static final long SEEDS = Long.getLong("ordeal.raft.seeds", 10);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Raft, whatever the seed: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/** Runs the Raft trials with many seeds: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class RaftSeedsTrial {

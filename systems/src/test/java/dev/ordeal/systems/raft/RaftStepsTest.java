@@ -13,9 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What single rules of the protocol are there for, by the names that they have in the paper and the
- * thesis: each of these goes wrong without one of them, and by chance it would happen only once in
- * a great while.
+ * Tests the Raft rules, named as in the Raft paper and thesis. Each test scripts a scenario that
+ * goes wrong without one rule and that random faults would rarely produce.
  */
 class RaftStepsTest {
 
@@ -74,7 +73,7 @@ class RaftStepsTest {
     assertThat(server.terms()).containsExactly(1L, 1L, 1L);
   }
 
-  /** The rest of its log may be of an old leader, and never be committed. */
+  /** The rest of the follower's log may come from an old leader and never be committed. */
   @Test
   void a_follower_commits_no_more_than_the_leader_is_known_to_have() {
     var server = OneServer.passive("raft");
@@ -166,7 +165,9 @@ class RaftStepsTest {
     assertThat(server.commit()).isEqualTo(2);
   }
 
-  /** Figure 8: a majority has the entry, and yet another leader could still overwrite it. */
+  /**
+   * Figure 8 of the paper: a majority has the entry, but another leader could still overwrite it.
+   */
   @Test
   void a_leader_commits_by_counting_replicas_only_entries_of_its_own_term() {
     var server = OneServer.ambitious("raft");
@@ -192,7 +193,7 @@ class RaftStepsTest {
     assertThat(client.await(read)).containsEntry("type", "read_ok");
   }
 
-  /** Until then it does not know what the leader before has committed. */
+  /** Until then, the leader does not know what its predecessor committed. */
   @Test
   void a_leader_answers_no_read_before_it_has_committed_an_entry_of_its_term() {
     var server = OneServer.ambitious("raft");
@@ -226,7 +227,7 @@ class RaftStepsTest {
     assertThat(server.node().server().term.number()).isEqualTo(1);
   }
 
-  /** Else two majorities that do not meet could both be of members in force (thesis, 4.1). */
+  /** Otherwise two active configurations could have disjoint majorities (thesis, section 4.1). */
   @Test
   void a_leader_changes_no_members_before_it_has_committed_an_entry_of_its_term() {
     var server = OneServer.ambitious("raft");
@@ -257,7 +258,7 @@ class RaftStepsTest {
     assertThat(server.node().server().members()).hasSize(3);
   }
 
-  /** It may have been replaced by an empty one meanwhile. */
+  /** The server may have been replaced by an empty one in the meantime. */
   @Test
   void what_a_server_acknowledged_before_it_left_does_not_count_when_it_joins_again() {
     var server = OneServer.ambitious("raft");
@@ -295,7 +296,10 @@ class RaftStepsTest {
     assertThat(server.commit()).isEqualTo(4);
   }
 
-  /** The leader dies between the commit and its answer; the next one is asked for the same. */
+  /**
+   * The leader crashes between the commit and its response, and the command is resent to the next
+   * leader.
+   */
   @Test
   void a_command_that_two_leaders_were_asked_for_counts_once() {
     var world = new World(5, 5, Systems.named("raft", Map.of()));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Raft's keys stay linearizable, whatever happens to its nodes, links and disks. */
+/** Tests that the Raft key-value store stays linearizable under node, network and disk faults. */
 @ExtendWith(OrdealExtension.class)
 class RaftTrial {
   private static final String SYSTEM = "raft";

@@ -22,9 +22,12 @@ import dev.ordeal.workloads.Elections;
 import dev.ordeal.workloads.Stores;
 import java.util.Map;
 
-/** What each Raft is tried with, in whichever world: the same for its tests and for sweeps. */
+/**
+ * Defines the workloads and fault plans for the Raft variants. The regular tests and the multi-seed
+ * runs share them on every backend.
+ */
 public final class RaftTrials {
-  /** Options with which most nodes that come back begin with a snapshot. */
+  /** Options that make most returning nodes catch up from a snapshot. */
   public static final Map<String, String> SNAPSHOTS_SOON = Map.of("snapshot-entries", "50");
 
   private static final int MANY = 40;
@@ -35,7 +38,10 @@ public final class RaftTrials {
     return Stores.of(RingClient.connector()).cas(0.2);
   }
 
-  /** Votes without a look at the logs: whoever was away may come back and lead. */
+  /**
+   * For voting without comparing logs: partitions the network, so that a node with a stale log can
+   * become leader.
+   */
   public static Trial votes(Trial trial) {
     return trial
         .workload(stores().linearizable())
@@ -45,14 +51,17 @@ public final class RaftTrials {
         .recovery(ofSeconds(20));
   }
 
-  /** Votes and terms that a restart forgets: the next leader has a term that there was before. */
+  /**
+   * For votes and terms that are not persisted: restarts all nodes, so that the next leader reuses
+   * a term.
+   */
   public static Trial restarts(Trial trial) {
     return terms(trial)
         .faults(kill(all()).every(ofMillis(1500)).lasting(ofMillis(200)))
         .time(ofSeconds(9));
   }
 
-  /** At most one leader in a term, whoever is paused, cut off or restarted. */
+  /** Checks that each term has at most one leader under pauses, partitions and restarts. */
   public static Trial elections(Trial trial) {
     return terms(trial)
         .faults(
@@ -67,7 +76,7 @@ public final class RaftTrials {
     return trial.workload(Elections.terms(Clusters.CLIENT, ofSeconds(5)));
   }
 
-  /** The sound one for a short time, in which some nodes crash. */
+  /** For correct Raft: runs a short trial in which a minority crashes. */
   public static Trial crashes(Trial trial) {
     return trial
         .workload(stores().linearizable())
@@ -76,7 +85,7 @@ public final class RaftTrials {
         .recovery(ofSeconds(20));
   }
 
-  /** The sound one, under all of it at once. */
+  /** For correct Raft: combines pauses, partitions and crashes. */
   public static Trial sound(Trial trial) {
     return trial
         .workload(stores().linearizable())
@@ -86,7 +95,7 @@ public final class RaftTrials {
         .recovery(ofSeconds(40));
   }
 
-  /** The sound one while members leave, also for good, and others join, also empty ones. */
+  /** For correct Raft: makes members leave and rejoin, or replaces them with empty nodes. */
   public static Trial members(Trial trial) {
     return trial
         .workload(stores().linearizable())
@@ -96,7 +105,7 @@ public final class RaftTrials {
         .recovery(ofSeconds(40));
   }
 
-  /** The sound one on disks that lose power while syncs take long. */
+  /** For correct Raft: injects power loss and torn writes while syncs are slow. */
   public static Trial onDisks(Trial trial) {
     return trial
         .workload(stores().linearizable())

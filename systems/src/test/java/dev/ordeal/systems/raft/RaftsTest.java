@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Raft does while nothing fails, and what it answers to what it cannot do. */
+/**
+ * Tests the basic behaviour of the Raft variants, and their error responses to requests that they
+ * cannot serve.
+ */
 class RaftsTest {
 
   private static World world(String system, String... options) {

@@ -11,13 +11,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Looks after each event of a world whether Raft keeps what it promises (paper, figure 3). */
+/**
+ * Checks Raft's safety properties (figure 3 of the Raft paper) after every event in a {@link
+ * World}.
+ */
 final class SafetyProperties {
   private final World world;
   private final Map<RaftNode, Seen> nodes = new HashMap<>();
   private final Map<Long, RaftNode> leaders = new HashMap<>();
 
-  /** What was ever in a log, by place and term, with the term of the entry before. */
+  /** Every entry ever seen in a log, by index and term, with the term of the preceding entry. */
   private final Map<Place, Written> written = new HashMap<>();
 
   private final TreeMap<Long, Map<String, @Nullable Object>> applied = new TreeMap<>();
@@ -27,7 +30,7 @@ final class SafetyProperties {
 
   private record Written(Map<String, @Nullable Object> entry, long termBefore) {}
 
-  /** What a node had when it was last looked at. */
+  /** A node's state at the previous check. */
   private static final class Seen {
     private final TreeMap<Long, Long> terms = new TreeMap<>();
     private long commit;
@@ -38,19 +41,19 @@ final class SafetyProperties {
     this.world = world;
   }
 
-  /** Watches a world from now on. */
+  /** Starts checking the given cluster. */
   static SafetyProperties in(World world) {
     var properties = new SafetyProperties(world);
     world.watch(properties::check);
     return properties;
   }
 
-  /** How many entries were seen in logs. */
+  /** Returns the number of distinct log entries seen. */
   long entries() {
     return written.size();
   }
 
-  /** How many terms had a leader. */
+  /** Returns the number of terms that had a leader. */
   long terms() {
     return leaders.size();
   }
@@ -144,7 +147,7 @@ final class SafetyProperties {
     seen.commit = commit;
   }
 
-  /** How often it looked. */
+  /** Returns the number of checks performed. */
   long checks() {
     return checks;
   }

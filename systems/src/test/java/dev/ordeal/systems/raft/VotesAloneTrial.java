@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Raft as articles tell it loses the tail of its log, and its old leaders answer reads. */
+/**
+ * Tests that Ordeal detects the bugs of {@code raft-votes}, a simplified Raft: it loses the tail of
+ * its log, and deposed leaders serve stale reads.
+ */
 @ExtendWith(OrdealExtension.class)
 class VotesAloneTrial {
   private static final String SYSTEM = "raft-votes";

@@ -11,8 +11,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * What a sentinel does, as little as needed: who does not answer as the primary is replaced by the
- * other node, and who comes back is the replica.
+ * A minimal substitute for Redis Sentinel. It promotes the other node when the primary does not
+ * respond, and makes a returning node the replica.
  */
 final class Failover {
   private static final int TIMEOUT_MS = 1_000;
@@ -21,12 +21,12 @@ final class Failover {
   private final Map<String, Node> nodes = new ConcurrentHashMap<>();
   private volatile String primary = "n1";
 
-  /** A node is started at this place. */
+  /** Records where a node is started. */
   void place(NodePlace place) {
     places.put(place.name(), place);
   }
 
-  /** Tells a node that has started which role it has; whether it took it. */
+  /** Assigns a started node its role, and returns whether the node accepted it. */
   synchronized boolean enrol(Node node) {
     nodes.put(node.name(), node);
     try (var redis = connect(node)) {
@@ -38,12 +38,15 @@ final class Failover {
     }
   }
 
-  /** Who is the primary now. */
+  /** Returns the current primary. */
   Optional<Node> primary(List<Node> all) {
     return all.stream().filter(node -> node.name().equals(primary)).findFirst();
   }
 
-  /** Asks the primary; if it cannot be reached, the next question goes to another one. */
+  /**
+   * Sends a command to the primary. If the primary is unreachable, promotes the other node for
+   * later commands and rethrows.
+   */
   <T> T ask(Function<Jedis, T> question) {
     String asked = primary;
     try (var redis = connect(nodes.get(asked))) {

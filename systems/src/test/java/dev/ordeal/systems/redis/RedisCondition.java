@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** The condition behind {@link RequiresRedis}. */
+/** The JUnit condition that implements {@link RequiresRedis}. */
 final class RedisCondition implements ExecutionCondition {
   private static final String MISSING =
       "redis-server is not on the PATH: install it (Debian: apt-get install redis-server)";
@@ -24,7 +24,7 @@ final class RedisCondition implements ExecutionCondition {
         .orElseGet(RedisCondition::skipped);
   }
 
-  /** Where it is. */
+  /** Returns the location of {@code redis-server} on the PATH. */
   static Optional<Path> server() {
     return Pattern.compile(File.pathSeparator, Pattern.LITERAL)
         .splitAsStream(System.getenv("PATH"))
@@ -33,7 +33,7 @@ final class RedisCondition implements ExecutionCondition {
         .findFirst();
   }
 
-  /** Build tools count skipped tests, but do not print why. */
+  /** Logs why the test is skipped, because build tools do not print the reason. */
   private static ConditionEvaluationResult skipped() {
     System.getLogger(RequiresRedis.class.getName())
         .log(System.Logger.Level.WARNING, "Tests of Redis are skipped: " + MISSING);

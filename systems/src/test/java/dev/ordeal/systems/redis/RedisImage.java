@@ -9,15 +9,15 @@ import java.util.regex.Pattern;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /**
- * An image of this machine's redis-server and the libraries it needs, for want of a registry: used
- * as {@code redis:7} would be.
+ * Builds a container image from the local {@code redis-server} and its libraries. It replaces
+ * {@code redis:7} so that no registry is needed.
  */
 final class RedisImage {
   private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
 
   private RedisImage() {}
 
-  /** Its name; it is built where it is not there. */
+  /** Returns the image name, and builds the image if necessary. */
   static String name() {
     var server = RedisCondition.server().orElseThrow();
     var image =
@@ -33,7 +33,7 @@ final class RedisImage {
     return image.withFileFromString("Dockerfile", dockerfile.toString()).get();
   }
 
-  /** What the loader would load, by the paths at which the program looks for it. */
+  /** Returns the paths of the shared libraries that the program loads. */
   private static List<Path> libraries(Path program) {
     try {
       var ldd = new ProcessBuilder("ldd", program.toString()).redirectErrorStream(true).start();

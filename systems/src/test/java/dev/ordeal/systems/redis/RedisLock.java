@@ -5,7 +5,10 @@ import static redis.clients.jedis.params.SetParams.setParams;
 import java.time.Duration;
 import java.util.List;
 
-/** The lock as many write it: SET NX with a time limit, and a release of nobody else's. */
+/**
+ * The commonly used Redis lock: {@code SET NX} with an expiry, and a release that deletes the key
+ * only for its owner.
+ */
 final class RedisLock {
   private static final String DELETE_MINE =
       "return redis.call('get', KEYS[1]) == ARGV[1] and redis.call('del', KEYS[1])";

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The lock of {@link RedisLockTrial} in containers, over many seeds, and where it is sound: on one
- * Redis that syncs what it answers.
+ * Runs the lock of {@link RedisLockTrial} in containers and with many seeds. Also tests that the
+ * lock is correct on a single Redis that calls fsync before it responds.
  */
 @RequiresRedis
 @ExtendWith(OrdealExtension.class)
@@ -92,7 +92,10 @@ class RedisWorldsTrial {
     return Stream.concat(two.command(place).stream(), sync).toList();
   }
 
-  /** A limit that nobody who holds for a second outlives, and soon over where a kill left it. */
+  /**
+   * Returns a client whose lock expiry outlasts a one-second hold but soon frees a lock abandoned
+   * after a kill.
+   */
   private Client patient(Node node) {
     return RedisLockTrial.client(new RedisLock(redis, ofMillis(2500)));
   }

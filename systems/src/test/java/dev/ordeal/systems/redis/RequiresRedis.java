@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test of this machine's redis-server: where there is none it is skipped, and says why; under
- * {@code -Dordeal.redis=required} it runs, and fails.
+ * Marks a test that needs a local {@code redis-server}. If none is installed, the test is skipped
+ * with a warning; with {@code -Dordeal.redis=required} it runs and fails instead.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})

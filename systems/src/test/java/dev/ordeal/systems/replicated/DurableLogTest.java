@@ -16,12 +16,15 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What the log holds over restarts, whatever of it a crash keeps, and that it does not grow. */
+/**
+ * Tests that {@link DurableLog} recovers correctly whichever unsynced writes survive a crash, and
+ * that it reuses its storage.
+ */
 class DurableLogTest {
   private final SplittableRandom random = new SplittableRandom(4);
   private final Map<String, Map<String, @Nullable Object>> durable = new HashMap<>();
 
-  /** A disk on which each record that was not synced may survive a crash, or not. */
+  /** A disk on which each unsynced record survives a crash at random. */
   private final class Disk implements Storage {
     private final Map<String, Map<String, @Nullable Object>> records = new HashMap<>(durable);
     private final List<Map.Entry<String, Map<String, @Nullable Object>>> unsynced =
@@ -146,7 +149,10 @@ class DurableLogTest {
     assertThat(durable).hasSizeLessThan(12);
   }
 
-  /** A log that there was: its entries from a number on, also those that a snapshot replaced. */
+  /**
+   * An earlier state of the log: its entries from {@code first} on, including those replaced by a
+   * snapshot.
+   */
   private record Past(long first, List<Object> values, Object snapshot) {
     long last() {
       return first + values.size() - 1;
@@ -165,7 +171,7 @@ class DurableLogTest {
     return new Past(log.first(), values(), log.snapshot());
   }
 
-  /** The log now, given what it was before its last change. */
+  /** Returns the current state of the log, given its state before the last change. */
   private Past after(Past before) {
     long kept = Math.min(log.first() - before.first, before.values.size());
     var values = new ArrayList<>(before.values.subList(0, Math.toIntExact(kept)));

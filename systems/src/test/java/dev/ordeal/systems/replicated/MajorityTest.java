@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How many are more than half. */
+/** Tests the quorum arithmetic of {@link Majority}. */
 class MajorityTest {
 
   @ParameterizedTest

@@ -8,7 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What requests come to, and that each of them counts once. */
+/**
+ * Tests the results of {@link StateMachine} commands, and that sessions prevent a command from
+ * being applied twice.
+ */
 class StateMachineTest {
   private StateMachine state = new StateMachine(List.of());
 

@@ -9,9 +9,9 @@ import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.workloads.Stores;
 import java.time.Duration;
 
-/** What every store with a leader and a replicated log is tried with. */
+/** Defines the trials shared by all stores that have a leader and a replicated log. */
 public final class StoreTrials {
-  /** None of them needs longer for another leader. */
+  /** An upper bound on the election time of these stores. */
   private static final Duration ELECTION = ofMillis(600);
 
   private StoreTrials() {}
@@ -20,7 +20,7 @@ public final class StoreTrials {
     return Stores.of(RingClient.connector()).cas(0.2);
   }
 
-  /** Under all that the named plan has. */
+  /** Applies {@code Plan.everything()}. */
   public static Trial everything(Trial trial) {
     return trial
         .workload(stores().linearizable())
@@ -30,8 +30,8 @@ public final class StoreTrials {
   }
 
   /**
-   * While leaders change all the time. Clients do little, so that what a node misses is little,
-   * too: logs that differ by one entry are the ones that are compared wrongly.
+   * Changes leaders constantly. The load is low, so that a node misses few entries: log comparison
+   * bugs show when logs differ by one entry.
    */
   public static Trial turnover(Trial trial) {
     return trial
@@ -42,8 +42,8 @@ public final class StoreTrials {
   }
 
   /**
-   * Partitions without a break, and few requests: logs differ by some entries and terms, and nobody
-   * catches up in between.
+   * Applies back-to-back partitions under low load, so that logs differ by a few entries and terms
+   * and no node catches up in between.
    */
   public static Trial shifts(Trial trial) {
     return trial

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With how many votes nodes decide, as they tell it. */
+/** Tests the {@code votes} metric that nodes log when they win an election or decide a value. */
 class VotesTest {
   private static final Duration LONG_ENOUGH = Duration.ofSeconds(3);
 

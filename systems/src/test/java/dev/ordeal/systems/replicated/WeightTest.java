@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nothing is heavier on the wire than it was said to be. */
+/** Tests that {@link Weight} never underestimates the size of a message on the wire. */
 class WeightTest {
   private static final Gson GSON = new GsonBuilder().serializeNulls().create();
 

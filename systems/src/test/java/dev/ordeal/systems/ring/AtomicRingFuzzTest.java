@@ -7,8 +7,9 @@ import dev.ordeal.systems.world.StoreTorment;
 import org.junit.jupiter.api.Test;
 
 /**
- * The atomic ring's promise under loss, repetition, crashes, pauses and changes of its members,
- * over many seeds; more with {@code -Dordeal.ring.seeds=5000}.
+ * Tests that {@code ring-atomic} stays linearizable and converges under random message loss,
+ * duplication, crashes, pauses and membership changes. Use {@code -Dordeal.ring.seeds=5000} to run
+ * more seeds.
  */
 class AtomicRingFuzzTest {
   private static final long SEEDS = Long.getLong("ordeal.ring.seeds", 15);

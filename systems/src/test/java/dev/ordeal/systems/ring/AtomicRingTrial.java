@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Registers on a ring stay linearizable, whatever happens to its nodes, links and members. */
+/**
+ * Tests that the registers of {@code ring-atomic} stay linearizable under node, network and disk
+ * faults and membership changes.
+ */
 @ExtendWith(OrdealExtension.class)
 class AtomicRingTrial {
   private static final String SYSTEM = "ring-atomic";

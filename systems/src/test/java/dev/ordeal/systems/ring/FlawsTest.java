@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How each flawed ring breaks, and that the sound one does not in the same place. */
+/** Tests that scripted scenarios break each buggy hash ring but not the correct one. */
 class FlawsTest {
 
   private static World world(String system) {
@@ -28,7 +28,7 @@ class FlawsTest {
     return new KeyClient(world, "c" + world.now() + node, node);
   }
 
-  /** The nodes that keep a key of the ring of all. */
+  /** Returns the replicas of a key when all five nodes are members. */
   private static List<String> replicas(long key) {
     var ring = new HashRing(List.of("n1", "n2", "n3", "n4", "n5"), 64);
     return ring.replicas(Long.toString(key), 3);
@@ -100,7 +100,7 @@ class FlawsTest {
     assertThat(client(world, "n3").read(1L)).isEqualTo("before");
   }
 
-  /** A write held up on its way to two of three replicas. */
+  /** Starts a write that reaches only the first of three replicas. */
   private static void writeToTheFirstOnly(World world, long key, Object value) {
     String coordinator = noReplicaOf(key);
     client(world, coordinator).send("type", "write", "key", key, "value", value);

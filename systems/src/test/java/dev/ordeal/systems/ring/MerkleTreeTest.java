@@ -9,7 +9,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Trees of hashes: equal for equal contents, and different on the way to what differs. */
+/**
+ * Tests that a {@link MerkleTree} depends only on its contents, and that comparing two trees finds
+ * exactly the leaves that differ.
+ */
 class MerkleTreeTest {
 
   private static MerkleTree treeOf(Map<String, String> contents) {

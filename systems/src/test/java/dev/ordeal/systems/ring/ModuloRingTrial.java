@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The hash modulo the number of nodes: who leaves takes keys along, and nearly all others move. */
+/**
+ * Tests that Ordeal detects the bugs of {@code ring-modulo}, which places keys by hash modulo the
+ * number of nodes: when a node leaves, its keys are lost and nearly all other keys move.
+ */
 @ExtendWith(OrdealExtension.class)
 class ModuloRingTrial {
   private static final String SYSTEM = "ring-modulo";

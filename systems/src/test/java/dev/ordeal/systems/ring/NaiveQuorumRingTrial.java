@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Quorums that overlap are not enough: a read that is answered must be written back first. */
+/**
+ * Tests that Ordeal detects the stale reads of {@code ring-quorum-naive}: its quorums overlap, but
+ * a read does not write its value back before returning it.
+ */
 @ExtendWith(OrdealExtension.class)
 class NaiveQuorumRingTrial {
   private static final String SYSTEM = "ring-quorum-naive";

@@ -11,13 +11,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Which keys belong to whom, and which of them move. */
+/**
+ * Tests how consistent hashing and modulo placement assign keys to nodes, and which keys move when
+ * the membership changes.
+ */
 class PlacementTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
   private static final int VIRTUAL_NODES = 64;
   private static final int KEYS = 1_000;
 
-  /** All choices of three to five members. */
+  /** Returns all subsets of three to five members. */
   static Stream<List<String>> choices() {
     var choices = new ArrayList<List<String>>();
     for (int mask = 1; mask < 1 << NODES.size(); mask++) {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Quorums of one view, and of two that meet. */
+/**
+ * Tests the ring's majority quorums, the joint quorums used during a view change, its ballots and
+ * its per-key state.
+ */
 class QuorumsTest {
   private static final List<String> OLD = List.of("n1", "n2", "n3");
   private static final List<String> NEW = List.of("n2", "n3", "n4");

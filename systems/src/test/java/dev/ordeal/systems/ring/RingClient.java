@@ -12,15 +12,18 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A client of a ring, through any of its nodes, in the words of the workload for stores. */
+/**
+ * A client for the {@code Stores} workload that sends requests to any node of a ring or other
+ * key-value store.
+ */
 public final class RingClient implements Wording {
 
-  /** Longer than any pause: a request that a paused node holds is answered when it wakes up. */
+  /** Longer than any pause, so that a paused node can still respond after it resumes. */
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private RingClient() {}
 
-  /** Connections to its nodes. */
+  /** Returns a connector that opens clients to the store's nodes. */
   public static Client.Connector connector() {
     return RpcClient.connector(TIMEOUT, new RingClient());
   }
@@ -53,7 +56,9 @@ public final class RingClient implements Wording {
     };
   }
 
-  /** The answer but for what is of the wire, and what is long and nobody asked for. */
+  /**
+   * Returns the response without the protocol fields and the long, unneeded {@code points} field.
+   */
   private static Map<String, @Nullable Object> told(Map<String, @Nullable Object> answer) {
     var told = new LinkedHashMap<>(answer);
     told.keySet().removeAll(List.of("type", "in_reply_to", "points"));

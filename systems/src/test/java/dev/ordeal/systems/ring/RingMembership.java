@@ -16,49 +16,51 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is on a ring, as its nodes say. It never waits for an answer, so that it serves in virtual
- * time, too: what it says is what it was last told, and each question asks all nodes anew.
+ * Tracks and changes the membership of a ring. It never blocks, so it also works in simulation:
+ * each query returns the last known membership and polls all nodes again.
  *
- * <p>A node that is to leave counts as a member until the view without it is settled: before that,
- * others may still need what it keeps. What was asked for and is not in force yet is asked for
- * again, at another node, with each question: the ring makes one change after the other.
+ * <p>A leaving node counts as a member until the view without it has settled, because other nodes
+ * may still need its data. The ring applies one change at a time, so each query also resends a
+ * pending change to another node.
  */
 final class RingMembership implements Membership {
   private static final Duration TIMEOUT = Duration.ofMillis(500);
 
   private final List<Node> nodes;
 
-  /** What each node said last. */
+  /** The view that each node last reported. */
   private final Map<String, View> views = new TreeMap<>();
 
-  /** The connection to each node whose answer is awaited. */
+  /** The connection to each node with a pending query. */
   private final Map<String, Rpc> asked = new HashMap<>();
 
-  /** What was said last: all who know a version of the ring say the same of it. */
+  /**
+   * The most recently reported view. All nodes that know a version report the same members for it.
+   */
   private View latest = new View(-1, Set.of(), false);
 
   private Set<String> members = new TreeSet<>();
   private long version = -1;
 
-  /** Who is to be a member, or not, and is not yet so; the oldest wish first. */
+  /** The pending changes, oldest first: true to join, false to leave. */
   private final Map<String, Boolean> wanted = new LinkedHashMap<>();
 
   private final boolean hasty;
   private boolean asking;
   private int turn;
 
-  /** What a node believes. */
+  /** A node's view of the membership. */
   private record View(long version, Set<String> members, boolean settled) {}
 
-  /** At first all nodes are members. */
+  /** Creates a membership that initially contains all nodes. */
   RingMembership(List<Node> nodes) {
     this(nodes, false);
   }
 
   /**
-   * The same, but what it is asked for counts as done at once, and it sees to it by itself that it
-   * will be. In virtual time clients stand still while somebody waits for a change; so it would
-   * never be made under load.
+   * Returns a membership that reports each change as complete immediately and retries it in the
+   * background. In simulation, clients are stalled while the nemesis waits for a change, so changes
+   * would otherwise never happen under load.
    */
   static RingMembership hasty(List<Node> nodes) {
     return new RingMembership(nodes, true);
@@ -111,7 +113,7 @@ final class RingMembership implements Membership {
     demand(wish);
   }
 
-  /** Asks one node after the other; any node will do. */
+  /** Sends a change request to the next node in turn; any node can accept it. */
   private void demand(Map.Entry<String, Boolean> wish) {
     asking = true;
     Node node = nodes.get(turn++ % nodes.size());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The rings, whatever the seed: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
+/** Runs the hash ring trials with many seeds: {@code mvn verify -Ptrials -Dordeal.seeds=200}. */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
 class RingSeedsTrial {

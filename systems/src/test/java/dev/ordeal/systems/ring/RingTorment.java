@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One seeded run of a ring in torment, after which its replicas must agree. */
+/**
+ * Runs a ring under the random faults of one seed, and checks that its replicas converge
+ * afterwards.
+ */
 final class RingTorment {
   private static final int NODES = 5;
 
@@ -42,33 +45,36 @@ final class RingTorment {
         seed % 2 == 0 ? "8" : "2");
   }
 
-  /** How many operations got an answer. */
+  /** Returns the number of operations that received a response. */
   int answered() {
     return torment.answered();
   }
 
-  /** How many ended with nobody knowing how. */
+  /** Returns the number of indeterminate operations. */
   int unknown() {
     return torment.unknown();
   }
 
-  /** The version of the view at the end. */
+  /** Returns the final version of the view. */
   long changes() {
     return changes;
   }
 
-  /** Runs it to its healed end. */
+  /** Runs the faults, heals them, and lets the pending operations finish. */
   RingTorment run() {
     torment.run();
     return this;
   }
 
-  /** The judgement of all keys of which anybody saw anything. */
+  /** Returns the combined verdict for all keys with at least one successful operation. */
   Verdict verdict() {
     return torment.verdict();
   }
 
-  /** After all is healed, the view settles, and within 10 s replicas agree on every key. */
+  /**
+   * Asserts that the view settles after healing, and that the replicas then agree on every key
+   * within 10 s.
+   */
   void mustConverge() {
     admin.awaitSettled();
     for (int i = 0; i < 20 && !agree(); i++) {

@@ -29,7 +29,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What each ring is tried with, in whichever world: the same for its tests and for sweeps. */
+/**
+ * Defines the workloads and fault plans for the hash rings. The regular tests and the multi-seed
+ * runs share them on every backend.
+ */
 public final class RingTrials {
   private static final Duration PERIOD = ofSeconds(6);
 
@@ -46,22 +49,26 @@ public final class RingTrials {
           Shape.CLIENTS,
           Shape.EVERYBODY);
 
-  /** A ring of which who was away learns by being refused, long before by gossip. */
+  /**
+   * Options with rare gossip, so that a returning node learns of a new view from a rejected request
+   * first.
+   */
   public static final Map<String, String> SELDOM_GOSSIP = Map.of("gossip-ms", "2000");
 
-  /** So many clients that some go on where others wait for slow links. */
+  /** Enough clients that some make progress while others wait on slow links. */
   private static final int MANY = 40;
 
   private RingTrials() {}
 
-  /** A backend whose ring changes its members. */
+  /** Adds support for membership changes to a backend. */
   public static Backend changing(Backend backend) {
     return backend.membership(RingMembership::new);
   }
 
   /**
-   * The same in virtual time, with clients that work while the members change. Not for a fault that
-   * replaces nodes: who may be erased must be waited for.
+   * Adds support for membership changes to a simulated backend, and keeps clients running during
+   * each change. Do not use it with a fault that replaces nodes, which must wait before it erases a
+   * node.
    */
   public static Backend changingMeanwhile(Backend simulated) {
     return simulated.membership(RingMembership::hasty);
@@ -71,7 +78,7 @@ public final class RingTrials {
     return Stores.of(RingClient.connector()).onRing();
   }
 
-  /** One copy of each key, at the node that its hash modulo the number of nodes says. */
+  /** For modulo placement with one copy of each key: replaces nodes. */
   public static Trial modulo(Trial trial) {
     return trial
         .workload(stores().linearizable())
@@ -80,7 +87,7 @@ public final class RingTrials {
         .recovery(ofSeconds(40));
   }
 
-  /** Any nodes that answer will do: a partition has two sides that both read and write. */
+  /** For sloppy quorums: partitions the network, so that both sides read and write. */
   public static Trial sloppy(Trial trial) {
     return trial
         .workload(stores().linearizable())
@@ -89,7 +96,7 @@ public final class RingTrials {
         .recovery(ofSeconds(40));
   }
 
-  /** The last write wins, says the wall clock of who took it: some clocks are ahead. */
+  /** For last write wins by wall-clock time: sets some clocks ahead. */
   public static Trial clocks(Trial trial) {
     return trial
         .workload(stores().durable())
@@ -99,7 +106,8 @@ public final class RingTrials {
   }
 
   /**
-   * Quorums that overlap; half of the ways are long, so a write is here long before it is there.
+   * For overlapping quorums: slows half of the links, so that a write reaches some replicas long
+   * before others.
    */
   public static Trial longWays(Trial trial) {
     return trial
@@ -115,9 +123,9 @@ public final class RingTrials {
   }
 
   /**
-   * The sound one, under all of it: in each period long ways, a partition that cuts what is on its
-   * way there, a member that leaves right when another comes back and knows little, one that
-   * sleeps, and two that crash while the first comes back.
+   * For the correct ring: applies overlapping faults. In each period, links are slow, a partition
+   * drops delayed messages, a member leaves just as another returns with stale state, one node is
+   * paused, and two crash while the first member returns.
    */
   public static Trial atomic(Trial trial) {
     return atomic(trial, overlappingFaults());
@@ -134,17 +142,18 @@ public final class RingTrials {
         in(kill(minority()), 5_000, 700));
   }
 
-  /** The sound one under all that the named plan has. */
+  /** For the correct ring: applies {@code Plan.everything()}. */
   public static Trial everything(Trial trial) {
     return sound(trial, ofSeconds(30)).faults(Plan.everything());
   }
 
   /**
-   * The sound one while members change behind the back of others. First a node that has left, and
-   * then hears nothing, misses that two more leave and that all others crash, and asks those two
-   * for their keys. Later a node is let go by those whom it does not hear, and goes on with another
-   * one that knows no better. Then one leaves right when the first of all comes back. For virtual
-   * time only: elsewhere the nemesis would wait for changes that cannot be made yet.
+   * For the correct ring: changes the membership without some nodes' knowledge. First, a node
+   * leaves and is isolated. It misses that two more nodes leave and that all others crash, and it
+   * queries those two for their keys. Later, a node is removed by nodes that it is partitioned
+   * from, and continues with another uninformed node. Finally, a node leaves just as n1 returns.
+   * Use it only in simulation: on other backends the nemesis would wait for changes that cannot
+   * complete yet.
    */
   public static Trial comings(Trial trial) {
     return sound(trial, ofSeconds(13))
@@ -163,8 +172,9 @@ public final class RingTrials {
   }
 
   /**
-   * The sound one while proposers are cut off from answers again and again, and what they proposed
-   * is long overwritten when they can ask what became of it: syncs are slow, so that many wait.
+   * For the correct ring: repeatedly cuts proposers off from their responses, so that a proposal
+   * has long been overwritten when its outcome can be queried. Slow syncs keep many proposals
+   * waiting.
    */
   public static Trial retries(Trial trial) {
     return trial
@@ -181,9 +191,7 @@ public final class RingTrials {
                     .after(ofMillis(500))));
   }
 
-  /**
-   * On disks that lose power: some nodes' while they write, then all; syncs take long meanwhile.
-   */
+  /** Injects torn writes on some nodes and then power loss on all, while syncs are slow. */
   public static Trial onDisks(Trial trial) {
     return sound(trial, ofSeconds(13))
         .faults(
@@ -193,7 +201,7 @@ public final class RingTrials {
                 in(powerLoss(all()), 4_000, 300)));
   }
 
-  /** What the sound one must stand alone, in any world. */
+  /** Returns the single-fault plans that the correct ring must tolerate on every backend. */
   public static List<Plan> alone() {
     var plans = new ArrayList<Plan>();
     for (Shape shape : SHAPES) {
@@ -207,7 +215,9 @@ public final class RingTrials {
     return plans;
   }
 
-  /** What it must stand alone where clocks lie, disks lose power and nodes are replaced. */
+  /**
+   * Returns {@link #alone} plus the plans that need clock faults, power loss or node replacement.
+   */
   public static List<Plan> aloneWhereAllCanBe() {
     var plans = new ArrayList<>(alone());
     plans.add(often(powerLoss(all())));
@@ -217,7 +227,7 @@ public final class RingTrials {
     return plans;
   }
 
-  /** The sound one under one of these. */
+  /** For the correct ring: applies the given plan. */
   public static Trial atomic(Trial trial, Plan plan) {
     return sound(trial, ofSeconds(13)).faults(plan);
   }
@@ -234,12 +244,12 @@ public final class RingTrials {
         .recovery(ofSeconds(40));
   }
 
-  /** Once, from so many milliseconds on, for so many. */
+  /** Schedules a fault once, with the offset and duration in milliseconds. */
   private static Plan once(Fault fault, long from, long lasting) {
     return fault.once(ofMillis(lasting)).after(ofMillis(from));
   }
 
-  /** Once in every period of 6 s, from so many milliseconds on, for so many. */
+  /** Schedules a fault every 6 s, with the offset and duration in milliseconds. */
   private static Plan in(Fault fault, long from, long lasting) {
     return fault.every(PERIOD).lasting(ofMillis(lasting)).after(ofMillis(from));
   }

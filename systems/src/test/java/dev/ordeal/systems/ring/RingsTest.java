@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every ring does while nothing fails, and what it answers to what it cannot do. */
+/**
+ * Tests the basic behaviour of all hash rings without faults, and their error responses to invalid
+ * requests.
+ */
 class RingsTest {
 
   private static World world(String system, String... options) {

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Any nodes that answer are quorum enough, and the last write by the wall clock wins. */
+/**
+ * Tests that Ordeal detects the stale reads and lost updates of {@code ring-sloppy}, which uses
+ * sloppy quorums and resolves conflicts by wall-clock time (last write wins).
+ */
 @ExtendWith(OrdealExtension.class)
 class SloppyRingTrial {
   private static final String SYSTEM = "ring-sloppy";

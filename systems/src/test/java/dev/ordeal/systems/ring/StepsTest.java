@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What single steps of the sound ring are there for: each of these goes wrong without one of them,
- * and by chance it would happen only once in a great while.
+ * Tests the protocol rules of {@code ring-atomic}. Each test scripts a scenario that goes wrong
+ * without one rule and that random faults would rarely produce.
  */
 class StepsTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
@@ -38,7 +38,10 @@ class StepsTest {
     return new KeyClient(world, "c" + world.now() + node, node);
   }
 
-  /** Proposes a write at a node, and has it hear nothing any more once all replicas took it. */
+  /**
+   * Proposes a write at a node, and drops all messages to that node once it has sent the write to
+   * the replicas.
+   */
   private KeyClient proposeAndHearNothing(String proposer, Object value) {
     var proposed = new boolean[1];
     world.filter(
@@ -178,7 +181,7 @@ class StepsTest {
     assertThat(answers).hasSize(2).allMatch(answer -> answer.containsKey("other-view"));
   }
 
-  /** Has a value accepted by the first replica alone, from a proposer that then dies. */
+  /** Makes only the first replica accept a value, and then kills the proposer. */
   private void leaveAtFirstReplica(Object value) {
     String proposer = strangers.get(0);
     world.filter(

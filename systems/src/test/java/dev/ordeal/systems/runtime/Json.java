@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Lines as texts, which tests can read. */
+/** Converts between maps and JSON strings for tests. */
 final class Json {
 
   private Json() {}

@@ -110,7 +110,10 @@ class JsonTest {
     assertThat(entry).isEqualTo(Map.of("term", 7L)).hasToString("{term=7}");
   }
 
-  /** By chance: texts that are right, and texts with one character changed. */
+  /**
+   * Compares the reader with Gson on random valid JSON, and on the same JSON with one character
+   * changed.
+   */
   @Test
   void it_reads_and_refuses_what_another_reader_does() throws IOException {
     var random = new SplittableRandom(7);

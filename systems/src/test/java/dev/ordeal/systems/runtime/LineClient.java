@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A client that asks one question at a time over a blocking socket. */
+/** A test client that sends one request at a time to a node over a blocking socket. */
 public final class LineClient implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 10_000;
 
@@ -20,7 +20,7 @@ public final class LineClient implements AutoCloseable {
   private final OutputStream out;
   private long lastId;
 
-  /** Connects to a node on the loopback. */
+  /** Connects to a node on the loopback interface. */
   public LineClient(String name, int port) throws IOException {
     this.name = name;
     this.socket = new Socket("127.0.0.1", port);
@@ -31,7 +31,7 @@ public final class LineClient implements AutoCloseable {
     this.out = socket.getOutputStream();
   }
 
-  /** Sends a request and waits for its answer's body. */
+  /** Sends a request and returns the body of its response. */
   public Map<String, @Nullable Object> ask(@Nullable Object... namesAndValues) throws IOException {
     long id = ++lastId;
     Map<String, @Nullable Object> body = Bodies.with(Bodies.of(namesAndValues), "msg_id", id);

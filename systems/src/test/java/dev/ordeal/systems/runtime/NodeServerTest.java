@@ -19,7 +19,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes in this JVM over real loopback sockets. */
+/**
+ * Tests {@link NodeServer} with nodes that run in this JVM and communicate over loopback sockets.
+ */
 class NodeServerTest {
   @TempDir private Path folder;
   private final Map<Integer, NodeServer> running = new TreeMap<>();

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log of records on a disk that loses power: what was synced is there, and nothing torn. */
+/**
+ * Tests that {@link RecordLog} keeps synced records and discards torn ones after a power loss on a
+ * FUSE disk.
+ */
 @Timeout(60)
 class RecordLogDisksTest {
   private static final int UNSYNCED = 20;
@@ -41,7 +44,7 @@ class RecordLogDisksTest {
     }
     assumeTrue(problem.isEmpty(), () -> "skipped: " + problem.orElseThrow());
     var point = Files.createDirectory(folder.resolve("mount"));
-    // The node is this test: nobody has to be killed.
+    // This test acts as the node, so there is no process to kill.
     disks = FuseDisks.open(point, List.of("n1"), nodes -> {});
     data = point.resolve("n1");
   }
@@ -53,7 +56,7 @@ class RecordLogDisksTest {
     }
   }
 
-  /** A log with one synced record, caught by the power loss while it syncs many more. */
+  /** Syncs one record, and then triggers the power loss while many more are being synced. */
   private void losePowerDuringASync(Runnable powerLoss) throws Exception {
     try (var log = RecordLog.open(data)) {
       log.append("synced", Map.of("value", 1L));

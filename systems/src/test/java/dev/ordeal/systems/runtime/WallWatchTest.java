@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a node says of its wall clock, which is looked at each 250 ms. */
+/**
+ * Tests that {@link WallWatch}, which samples the wall clock every 250 ms, logs clock jumps and
+ * rate changes.
+ */
 class WallWatchTest {
   private static final long LOOK = 250;
 

@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Routes each operation to a custom nemesis or to the built-in one, for the manual. */
+/**
+ * An example for the manual: a nemesis that routes each operation to a custom nemesis or to the
+ * built-in one.
+ */
 record CombinedNemesis(Nemesis custom, Nemesis builtIn) implements Nemesis {
   @Override
   public Set<String> fs() {

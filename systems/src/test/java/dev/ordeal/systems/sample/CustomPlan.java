@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs a plan that contains custom faults, for the manual. */
+/** An example for the manual: a fault plan that can contain custom faults. */
 record CustomPlan(Plan plan, Supplier<Nemesis> custom) implements FaultPlan {
   @Override
   public Nemesis nemesis() {

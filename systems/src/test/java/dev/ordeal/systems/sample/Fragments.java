@@ -53,8 +53,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What the manual shows in parts, by page: it compiles here, and {@link ReadmeTest} holds the pages
- * against it. What stands around a part is what its reader has.
+ * Holds the manual's code fragments, grouped by page, so that they are compiled. {@link ReadmeTest}
+ * checks that the pages match them. The surrounding declarations stand in for the reader's own
+ * code.
  */
 final class Fragments {
   private Fragments() {}
@@ -255,7 +256,10 @@ final class Fragments {
       Verdict verdict = Linearizable.of(new Register()).check(history);
     }
 
-    /** A mark that only rises: {@code raise v} lifts it to v at least, {@code read} answers it. */
+    /**
+     * A value that never decreases: {@code raise v} raises it to at least v, and {@code read}
+     * returns it.
+     */
     record HighWaterMark() implements Model<Long> {
       @Override
       public String name() {

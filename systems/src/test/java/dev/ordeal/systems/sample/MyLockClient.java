@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** The client of {@link MyLockServer}: one connection, one request at a time. */
+/** A client for {@link MyLockServer} that sends one request at a time over one connection. */
 final class MyLockClient implements Closeable {
   private static final int TIMEOUT_MS = 3_000;
 

@@ -9,13 +9,13 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** An example of a system of one's own: a lock kept in the memory of one server. */
+/** An example system under test: a single server that keeps a lock in memory. */
 final class MyLockServer {
   private String holder = "";
 
   private MyLockServer() {}
 
-  /** Serves on the loopback port that is its one argument. */
+  /** Listens on the loopback port given as the only argument. */
   public static void main(String[] arguments) throws IOException {
     var server = new MyLockServer();
     int port = Integer.parseInt(arguments[0]);
@@ -36,7 +36,7 @@ final class MyLockServer {
         out.println(answer(line.split(" ")) ? "yes" : "no");
       }
     } catch (IOException gone) {
-      // The client will see it, too.
+      // The client sees the broken connection too.
     }
   }
 

@@ -9,7 +9,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A register in the memory of one node, the first; the others pass on what they are asked. */
+/**
+ * An example system under test: the first node keeps a register in memory, and the other nodes
+ * forward requests to it.
+ */
 final class MyRegisterNode {
   private static final int PATIENCE_MS = 500;
 
@@ -21,9 +24,10 @@ final class MyRegisterNode {
   }
 
   /**
-   * Serves until it is ended.
+   * Serves requests until the process is killed.
    *
-   * @param arguments where to serve, and where the first node is, or nothing for the first itself
+   * @param arguments the listen address, and the address of the first node (empty for the first
+   *     node itself)
    */
   public static void main(String[] arguments) throws IOException {
     var node = new MyRegisterNode(arguments[1]);
@@ -48,7 +52,7 @@ final class MyRegisterNode {
         passOn(in, out);
       }
     } catch (IOException gone) {
-      // Whoever asked sees the end of the connection, and does not know what happened.
+      // The client sees the connection close, so the outcome is indeterminate.
     }
   }
 

@@ -17,9 +17,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP service as many are, which keeps all in memory. The sound one does one thing at a time.
- * The flawed one looks, thinks and writes back without a lock, forgets jobs that it hands out, and
- * never reads again what it has in its cache.
+ * An example in-memory HTTP service with a correct and a buggy mode. The correct mode handles one
+ * request at a time. The buggy mode performs read-modify-write without a lock, never redelivers a
+ * job, and never refreshes its cache.
  */
 final class MyService implements AutoCloseable {
   private static final int OK = 200;
@@ -78,7 +78,7 @@ final class MyService implements AutoCloseable {
     return answer(request, body);
   }
 
-  /** JSON; null if it is refused. */
+  /** Returns the JSON response, or null if the request is rate-limited. */
   private @Nullable String answer(String request, String body) {
     return switch (request) {
       case "GET /counter" -> "" + count;
@@ -98,7 +98,7 @@ final class MyService implements AutoCloseable {
     };
   }
 
-  /** As long as it takes to ask a database. */
+  /** Simulates the latency of a database call. */
   private void think() {
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(isFlawed ? 20 : 1));
   }
@@ -136,7 +136,7 @@ final class MyService implements AutoCloseable {
     return next;
   }
 
-  /** Who pays again gets the number of the payment that there is. */
+  /** Returns the payment ID. A repeated request gets the ID of the existing payment. */
   private String pay(String key) {
     Long known = payments.get(key);
     if (known == null) {

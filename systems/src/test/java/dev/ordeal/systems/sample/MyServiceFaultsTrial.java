@@ -23,7 +23,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** No promise of a sound service is said to be broken because its clients lose their answers. */
+/**
+ * Tests that lost responses cause no false violations for the correct {@link MyService}, and that
+ * retries without an idempotency key are detected.
+ */
 @ExtendWith(OrdealExtension.class)
 @Tag("long")
 class MyServiceFaultsTrial {

@@ -29,7 +29,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each promise of a service is a workload, which convicts the flawed one and acquits the sound. */
+/**
+ * Tests that each built-in service workload detects a violation in the buggy {@link MyService} and
+ * passes the correct one.
+ */
 @ExtendWith(OrdealExtension.class)
 class MyServiceTest {
   private static final Http HTTP = Http.within(ofSeconds(2));
@@ -136,7 +139,7 @@ class MyServiceTest {
     run(trial, limited(workload, operations), false).assertValid();
   }
 
-  /** As many operations on a machine that is busy as on one that is not. */
+  /** Limits the number of operations, so that it does not depend on the load of the machine. */
   private static Workload limited(Workload workload, int operations) {
     return new Workload(
         workload.name(),

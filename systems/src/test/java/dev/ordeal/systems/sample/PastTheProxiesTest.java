@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Partitions of a system whose nodes reach each other at the addresses that they are given, and of
- * the same system where some go past these, to where no partition can cut.
+ * Tests partitions of a system whose nodes use the proxy addresses that they are given, and checks
+ * that the run is inconclusive when some nodes bypass the proxies.
  */
 class PastTheProxiesTest {
   static final Workload REGISTER =
@@ -53,7 +53,10 @@ class PastTheProxiesTest {
 
   @RegisterExtension static final OrdealExtension ORDEAL = OrdealExtension.on(nodes(Set.of()));
 
-  /** All reach the first one at the address that they are given, but for some who go past it. */
+  /**
+   * Returns a cluster in which the nodes in {@code past} connect to n1 directly and the others
+   * connect through the proxy.
+   */
   static ProcessBackend nodes(Set<String> past) {
     var first = new AtomicReference<HostPort>();
     return ProcessBackend.of(
@@ -86,7 +89,7 @@ class PastTheProxiesTest {
         .closing(socket);
   }
 
-  /** What the register holds then; null as long as nobody wrote. */
+  /** Sends a request and returns the register's value, or null if it has never been written. */
   private static @Nullable Long ask(BufferedReader in, PrintWriter out, String question)
       throws IOException {
     out.println(question);
@@ -120,7 +123,7 @@ class PastTheProxiesTest {
         .contains("n3 never used its address for n1: does it read place.peers()?");
   }
 
-  /** The first thing that the failure says, in one line. */
+  /** Runs the trial and returns the start of its failure message, up to the hint, on one line. */
   static String message(Trial trial) {
     var run = trial.run();
     var screen = catchThrowableOfType(InconclusiveError.class, run::assertValid).getMessage();

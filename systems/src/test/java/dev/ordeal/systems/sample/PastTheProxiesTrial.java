@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The same with nodes that have addresses of their own: in network namespaces, and in containers.
+ * Runs the system of {@link PastTheProxiesTest} with nodes that have their own IP addresses, in
+ * network namespaces and in containers.
  */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)

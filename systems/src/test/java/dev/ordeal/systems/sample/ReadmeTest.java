@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The README and the manual tell the truth: the Java code that they show is that of tests and
- * systems, and their links lead somewhere.
+ * Tests that the Java code in the README and the manual appears in compiled sources, and that their
+ * relative links resolve.
  */
 class ReadmeTest {
   private static final Path MODULE = Path.of("").toAbsolutePath();
@@ -30,7 +30,10 @@ class ReadmeTest {
   private static final Pattern LINK =
       Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
 
-  /** All code of systems and findings, without spaces: a page may break its lines elsewhere. */
+  /**
+   * All sources of the systems and findings modules, without whitespace, because a page may break
+   * lines differently.
+   */
   private static final String COMPILED =
       Stream.of("src", "findings/src")
           .flatMap(folder -> below(MODULE.resolve(folder), ".java"))
@@ -38,7 +41,7 @@ class ReadmeTest {
           .map(ReadmeTest::withoutSpaces)
           .collect(Collectors.joining("\n"));
 
-  /** Looks into no folder that other tests write to meanwhile. */
+  /** Returns the pages to check. Avoids directories that other tests write to concurrently. */
   static List<Path> pages() {
     return Stream.of(
             Stream.of(ROOT.resolve("README.md")),
@@ -85,7 +88,7 @@ class ReadmeTest {
         && (parts.group(2) == null || anchors(target).anyMatch(parts.group(2)::equals));
   }
 
-  /** As GitHub makes them from headings. */
+  /** Returns the anchors that GitHub generates from the page's headings. */
   private static Stream<String> anchors(Path page) {
     return HEADING
         .matcher(CODE.matcher(read(page)).replaceAll(""))

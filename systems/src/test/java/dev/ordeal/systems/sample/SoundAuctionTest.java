@@ -9,7 +9,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The sound twin of the auction that {@link MyAuctionTest} convicts. */
+/** Tests that the correct service passes the auction workload of {@link MyAuctionTest}. */
 @ExtendWith(OrdealExtension.class)
 class SoundAuctionTest {
 

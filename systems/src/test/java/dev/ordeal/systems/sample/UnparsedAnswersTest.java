@@ -29,13 +29,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Many a first client hands on what it was answered as text. The system is not to blame for that;
- * the verdict says who is, and what to do.
+ * Tests a common client mistake: returning a numeric response as unparsed text. The verdict must
+ * blame the client rather than the system, and explain the fix.
  */
 class UnparsedAnswersTest {
   @TempDir private Path store;
 
-  /** One key of a store as a register; the client makes of a value that it reads what it will. */
+  /**
+   * Treats one key of a store as a register, and applies {@code parser} to each value that is read.
+   */
   private record Key(String name, Function<Object, Object> parser) implements Wording {
     @Override
     public Map<String, @Nullable Object> request(Op op) {

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** What the page on workloads shows in parts, as {@link Fragments} has it of the others. */
+/**
+ * Holds the code fragments of the manual's page on workloads, as {@link Fragments} does for the
+ * other pages.
+ */
 final class WorkloadFragments {
   private WorkloadFragments() {}
 

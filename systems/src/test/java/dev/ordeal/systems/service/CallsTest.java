@@ -13,7 +13,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Calls to the first node, which keeps money: none may be done twice. */
+/**
+ * Tests that a call forwarded to the first node, which holds the accounts, is executed exactly once
+ * despite duplicates and restarts.
+ */
 class CallsTest {
   private static final Duration SOON = Duration.ofMillis(200);
 

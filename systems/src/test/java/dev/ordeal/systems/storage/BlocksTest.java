@@ -12,7 +12,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a disk knows of its blocks, and of what it lacks. */
+/**
+ * Tests that {@link Blocks} detects which of a disk's blocks and regions are intact, corrupted or
+ * missing.
+ */
 class BlocksTest {
   private static final List<Object> CONTENT = List.of(1L, 2L, "text");
 
@@ -103,7 +106,10 @@ class BlocksTest {
     assertThat(new Blocks(disk).read("a")).contains(CONTENT);
   }
 
-  /** A crash kept the block and lost its place in the list: nobody was told of either. */
+  /**
+   * Simulates a crash that kept the block but lost its list entry. The write was never
+   * acknowledged.
+   */
   @Test
   void a_block_that_is_not_listed_was_never_written() {
     formatted().write("a", CONTENT);

@@ -11,14 +11,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The sound arrays under loss, repetition, partitions, crashes and pauses, with one disk after the
- * other lost, over many seeds; more with {@code -Dordeal.storage.seeds=5000}.
+ * Tests that the mirrored and parity disk arrays stay linearizable under random message loss,
+ * duplication, partitions, crashes and pauses, while one disk after another is lost. Use {@code
+ * -Dordeal.storage.seeds=5000} to run more seeds.
  */
 class DiskFuzzTest {
   private static final long SEEDS = Long.getLong("ordeal.storage.seeds", 2);
   private static final long FIRST = Long.getLong("ordeal.storage.first-seed", 0);
 
-  /** After each event, one in so many takes a disk. */
+  /** On average, a disk is lost once in this many events. */
   private static final int SELDOM = 5_000;
 
   private static final Map<String, String> HASTY =
@@ -39,7 +40,7 @@ class DiskFuzzTest {
     assertThat(lost).as("disks lost").isGreaterThanOrEqualTo(SEEDS);
   }
 
-  /** Takes a disk when the one before is rebuilt. */
+  /** Erases a random disk, but only after the previous one has been rebuilt. */
   private static final class Losses implements Runnable {
     private final World world;
     private long count;

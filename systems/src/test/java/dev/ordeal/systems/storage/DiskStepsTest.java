@@ -14,14 +14,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The sound arrays, led step by step to where a lost disk or a torn write could be noticed. */
+/**
+ * Tests with scripted scenarios that the mirrored and parity disk arrays survive lost disks,
+ * corrupted blocks and torn writes.
+ */
 class DiskStepsTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final long UNKNOWN = 10;
   private static final long UNAVAILABLE = 11;
   private static final long MALFORMED = 12;
 
-  /** Writes wait until a rebuild is over, and nobody scrubs meanwhile. */
+  /** Options with a timeout that outlasts a rebuild, and with scrubbing effectively disabled. */
   private static final Map<String, String> PATIENT =
       Map.of("timeout-ms", "6000", "scrub-ms", "3600000");
 
@@ -100,9 +103,9 @@ class DiskStepsTest {
   }
 
   /**
-   * n3 takes a write, and is lost before a majority has it. The new disk is rebuilt from others
-   * that have not heard of the write; when one of them does, the answer of the old disk must not
-   * make up the majority.
+   * n3 accepts a write and loses its disk before a majority has the write. The new disk is rebuilt
+   * from nodes that lack the write. When one of them receives it, the old disk's acknowledgement
+   * must not complete the majority.
    */
   @Test
   void what_a_lost_disk_had_answered_counts_no_more() {
@@ -143,7 +146,7 @@ class DiskStepsTest {
     assertThat(world.disk("n2").get("block/k")).doesNotContainEntry("content", List.of());
   }
 
-  /** A write reaches two disks and no more; whoever sees it there leaves it at a majority. */
+  /** A write reaches only two disks. A read that sees it must write it back to a majority. */
   @ParameterizedTest
   @ValueSource(strings = {"storage-mirrored", "storage-parity"})
   void what_one_client_has_read_is_there_for_the_next_one(String system) {
@@ -164,7 +167,10 @@ class DiskStepsTest {
     return Bodies.of("content", List.of(), "checksum", record.get("checksum"));
   }
 
-  /** The write hole: some disks have their part of the new version, and the power is gone. */
+  /**
+   * Tests the RAID write hole: power is lost when only some disks have their part of the new
+   * version.
+   */
   @Test
   void a_write_that_was_broken_off_leaves_the_old_content_whole() {
     World world = world("storage-parity");

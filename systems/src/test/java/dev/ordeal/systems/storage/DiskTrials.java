@@ -21,12 +21,15 @@ import dev.ordeal.nemesis.Trigger;
 import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.workloads.Stores;
 
-/** What nodes that each are a disk are tried with, in whichever world. */
+/**
+ * Defines the workloads and fault plans for the disk arrays, in which each node acts as one disk,
+ * independently of the backend.
+ */
 public final class DiskTrials {
 
   private DiskTrials() {}
 
-  /** A disk is lost for good once there is something to lose. */
+  /** Loses one disk permanently after some writes have succeeded. */
   public static Trial losses(Trial trial) {
     return trial
         .workload(Stores.of(RingClient.connector()).linearizable())
@@ -36,21 +39,27 @@ public final class DiskTrials {
         .time(ofSeconds(10));
   }
 
-  /** Mirrors under all that disks and nodes meet; a majority goes on in each partition. */
+  /**
+   * Combines disk, node and network faults for the mirrored array. Each partition leaves a
+   * majority.
+   */
   public static Trial mirrored(Trial trial) {
     return sound(trial, Shape.RANDOM_HALVES);
   }
 
-  /** The same for parity, which can do without one node only. */
+  /**
+   * Combines disk, node and network faults for the parity array. It tolerates only one missing
+   * node, so each partition isolates one.
+   */
   public static Trial parity(Trial trial) {
     return sound(trial, Shape.ISOLATE_ONE);
   }
 
   /**
-   * Disks are lost one after the other, each when the one before is rebuilt. What is written in a
-   * partition is on no more disks than it must be. One of them is lost right after it, and all
-   * nodes crash while the new disk is rebuilt. Then half of the ways are long, and all crash once
-   * more: what was under way is here, and never comes there. Last a disk rots, and all lose power
+   * Loses one disk after another, each after the previous one has been rebuilt. Writes during a
+   * partition reach only the minimum number of disks; one disk is lost right afterwards, and all
+   * nodes crash during its rebuild. Then half of the links are slow and all nodes crash again, so
+   * writes in flight reach only some disks. Finally one disk is corrupted, and all nodes lose power
    * while syncs are slow.
    */
   private static Trial sound(Trial trial, Shape apart) {
@@ -72,7 +81,7 @@ public final class DiskTrials {
         .time(ofSeconds(16));
   }
 
-  /** Under all that the named plan has. */
+  /** Applies {@code Plan.everything()}. */
   public static Trial everything(Trial trial) {
     return trial
         .workload(Stores.of(RingClient.connector()).linearizable())
@@ -85,7 +94,7 @@ public final class DiskTrials {
     return fault.every(ofSeconds(4)).lasting(ofMillis(lasting)).after(ofMillis(from));
   }
 
-  /** Bytes flip on all disks, and nodes read them when they start. */
+  /** Corrupts bytes on all disks, and restarts nodes so that they read the corrupted data. */
   public static Trial rot(Trial trial) {
     return trial
         .workload(Stores.of(RingClient.connector()).linearizable())

@@ -5,7 +5,9 @@ import static java.time.Duration.ofSeconds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.AcquittedInEveryWorld;
 
-/** Mirrors lose nothing with a disk, and read nothing that is damaged. */
+/**
+ * Tests that {@code storage-mirrored} survives the loss of a disk and never returns corrupted data.
+ */
 class MirroredDisksTrial extends AcquittedInEveryWorld {
   MirroredDisksTrial() {
     super("storage-mirrored");

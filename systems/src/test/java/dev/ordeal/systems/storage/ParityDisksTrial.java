@@ -5,7 +5,10 @@ import static java.time.Duration.ofSeconds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.AcquittedInEveryWorld;
 
-/** Parts of which some suffice lose nothing with a disk, and read nothing that is damaged. */
+/**
+ * Tests that the erasure-coded {@code storage-parity} survives the loss of a disk and never returns
+ * corrupted data.
+ */
 class ParityDisksTrial extends AcquittedInEveryWorld {
   ParityDisksTrial() {
     super("storage-parity");

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which versions of a block a disk keeps its parts of, and which may be read. */
+/**
+ * Tests which versions of a block's erasure-coded {@link Parts} a disk keeps, and which version may
+ * be read.
+ */
 class PartsTest {
   private static final Version FIRST = new Version(1, 7);
   private static final Version SECOND = new Version(2, 3);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Any three of five parts are as good as all. */
+/** Tests that {@link ReedSolomon} reconstructs the data from any three of five parts. */
 class ReedSolomonTest {
   private final ReedSolomon code = new ReedSolomon(3, 5);
 
@@ -19,7 +19,7 @@ class ReedSolomonTest {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Those whose bit is set. */
+  /** Returns the parts whose bit is set in {@code chosen}. */
   private static Map<Integer, byte[]> some(List<byte[]> parts, int chosen) {
     var some = new TreeMap<Integer, byte[]>();
     for (int part = 0; part < parts.size(); part++) {

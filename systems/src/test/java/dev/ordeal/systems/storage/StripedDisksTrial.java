@@ -5,7 +5,10 @@ import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 import org.junit.jupiter.api.Test;
 
-/** Disks that each have a part of everything lose everything with one of them. */
+/**
+ * Tests that Ordeal detects the bugs of {@code storage-striped}: without redundancy it loses data
+ * with a single disk, and it returns corrupted data.
+ */
 class StripedDisksTrial extends ConvictedInEveryWorld {
   private static final String SYSTEM = "storage-striped";
 

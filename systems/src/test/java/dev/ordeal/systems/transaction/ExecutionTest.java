@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What the operations of a transaction do at a shard. */
+/** Tests how a shard executes the operations of a transaction. */
 class ExecutionTest {
   private final Map<Object, @Nullable Object> pages = new HashMap<>();
 

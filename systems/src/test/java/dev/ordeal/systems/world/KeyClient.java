@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A client of a key-value store at one node of a world. */
+/** A test client that uses a key-value store through one node of a {@link World}. */
 public final class KeyClient extends WorldClient {
   private static final Duration PATIENCE = Duration.ofSeconds(4);
 
@@ -52,7 +52,7 @@ public final class KeyClient extends WorldClient {
     return ask("type", "members");
   }
 
-  /** Runs the world until the keys have moved. */
+  /** Runs the simulation until the membership change has settled and the keys have moved. */
   public void awaitSettled() {
     for (int i = 0; i < 1_000; i++) {
       if (Boolean.TRUE.equals(members().get("settled"))) {

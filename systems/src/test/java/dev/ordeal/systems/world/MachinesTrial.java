@@ -33,12 +33,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Two machines with five nodes: they lose each other, and each stops and crashes as a whole. */
+/**
+ * Tests faults of whole machines, with five nodes on two machines: the machines are partitioned
+ * from each other, paused, and lose power.
+ */
 @ExtendWith(OrdealExtension.class)
 class MachinesTrial {
   private static final String SWARM = "ordeal.swarm";
 
-  /** The systems of each kind: one that keeps its promise, and one that does not. */
+  /** Pairs a correct system with a buggy system of the same kind. */
   enum Kind {
     LOCK("lock-fenced", "lock-lease", "stale-token-write") {
       @Override
@@ -46,7 +49,7 @@ class MachinesTrial {
         return Locks.fenced(Clusters.CLIENT, ofMillis(500));
       }
 
-      /** Who sleeps for longer than its lease must be who grants them. */
+      /** The bug shows only if the leader is paused for longer than the lease. */
       @Override
       Targets sleepers() {
         return leader();
@@ -93,7 +96,10 @@ class MachinesTrial {
         .recovery(ofSeconds(40));
   }
 
-  /** The sound system keeps its promise where the flawed one breaks it. */
+  /**
+   * Asserts that the buggy system shows its anomaly and that the correct system passes under the
+   * same faults.
+   */
   private static void judge(Kind kind, Trial trial, Function<String, Backend> backend) {
     Seeds.configured(1)
         .assertAnomaly(under(trial.on(backend.apply(kind.flawed)), kind), kind.anomalies, 0.9);

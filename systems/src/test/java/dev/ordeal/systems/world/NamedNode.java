@@ -4,7 +4,10 @@ import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.cluster.Node;
 import java.net.InetSocketAddress;
 
-/** A node of which only the name counts: the test reaches what is behind it by itself. */
+/**
+ * A stub node that has only a name, for tests that reach the system without the node's address or
+ * RPC.
+ */
 public record NamedNode(String name) implements Node {
 
   @Override

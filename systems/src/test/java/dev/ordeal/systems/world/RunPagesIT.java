@@ -76,7 +76,10 @@ class RunPagesIT {
     }
   }
 
-  /** Runs the test {@code simulated} of a trial class, which is private to its package. */
+  /**
+   * Runs the {@code simulated} test of a package-private trial class and returns the path of its
+   * report.
+   */
   private static Path report(String trialClass, Path folder) throws ReflectiveOperationException {
     Class<?> type = Class.forName("dev.ordeal.systems." + trialClass);
     var store = RunStore.at(folder);
@@ -87,7 +90,10 @@ class RunPagesIT {
     return store.runs().get(0).resolve(ReportPage.FILE);
   }
 
-  /** Some that look different: a register, lists, transactions, elections, and no witness. */
+  /**
+   * Covers reports that look different: a register, lists, transactions, elections, and one without
+   * a witness.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {

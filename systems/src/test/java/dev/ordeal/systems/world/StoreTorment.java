@@ -20,8 +20,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a key-value store of five nodes under loss, repetition, partitions, crashes, pauses
- * and changes of its members, with a history for each key.
+ * Runs clients against a five-node key-value store under random message loss, duplication,
+ * partitions, crashes, pauses and membership changes. Records one history per key and checks it for
+ * linearizability.
  */
 public final class StoreTorment {
   private static final int NODES = 5;
@@ -42,9 +43,9 @@ public final class StoreTorment {
   private int unknown;
 
   /**
-   * Clients of a world that has just begun.
+   * Creates the clients for a newly started cluster.
    *
-   * @param cas whether the store can compare and set
+   * @param cas whether the store supports compare-and-set
    */
   public StoreTorment(World world, boolean cas) {
     this.world = world;
@@ -54,17 +55,17 @@ public final class StoreTorment {
     }
   }
 
-  /** How many operations got an answer. */
+  /** Returns the number of operations that received a response. */
   public int answered() {
     return answered;
   }
 
-  /** How many ended with nobody knowing how. */
+  /** Returns the number of indeterminate operations. */
   public int unknown() {
     return unknown;
   }
 
-  /** Runs it to its healed end. */
+  /** Runs the faults, heals them, and lets the pending operations finish. */
   public StoreTorment run() {
     world.unreliable(0.02, 0.02, Duration.ofMillis(1 + world.random().nextInt(10)));
     for (int step = 0; step < STEPS; step++) {
@@ -104,7 +105,7 @@ public final class StoreTorment {
     asking.send("type", what, "node", node);
   }
 
-  /** Two sides that do not hear each other; sometimes only one side is deaf. */
+  /** Splits the nodes into two sides. Sometimes only one direction is cut. */
   private void partition(RandomGenerator random) {
     int side = 1 + random.nextInt((1 << NODES) - 2);
     boolean bothWays = random.nextBoolean();
@@ -128,7 +129,7 @@ public final class StoreTorment {
     }
   }
 
-  /** The judgement of all keys of which anybody saw anything. */
+  /** Returns the combined verdict for all keys with at least one successful operation. */
   public Verdict verdict() {
     Map<String, Verdict> parts = new TreeMap<>();
     histories.forEach(
@@ -141,7 +142,7 @@ public final class StoreTorment {
     return Verdict.compose(parts);
   }
 
-  /** Reads, writes, compares and sets, over and over. */
+  /** A client that repeatedly reads, writes and performs compare-and-set. */
   private final class Worker {
     private final String node;
     private KeyClient client;
@@ -242,8 +243,8 @@ public final class StoreTorment {
   }
 
   /**
-   * Torments a system in many worlds: every key must be linearizable in each of them, and many
-   * operations must have been answered.
+   * Runs a system with each seed, and asserts that every key is linearizable and that enough
+   * operations received a response.
    */
   public static void assertValid(
       String system, Map<String, String> options, long first, long seeds) {
@@ -262,7 +263,7 @@ public final class StoreTorment {
     assertThat(answered).as("answers").isGreaterThan(300 * seeds);
   }
 
-  /** Whether a verdict says that all is well. */
+  /** Returns whether the verdict is valid. */
   public static boolean isValid(Verdict verdict) {
     return verdict.validity() == Validity.VALID;
   }

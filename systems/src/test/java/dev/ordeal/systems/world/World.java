@@ -24,8 +24,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster in one thread and virtual time, whose network delays, loses and repeats messages, and
- * whose nodes crash, losing some or all of what they had not synced.
+ * A single-threaded cluster simulation in virtual time, for unit tests of node programs. Its
+ * network delays, loses and duplicates messages. Its nodes can crash and lose some or all unsynced
+ * writes.
  */
 public final class World {
   private final SplittableRandom random;
@@ -54,7 +55,7 @@ public final class World {
 
   private record Write(String key, Map<String, @Nullable Object> record) {}
 
-  /** A cluster n1, n2 ... of programs from the factory, all started. */
+  /** Creates and starts the nodes n1, n2 and so on, with programs from the factory. */
   public World(long seed, int nodes, Supplier<NodeProgram> factory) {
     random = new SplittableRandom(seed);
     for (int i = 1; i <= nodes; i++) {
@@ -66,45 +67,48 @@ public final class World {
     places.values().forEach(Place::start);
   }
 
-  /** From now on, messages between nodes are lost and repeated with these probabilities. */
+  /**
+   * Sets the probabilities that a message between nodes is lost or duplicated, and the maximum
+   * latency.
+   */
   public void unreliable(double loss, double repeats, Duration slowest) {
     this.loss = loss;
     this.repeats = repeats;
     this.slowest = slowest;
   }
 
-  /** From now on, no message sent by one node reaches another one. */
+  /** Drops all further messages from one node to another. */
   public void cut(String from, String to) {
     cuts.add(from + ">" + to);
   }
 
-  /** Which messages between nodes are let through; it may do something else on the way. */
+  /** Decides which messages between nodes are delivered. A filter may have side effects. */
   @FunctionalInterface
   public interface Filter {
     boolean passes(String from, String to, Map<String, @Nullable Object> body);
   }
 
-  /** Whether a message is of one of these types. */
+  /** Returns whether a message has one of the given types. */
   public static boolean is(Map<String, @Nullable Object> body, String... types) {
     return List.of(types).contains(String.valueOf(body.get("type")));
   }
 
-  /** From now on, only messages that pass the filter are sent; it replaces the one before. */
+  /** Replaces the filter that decides which messages are delivered. */
   public void filter(Filter filter) {
     this.filter = filter;
   }
 
-  /** From now on, something looks at the nodes after each event. */
+  /** Sets a callback that runs after every event. */
   public void watch(Runnable afterEachEvent) {
     watcher = afterEachEvent;
   }
 
-  /** Ends all cuts. */
+  /** Restores all cut links. */
   public void mend() {
     cuts.clear();
   }
 
-  /** From now on, a node's wall clock is ahead by so much; behind, if it is negative. */
+  /** Sets the offset of a node's wall clock. A negative offset sets it back. */
   public void skew(String node, Duration by) {
     ahead.put(node, by);
   }
@@ -117,12 +121,12 @@ public final class World {
     return random;
   }
 
-  /** How many messages were sent between nodes. */
+  /** Returns the number of messages sent between nodes. */
   public long sent() {
     return sent;
   }
 
-  /** What all nodes have said in their logs. */
+  /** Returns the log lines of all nodes. */
   public List<String> logged() {
     return logged;
   }
@@ -131,7 +135,7 @@ public final class World {
     return place(node).running();
   }
 
-  /** The programs of the nodes that run. */
+  /** Returns the programs of the running nodes. */
   public List<NodeProgram> programs() {
     var programs = new ArrayList<NodeProgram>();
     for (Place place : places.values()) {
@@ -150,17 +154,19 @@ public final class World {
     return place;
   }
 
-  /** Stops a node at once; each write that it had not synced may be lost. */
+  /** Crashes a node. Each unsynced write is kept or lost at random. */
   public void kill(String node) {
     place(node).stop(write -> random.nextBoolean());
   }
 
-  /** Stops a node at once; of what it had not synced only these records survive. */
+  /** Crashes a node. An unsynced write survives only if its key matches the predicate. */
   public void powerLoss(String node, Predicate<String> survives) {
     place(node).stop(write -> survives.test(write.key));
   }
 
-  /** What a node that is down will find on its disk; it may be spoiled. */
+  /**
+   * Returns the durable records of a stopped node. A test may modify them to simulate corruption.
+   */
   public Map<String, Map<String, @Nullable Object>> disk(String node) {
     return place(node).durable;
   }
@@ -169,7 +175,7 @@ public final class World {
     place(node).start();
   }
 
-  /** Holds up a node's events until {@link #resume}. */
+  /** Defers a node's events until {@link #resume} is called. */
   public void pause(String node) {
     place(node).paused = true;
   }
@@ -181,13 +187,13 @@ public final class World {
     place.heldUp.clear();
   }
 
-  /** Sends a client's request to a node; the answer will be in {@link #inbox}. */
+  /** Sends a client's request to a node. The response arrives in {@link #inbox}. */
   public void request(String client, String node, Map<String, @Nullable Object> body) {
     Place place = place(node);
     at(latency(), () -> place.deliver(client, body));
   }
 
-  /** What a client was answered, in order. */
+  /** Returns the responses that a client has received, in order. */
   public List<Map<String, @Nullable Object>> inbox(String client) {
     return inboxes.computeIfAbsent(client, name -> new ArrayList<>());
   }
@@ -248,7 +254,7 @@ public final class World {
       fresh.start(new NodeHost(this, ++life));
     }
 
-    /** All that was written before that many writes had been made is durable. */
+    /** Makes the node's first {@code writes} writes durable. */
     void keepUpTo(int writes) {
       for (; forgotten < writes; forgotten++) {
         Write write = unsynced.remove();
@@ -383,7 +389,8 @@ public final class World {
     @Override
     public void sync(Runnable synced) {
       int upTo = place.forgotten + place.unsynced.size();
-      // Syncs end in the order in which they began: else an older record would replace a newer one.
+      // Syncs complete in the order they began; otherwise an older record could replace a newer
+      // one.
       lastSync = Math.max(lastSync, now + 1 + random.nextLong(2_000_000));
       at(
           lastSync - now,

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A client of one node of a world: what it asks for it can wait for, or not. */
+/**
+ * Base class for test clients of one node of a {@link World}. A client can send a request with or
+ * without waiting for the response.
+ */
 public abstract class WorldClient {
   private static final Duration GLANCE = Duration.ofMillis(1);
 
@@ -21,9 +24,9 @@ public abstract class WorldClient {
   private long lastId;
 
   /**
-   * A client that has asked for nothing yet.
+   * Creates a client.
    *
-   * @param patience how long it waits for an answer
+   * @param patience the response timeout
    */
   protected WorldClient(World world, String name, String node, Duration patience) {
     this.world = world;
@@ -40,14 +43,14 @@ public abstract class WorldClient {
     return name;
   }
 
-  /** Sends a request and does not wait; {@link #answer} has the answer later. */
+  /** Sends a request without waiting, and returns its ID for {@link #answer}. */
   public final long send(@Nullable Object... namesAndValues) {
     long id = ++lastId;
     world.request(name, node, Bodies.with(Bodies.of(namesAndValues), "msg_id", id));
     return id;
   }
 
-  /** The first answer to a request, if there is one by now. */
+  /** Returns the first response to a request, if one has arrived. */
   public final Optional<Map<String, @Nullable Object>> answer(long id) {
     List<Map<String, @Nullable Object>> inbox = world.inbox(name);
     for (; read < inbox.size(); read++) {
@@ -58,7 +61,7 @@ public abstract class WorldClient {
     return Optional.ofNullable(answers.get(id));
   }
 
-  /** Runs the world until a request is answered. */
+  /** Runs the simulation until the response to a request arrives, and returns it. */
   public final Map<String, @Nullable Object> await(long id) {
     long end = world.now() + patience.toNanos();
     while (answer(id).isEmpty() && world.now() < end) {
@@ -67,7 +70,7 @@ public abstract class WorldClient {
     return answer(id).orElseThrow(() -> new AssertionError(node + " never answered " + name));
   }
 
-  /** Sends a request and runs the world until it is answered. */
+  /** Sends a request, runs the simulation until the response arrives, and returns it. */
   public final Map<String, @Nullable Object> ask(@Nullable Object... namesAndValues) {
     return await(send(namesAndValues));
   }

@@ -1,4 +1,7 @@
-/** A small deterministic world for unit tests of node programs: seeded, in virtual time. */
+/**
+ * A small, seeded, deterministic cluster simulation for unit tests of node programs, and its test
+ * clients.
+ */
 @NullMarked
 package dev.ordeal.systems.world;
 

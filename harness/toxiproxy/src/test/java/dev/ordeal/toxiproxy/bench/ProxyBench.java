@@ -14,10 +14,10 @@ import java.net.Socket;
 import java.util.Arrays;
 
 /**
- * Measures, direct and through a proxy without toxics: round trips, connects, one-way throughput;
- * then calls of the API from the Toxiproxy client. With two ports as arguments it measures another
- * proxy side by side, which listens on the first and forwards to the second: each round measures
- * all of them in turn, so that they share whatever else the machine does.
+ * Measures round-trip time, connection time and one-way throughput, both directly and through a
+ * proxy without toxics, and then the latency of API calls from the Toxiproxy client. Given two
+ * ports as arguments, it also measures another proxy that listens on the first and forwards to the
+ * second. Each round measures all targets in turn, so that background load affects them equally.
  */
 public final class ProxyBench {
   private static final int ROUNDS = Integer.getInteger("rounds", 7);
@@ -26,7 +26,7 @@ public final class ProxyBench {
 
   private ProxyBench() {}
 
-  /** Runs all of it; takes about half a minute. */
+  /** Runs all measurements, which takes about half a minute. */
   public static void main(String[] arguments) throws Exception {
     boolean foreign = arguments.length == 2;
     int upstreamPort = foreign ? Integer.parseInt(arguments[1]) : 0;
@@ -69,7 +69,7 @@ public final class ProxyBench {
     double[][] values = new double[ports.length][ROUNDS];
     for (int round = -1; round < ROUNDS; round++) {
       for (int i = 0; i < ports.length; i++) {
-        // The first round warms up, and the second takes its place.
+        // The first round is a warm-up; the second overwrites its result.
         values[i][Math.max(0, round)] = measure.of(ports[i]);
       }
     }

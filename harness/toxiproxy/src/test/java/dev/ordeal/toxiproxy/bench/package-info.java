@@ -1,4 +1,4 @@
-/** How fast the embedded server is: a main to be run by hand, which asserts nothing. */
+/** A benchmark of the embedded Toxiproxy server. It is run manually and asserts nothing. */
 @NullMarked
 package dev.ordeal.toxiproxy.bench;
 

@@ -1,4 +1,4 @@
-/** Addresses as the API reads and writes them. */
+/** Tests of address parsing, formatting and name resolution. */
 @NullMarked
 package dev.ordeal.toxiproxy.proxy;
 

@@ -8,7 +8,10 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How chunks, ends and changes go through a chain. */
+/**
+ * Tests how data chunks and end-of-stream pass through a {@link Chain} of toxics, including while
+ * toxics are updated or removed.
+ */
 class ChainTest extends OnAChain {
   @Test
   void a_chunk_leaves_when_its_latency_has_passed_since_it_was_read() {

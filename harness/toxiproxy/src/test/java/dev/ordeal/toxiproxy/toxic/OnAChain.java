@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** A chain in front of an outbox, fed and swept by hand at times of the test's choice. */
+/** Base class for tests that feed a {@link Chain} of toxics and advance its time manually. */
 abstract class OnAChain {
   final Holdings holdings = new Holdings(new Holdings.Total(1 << 30));
   final ChunkQueue outbox = new ChunkQueue(holdings, 1);
@@ -45,7 +45,10 @@ abstract class OnAChain {
     run(millis);
   }
 
-  /** What a link does: sweeps and writes until nothing moves; answers the next time to do it. */
+  /**
+   * Sweeps the chain and drains its output until nothing moves, as a link does. Returns the next
+   * wake-up time.
+   */
   long run(long millis) {
     long wake;
     long before;
@@ -63,7 +66,7 @@ abstract class OnAChain {
     chain.inlet().add(new Chunk(ByteBuffer.allocate(size), at(millis)));
   }
 
-  /** The sizes of what leaves now. */
+  /** Returns the sizes of the chunks that leave the chain at the given time. */
   List<Integer> sizes(long millis) {
     List<Integer> sizes = new ArrayList<>();
     long before;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What each type of toxic does to chunks, to the millisecond. */
+/** Tests the exact effect and timing of each toxic type on data chunks. */
 class ToxicTypesTest extends OnAChain {
   @Test
   void bandwidth_makes_a_chunk_wait_for_as_long_as_its_bytes_take() {
@@ -245,7 +245,7 @@ class ToxicTypesTest extends OnAChain {
     for (int i = 0; i < 1_000; i++) {
       read(1, 0);
     }
-    // Once one is lost, every other is: 0.1 + 0.9.
+    // After the first loss, every chunk is lost: the probability is 0.1 + 0.9.
     int beforeLoss = out.size();
     assertThat(beforeLoss).isLessThan(200);
     read(1, 0);

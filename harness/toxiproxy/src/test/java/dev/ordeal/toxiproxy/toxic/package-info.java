@@ -1,4 +1,4 @@
-/** The toxics by themselves, in a time the tests turn by hand. */
+/** Unit tests of the toxics, with manually advanced time. */
 @NullMarked
 package dev.ordeal.toxiproxy.toxic;
 

@@ -9,7 +9,10 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the idempotent endpoint finds on its disk. */
+/**
+ * Tests that the idempotent endpoint's {@link Journal} returns appended lines in order and skips
+ * torn writes.
+ */
 class JournalTest {
   @TempDir private Path folder;
 
@@ -23,7 +26,7 @@ class JournalTest {
     assertThat(journal.lines()).containsExactly("first", "", "with a blank");
   }
 
-  /** Wherever it was cut off, and whatever is appended later. */
+  /** A torn line is skipped wherever it was cut, even after further appends. */
   @Test
   void a_line_that_was_cut_off_is_none() throws IOException {
     Path whole = folder.resolve("whole");
