@@ -127,7 +127,7 @@ class PastTheProxiesTest {
   static String message(Trial trial) {
     var run = trial.run();
     var screen = catchThrowableOfType(InconclusiveError.class, run::assertValid).getMessage();
-    var missing = screen.substring(0, screen.indexOf("cure: "));
+    var missing = screen.substring(0, screen.indexOf("hint: "));
     assertThat(missing).contains("INCONCLUSIVE").containsPattern("^[^\n]*\n  missing: ");
     return missing.replaceAll("\\s+", " ");
   }

@@ -90,7 +90,7 @@ class UnparsedAnswersTest {
     assertThat(run.text().replaceAll("\\s+", " "))
         .as("without the breaks that the screen put in")
         .containsPattern(
-            "p\\d+'s read answers the text \"\\d+\", where the number \\d+ was written")
-        .contains("Cure: let the client parse what the system answers as text");
+            "p\\d+'s read returned the string \"\\d+\", but the number \\d+ was written")
+        .contains("Hint: parse the system's text response in the client");
   }
 }

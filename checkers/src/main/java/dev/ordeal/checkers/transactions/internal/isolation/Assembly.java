@@ -7,10 +7,9 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * Builds the committed {@link Transactions} from the {@dependency Steps} of a history. A
- * transaction is committed if it completed with ok, or if it is indeterminate and one of its writes
- * was read. Other indeterminate transactions have no observable effect, so they are treated like
- * failed ones.
+ * Builds the committed {@link Transactions} from the {@link Steps} of a history. A transaction is
+ * committed if it completed with ok, or if it is indeterminate and one of its writes was read.
+ * Other indeterminate transactions have no observable effect, so they are treated like failed ones.
  */
 final class Assembly {
   private static final int NONE = -2;
