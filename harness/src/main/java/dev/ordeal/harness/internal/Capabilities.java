@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** The capabilities of a cluster, by type. Each is created when it is requested. */
+/**
+ * A registry of the optional interfaces that a cluster supports, such as {@code Network} or {@code
+ * Disks}, keyed by type. Each implementation is created when it is requested.
+ */
 public final class Capabilities {
   private final Map<Class<?>, Supplier<? extends Optional<?>>> byKind = new LinkedHashMap<>();
 

@@ -5,11 +5,11 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 
 /**
- * Measures how long a thread has been running or blocked, to detect hangs. Time in which the thread
- * was runnable but not scheduled by a busy machine does not count.
+ * Measures how long a thread has been running or blocked, to detect hangs. Time that the thread
+ * spent waiting for a CPU on an overloaded machine does not count.
  *
- * <p>The caller must sample it regularly. A sample adds at most two sampling intervals of waiting
- * time, because a busy machine delays the sampling thread too.
+ * <p>The caller must take samples regularly. If the thread is blocked, one sample adds at most two
+ * sampling intervals to the total, because an overloaded machine delays the sampling thread too.
  */
 public final class OwnTime {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();

@@ -4,7 +4,7 @@ import dev.ordeal.harness.client.RpcException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** Formats exceptions for the history. */
+/** Formats an exception as the error text of an operation in the history. */
 public final class ThrownText {
 
   private ThrownText() {}

@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Selects the Docker API version. Newer versions of Testcontainers, and Spring Boot with older
- * ones, request version 1.44, and most of them fail on an older engine instead of falling back.
+ * Selects the Docker API version, so that Testcontainers also works with an older Docker engine.
+ * Newer versions of Testcontainers request API version 1.44, and so do older versions under Spring
+ * Boot. Most of these versions fail on an engine that lacks 1.44 instead of falling back.
  */
 final class ApiVersion {
   private static final String PROPERTY = "api.version";

@@ -5,9 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A placement constraint in the syntax of Docker services, such as {@code node.labels.rack == a}.
+ * A constraint on which machines of a Docker Swarm may run a node. It uses the syntax of Docker
+ * services, such as {@code node.labels.rack == a}.
  *
- * @param nodes the nodes to which it applies; an empty list means all nodes
+ * @param nodes the nodes to which the constraint applies; an empty list means all nodes
  */
 record Constraint(String attribute, boolean isEqual, String value, List<String> nodes) {
   private static final Pattern FORM = Pattern.compile("\\s*([\\w.-]+)\\s*(==|!=)\\s*(.+?)\\s*");

@@ -136,8 +136,9 @@ public final class ContainerBackend implements Backend {
   }
 
   /**
-   * Returns a copy that computes the arguments of the image's entry point from the node's place. By
-   * default, the image's own command is used.
+   * Returns a copy that computes the arguments of the image's entry point from the node's {@code
+   * NodePlace}, which holds its name, addresses and data folder. By default, the image's own
+   * command is used.
    */
   public ContainerBackend command(Function<? super NodePlace, ? extends List<String>> command) {
     return new ContainerBackend(settings.with(settings.program().withCommand(command)));
@@ -238,8 +239,9 @@ public final class ContainerBackend implements Backend {
   }
 
   /**
-   * Returns a copy that runs the links' proxies on the given server. The default is {@link
-   * ProxyServer#embedded}. The original Toxiproxy cannot report whether the system uses a link.
+   * Returns a copy that uses the given Toxiproxy implementation for the proxies between nodes. The
+   * default is Ordeal's own, {@link ProxyServer#embedded}. Unlike that one, Shopify's original
+   * Toxiproxy cannot report whether the system under test sends traffic over a link.
    */
   public ContainerBackend proxies(ProxyServer server) {
     return new ContainerBackend(settings.with(server));

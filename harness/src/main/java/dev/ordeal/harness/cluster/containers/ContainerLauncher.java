@@ -38,7 +38,10 @@ final class ContainerLauncher extends NodeLauncher {
     return cluster.process(node).exitCode();
   }
 
-  /** Uses the clients' proxy where the node itself cannot be reached from here. */
+  /**
+   * Returns whether the node accepts connections. If this JVM cannot reach the node's container
+   * directly, the check goes through the proxy that clients use.
+   */
   @Override
   public boolean listens(Node node) {
     var server = cluster.links().of(node.name());
@@ -76,7 +79,10 @@ final class ContainerLauncher extends NodeLauncher {
     cluster.disconnect(node);
   }
 
-  /** Returns false for a node on a lost machine, because its state is unknown. */
+  /**
+   * Returns whether the node's container is known to have stopped. Returns false if the container
+   * engine on the node's machine no longer responds, because the node's state is then unknown.
+   */
   @Override
   public boolean isDead(Node node) {
     return !cluster.process(node).engine().isLost() && !alive(node);

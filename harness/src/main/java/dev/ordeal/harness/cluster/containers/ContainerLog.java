@@ -20,9 +20,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log file of one node across all its incarnations. It interleaves the container's output with
- * markers for what Ordeal did to the node. Output is written as it arrives, so that the log
- * survives if the test JVM is killed.
+ * The log file of one containerised node, kept across restarts. It interleaves the container's
+ * output with marker lines that record what Ordeal did to the node. Output is written as it
+ * arrives, so that the log survives if the test JVM is killed.
  */
 final class ContainerLog implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(5);

@@ -17,7 +17,10 @@ record ContainerStorage(Function<Node, NodeContainer> container, String data) im
     container.apply(node).remove();
   }
 
-  /** The engine does not report changes inside a volume that the image declares. */
+  /**
+   * Returns whether the node's container has written to its data folder, or empty if that is
+   * unknown. The container engine does not report changes inside a volume that the image declares.
+   */
   @Override
   public Optional<Boolean> hasData(Node node) {
     return container.apply(node).changed(data);

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The connection details of an engine, resolved as the Docker CLI resolves them.
+ * The connection details of a container engine, resolved in the same way as by the Docker CLI.
  *
  * @param words the text from which {@link #of} recreates this object
  * @param host the engine's address, in the format of {@code DOCKER_HOST}

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends raw HTTP requests to an engine over Testcontainers' own transport: a Unix socket, a named
- * pipe, TCP or TLS. It is used to diagnose an engine that Testcontainers cannot use, and for
- * requests that older Testcontainers clients do not support.
+ * Sends raw HTTP requests to a container engine over Testcontainers' own transport: a Unix socket,
+ * a named pipe, TCP or TLS. This class is used to diagnose an engine that Testcontainers cannot
+ * use, and for requests that older Testcontainers clients do not support.
  *
  * <p>Requests carry no API version, so every engine accepts them.
  *

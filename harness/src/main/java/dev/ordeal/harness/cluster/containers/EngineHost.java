@@ -18,10 +18,12 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 
 /**
- * Finds the host on which an engine publishes container ports when this JVM itself runs in a
- * container that has the engine's socket. Testcontainers uses the gateway of the engine's network,
- * and starts a helper container to find it if the engine reports none. Both are wrong if the engine
- * runs in the same container as this JVM, and the helper needs an image.
+ * Finds the host address at which published container ports can be reached, for the case that this
+ * JVM itself runs in a container with access to the Docker socket.
+ *
+ * <p>In that case Testcontainers uses the gateway of the Docker network. If the engine reports no
+ * gateway, Testcontainers starts a helper container to find it, which needs an image. Both
+ * approaches give the wrong address if the engine runs in the same container as this JVM.
  *
  * @param machine the name of the machine or container in which this JVM runs
  * @param hasInterface tests whether a local network interface with a given name exists

@@ -14,7 +14,7 @@ import org.testcontainers.dockerclient.EnvironmentAndSystemPropertyClientProvide
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
- * The engine settings that the user configured for Testcontainers.
+ * The settings for connecting to a container engine that the user configured for Testcontainers.
  *
  * @param environment the environment variables
  * @param file the settings in {@code ~/.testcontainers.properties}

@@ -23,7 +23,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 
-/** The engines that run the containers of a cluster, and the placement of the nodes on them. */
+/**
+ * The container engines that run a cluster, and the assignment of each node to one of those
+ * engines.
+ */
 final class Fleet implements Machines, AutoCloseable {
   private static final int ATTEMPTS = 5;
   private static final int PATIENCE_MILLIS = 1_000;
@@ -135,7 +138,11 @@ final class Fleet implements Machines, AutoCloseable {
     distances.put(machine.name(), Duration.ofNanos(best));
   }
 
-  /** Describes the placement: {@code e1: n1 n3 (0.2 ms away), e2: n2 (0.3 ms away)}. */
+  /**
+   * Describes which nodes run on which machine, with the measured time to open a TCP connection to
+   * each machine. An example with two machines is {@code e1: n1 n3 (0.2 ms away), e2: n2 (0.3 ms
+   * away)}.
+   */
   @Override
   public String words() {
     return nodes().entrySet().stream()

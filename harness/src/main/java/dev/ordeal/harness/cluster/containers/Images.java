@@ -20,7 +20,10 @@ import org.testcontainers.images.RemoteDockerImage;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
 
-/** Finds, pulls and builds the images of an engine, and removes old images that Ordeal built. */
+/**
+ * Finds, pulls and builds container images on one container engine, and removes old images that
+ * Ordeal built.
+ */
 final class Images {
   private static final Duration PULL = Duration.ofMinutes(5);
 

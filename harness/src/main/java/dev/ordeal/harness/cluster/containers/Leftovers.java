@@ -25,8 +25,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * Removes the containers and networks of clusters whose JVM has exited, which it finds by their
- * labels. It runs when the next cluster starts, and in the reaper process if this JVM is killed.
+ * Removes the containers and networks that a test JVM left behind when it exited, and finds them by
+ * their Docker labels. This cleanup runs when the next cluster starts. If the test JVM is killed,
+ * it also runs in the reaper, a companion process that outlives that JVM.
  */
 public final class Leftovers implements Cleanup {
   private static final System.Logger LOG = System.getLogger(Leftovers.class.getName());
@@ -39,7 +40,10 @@ public final class Leftovers implements Cleanup {
   /** The argument that was registered with the reaper for each cluster of this JVM. */
   private static final Map<String, String> ENTRUSTED = new ConcurrentHashMap<>();
 
-  /** Creates an instance. The reaper process calls this constructor. */
+  /**
+   * Creates the cleanup task. The reaper, the companion process that cleans up after a killed test
+   * JVM, calls this constructor.
+   */
   public Leftovers() {}
 
   /**

@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * The proxy container of one machine. It runs the proxies for the links that start at the machine's
- * nodes, and for the clients of those nodes.
+ * The container that runs the network proxies on one machine of a container cluster. It has a proxy
+ * for each link that starts at a node on this machine, and for the clients of each such node.
  *
- * <p>The engine assigns new host ports to a node's container at each restart. This container is
- * never killed, so its host ports are stable, and clients connect through it.
+ * <p>Clients connect through this container because it is never killed, so its host ports are
+ * stable. A node's own container gets new host ports from the engine at each restart.
  */
 final class LinksContainer implements LinkLayout {
   /** The maximum number of nodes. A link's port number is computed from its two node indexes. */

@@ -12,7 +12,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Detects that a machine is lost, which means that its engine has not responded for ten seconds.
+ * Watches the machines that run a cluster's containers. A machine counts as lost when its container
+ * engine has not responded for ten seconds.
  */
 final class MachineWatch implements AutoCloseable {
   /** Generous, because a busy machine can take several seconds to respond. */

@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 
-/** The container of one node, across all its incarnations. */
+/**
+ * Manages the container that runs one node. The same object is used across all restarts of the
+ * node.
+ */
 final class NodeContainer {
   private static final int TAIL_LINES = 12;
 

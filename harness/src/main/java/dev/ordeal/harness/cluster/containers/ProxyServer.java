@@ -13,16 +13,25 @@ public record ProxyServer(Choice choice, String image) {
 
   /** The Toxiproxy implementations to choose from. */
   public enum Choice {
-    /** The original Toxiproxy if its image is present or can be pulled, and otherwise Ordeal's. */
+    /**
+     * Uses Shopify's original Toxiproxy if its image is present or can be pulled, and Ordeal's
+     * implementation of Toxiproxy otherwise.
+     */
     ORIGINAL_IF_AVAILABLE,
-    /** The original Toxiproxy. The cluster fails to open if its image is unavailable. */
+    /**
+     * Uses Shopify's original Toxiproxy. The cluster fails to open if the Toxiproxy image is
+     * unavailable.
+     */
     ORIGINAL,
-    /** Ordeal's implementation. It uses the trial's seed, and its image is built locally. */
+    /**
+     * Uses Ordeal's own implementation of Toxiproxy, which takes its randomness from the trial's
+     * seed. Its container image is built locally.
+     */
     EMBEDDED
   }
 
   /**
-   * Creates a selection.
+   * Creates a choice of Toxiproxy server for a container backend.
    *
    * @throws NullPointerException if an argument is null
    */
@@ -32,24 +41,29 @@ public record ProxyServer(Choice choice, String image) {
   }
 
   /**
-   * Returns a selection of the original Toxiproxy if its image is present or can be pulled, and of
-   * Ordeal's implementation otherwise.
+   * Selects Shopify's original Toxiproxy if its image is present or can be pulled, and Ordeal's
+   * implementation of Toxiproxy otherwise.
    */
   public static ProxyServer originalIfAvailable() {
     return new ProxyServer(Choice.ORIGINAL_IF_AVAILABLE, ORIGINAL);
   }
 
-  /** Returns a selection of the original Toxiproxy, {@code ghcr.io/shopify/toxiproxy:2.12.0}. */
+  /**
+   * Selects Shopify's original Toxiproxy, from the image {@code ghcr.io/shopify/toxiproxy:2.12.0}.
+   */
   public static ProxyServer original() {
     return new ProxyServer(Choice.ORIGINAL, ORIGINAL);
   }
 
-  /** Returns a selection of the original Toxiproxy from the given image, such as a mirror's. */
+  /**
+   * Selects Shopify's original Toxiproxy from the given container image, for example a copy in a
+   * registry mirror.
+   */
   public static ProxyServer original(String image) {
     return new ProxyServer(Choice.ORIGINAL, image);
   }
 
-  /** Returns a selection of Ordeal's Toxiproxy implementation, which is the default. */
+  /** Selects Ordeal's own implementation of Toxiproxy, which is the default. */
   public static ProxyServer embedded() {
     return new ProxyServer(Choice.EMBEDDED, ORIGINAL);
   }

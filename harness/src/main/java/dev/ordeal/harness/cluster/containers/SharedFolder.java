@@ -10,8 +10,9 @@ import java.util.Optional;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * A folder of this machine that is mounted into a container. It uses a mount rather than a legacy
- * bind, so that an engine on another machine, which lacks the folder, rejects it.
+ * A folder of this machine that is bind-mounted into a container. It uses Docker's mount API rather
+ * than the legacy bind option, so that a container engine on another machine, where the folder does
+ * not exist, reports an error.
  */
 record SharedFolder(Mount mount) {
   private static final String NOT_THERE = "bind source path does not exist";

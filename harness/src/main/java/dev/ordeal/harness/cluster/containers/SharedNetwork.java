@@ -4,7 +4,10 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import java.util.Map;
 import org.testcontainers.containers.Network;
 
-/** Adapts a network that Ordeal created to Testcontainers. {@link Leftovers} removes it. */
+/**
+ * Presents a Docker network that Ordeal created as a Testcontainers {@code Network}. The Docker
+ * network is removed by {@link Leftovers}.
+ */
 record SharedNetwork(String id) implements Network {
 
   /**

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Forwards the socket of a remote engine to a local socket, using the user's own {@code ssh}
+ * Forwards the socket of a remote Docker engine to a local socket, using the user's own {@code ssh}
  * command, keys and settings. The remote command exits when its standard input closes, so the
  * tunnel does not outlive this JVM, even if the JVM is killed.
  */

@@ -36,11 +36,13 @@ public final class Swarm {
   }
 
   /**
-   * Returns the swarm that the given manager belongs to.
+   * Returns the Docker Swarm that the given manager belongs to.
    *
-   * @param manager the context or address of a manager; {@code default} is this machine's engine
-   * @param others the contexts or addresses of the other engines to use. If there are none, all
-   *     machines of the swarm are used, with the manager's user, port and certificates
+   * @param manager the Docker context name or the address of a swarm manager; {@code default} is
+   *     this machine's engine
+   * @param others the context names or addresses of the other engines to use. If there are none,
+   *     all machines of the swarm are used, and are reached with the same user, port and
+   *     certificates as the manager
    */
   public static Swarm of(String manager, String... others) {
     return new Swarm(

@@ -15,7 +15,10 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.shaded.com.github.dockerjava.core.LocalDirectorySSLConfig;
 
-/** A connection to a swarm engine, independent of the engine that Testcontainers finds. */
+/**
+ * A connection to the Docker engine on one machine of a Docker Swarm. It is independent of the
+ * connection that Testcontainers makes by itself.
+ */
 record SwarmEngine(
     EngineAccess access, ContainerEngine engine, Info info, Optional<SshTunnel> tunnel)
     implements AutoCloseable {

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The connections to the engines of a swarm. The first engine is a manager. */
+/** The connections to the Docker engines of a Docker Swarm. The first engine is a swarm manager. */
 final class SwarmEngines implements AutoCloseable {
   private final List<SwarmEngine> open = new ArrayList<>();
   private final List<Machine> machines = new ArrayList<>();

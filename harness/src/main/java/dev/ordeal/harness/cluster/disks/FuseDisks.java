@@ -42,7 +42,8 @@ public final class FuseDisks implements Disks, AutoCloseable {
   }
 
   /**
-   * Mounts the disks. A node's data folder is the subfolder of the mount point with its name.
+   * Mounts the fault-injecting file system. Each node's data folder is a subfolder of the mount
+   * point, named after the node.
    *
    * @param mountPoint an existing, empty folder
    * @param end kills the nodes that lose power, all at the same time
@@ -89,7 +90,10 @@ public final class FuseDisks implements Disks, AutoCloseable {
     mount.ask("tear " + node.name() + " " + seed);
   }
 
-  /** Kills all the nodes first, and then discards the data that was unsynced when they died. */
+  /**
+   * Simulates a simultaneous power loss on the given nodes. It first kills all of them, and then
+   * discards the data that was unsynced when they died.
+   */
   @Override
   public void losePowerTogether(Collection<Node> nodes) {
     end.accept(nodes);

@@ -231,7 +231,7 @@ final class FuseMount implements AutoCloseable {
     return companion == null ? null : companion.toHandle();
   }
 
-  /** Unmounts, and ends the companion. Idempotent. */
+  /** Unmounts the FUSE file system and ends the process that serves it. Idempotent. */
   @Override
   public synchronized void close() {
     try {

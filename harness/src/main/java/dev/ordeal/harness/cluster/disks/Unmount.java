@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Unmounts one of Ordeal's FUSE file systems, whether or not its server is still running. The
- * clean-up argument is the mount point.
+ * A cleanup task that unmounts one of Ordeal's FUSE file systems, whether or not the process that
+ * serves it is still running. The argument of {@code clean} is the mount point.
  */
 public final class Unmount implements Cleanup {
   static final String TYPE = "fuse.ordeal";
   private static final Path MOUNTS = Path.of("/proc/self/mounts");
   private static final int SECONDS = 10;
 
-  /** Creates an instance. The reaper process calls this constructor. */
+  /**
+   * Creates the cleanup task. The reaper, the companion process that cleans up after a killed test
+   * JVM, calls this constructor.
+   */
   public Unmount() {}
 
   @Override

@@ -7,8 +7,9 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * Changes several proxies atomically with {@code POST /ordeal/change}. Only Ordeal's server has
- * this endpoint; the original Toxiproxy changes one toxic at a time.
+ * Changes several Toxiproxy proxies atomically with {@code POST /ordeal/change}. Only Ordeal's
+ * implementation of the Toxiproxy server has this endpoint. The original changes one toxic (one
+ * fault on one proxy) at a time.
  */
 final class JointChange {
   private final OrdealApi api;

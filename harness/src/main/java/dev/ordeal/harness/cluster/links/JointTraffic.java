@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The combined traffic over the links of several proxy servers. */
+/**
+ * Reports which links the system under test has used, by combining the reports of several proxy
+ * servers.
+ */
 record JointTraffic(List<Traffic> parts) implements Traffic {
 
   @Override

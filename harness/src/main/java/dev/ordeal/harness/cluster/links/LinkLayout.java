@@ -29,7 +29,8 @@ public interface LinkLayout {
   HostPort upstream(String to);
 
   /**
-   * Returns the names of a node's ports, beginning with {@link #FIRST}, the only one by default.
+   * Returns the names of a node's ports. The first is always the main port, {@link #FIRST}. By
+   * default a node has no other port.
    */
   default List<String> ports() {
     return List.of(FIRST);

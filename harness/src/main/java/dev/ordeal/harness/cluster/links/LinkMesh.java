@@ -106,8 +106,8 @@ public final class LinkMesh implements Network, AutoCloseable {
   }
 
   /**
-   * Returns a view of the system's traffic over these links. It is empty with the original
-   * Toxiproxy, which does not report traffic.
+   * Returns an observer that reports which links the system under test uses. Returns empty if the
+   * server is the original Toxiproxy, which does not report traffic.
    *
    * @param direct finds the pairs of nodes whose connections bypass the proxies
    */
@@ -131,7 +131,10 @@ public final class LinkMesh implements Network, AutoCloseable {
     known(Set::of).ifPresent(traffic -> traffic.probesComeFrom(ports));
   }
 
-  /** Redirects all links to a node, including the clients', and closes their connections. */
+  /**
+   * Points all proxies that forward to a node, including the clients' proxy, at a new address, and
+   * closes their connections.
+   */
   public void moveTo(String node, HostPort upstream) {
     moveTo(node, LinkLayout.FIRST, upstream);
   }

@@ -15,14 +15,18 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * A network made of several {@link LinkMesh} instances, one for each machine. A machine's mesh has
- * the proxies for the links that start at its nodes, and for the clients of those nodes. A fault is
- * applied to all meshes in parallel, but not atomically as on a single server.
+ * The network of a cluster that spans several machines. It combines one {@link LinkMesh} (a set of
+ * proxies on one Toxiproxy server) for each machine. A machine's mesh has the proxies for the links
+ * that start at its nodes, and for the clients of those nodes. A fault is applied to all meshes in
+ * parallel, so it is not atomic as it is on a single server.
  */
 public final class LinkMeshes implements Network, AutoCloseable {
   private final List<LinkMesh> meshes;
 
-  /** Combines the given meshes, which must not have any link in common. */
+  /**
+   * Combines the proxy networks of several machines into one network. No link may belong to more
+   * than one of them.
+   */
   public LinkMeshes(Collection<LinkMesh> meshes) {
     this.meshes = List.copyOf(meshes);
   }
@@ -40,13 +44,19 @@ public final class LinkMeshes implements Network, AutoCloseable {
     }
   }
 
-  /** Returns the combined {@linkplain LinkMesh#traffic traffic}, if every mesh reports it. */
+  /**
+   * Returns an observer of the {@linkplain LinkMesh#traffic traffic} on the links of all machines,
+   * or empty unless every machine's proxy server reports traffic.
+   */
   public Optional<Traffic> traffic(Supplier<Set<Link>> direct) {
     var known = meshes.stream().flatMap(mesh -> mesh.traffic(direct).stream()).toList();
     return known.size() < meshes.size() ? Optional.empty() : Optional.of(new JointTraffic(known));
   }
 
-  /** Calls {@link LinkMesh#probesComeFrom} on every mesh. */
+  /**
+   * Registers the source ports of probes with every machine's proxy server, so that probes are not
+   * counted as the system's traffic; see {@link LinkMesh#probesComeFrom}.
+   */
   public void probesComeFrom(Collection<Integer> ports) {
     each("announcing probes", mesh -> mesh.probesComeFrom(ports));
   }
@@ -64,7 +74,10 @@ public final class LinkMeshes implements Network, AutoCloseable {
         .forEach(mesh -> mesh.serveClients(node, serve));
   }
 
-  /** Disturbs the links on all meshes. If one mesh fails, the others are rolled back. */
+  /**
+   * Applies a network fault to the given links, on the proxy servers of all machines. If this fails
+   * on one server, the change is rolled back on the others.
+   */
   @Override
   public Imposed impose(Set<Link> links, Disturbance disturbance) {
     requireProxies(links);

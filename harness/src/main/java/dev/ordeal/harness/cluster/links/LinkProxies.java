@@ -12,7 +12,10 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The proxies of all links. A link has one proxy for each port of its destination node. */
+/**
+ * The Toxiproxy proxies of all network links in a cluster. A link has one proxy for each port of
+ * its destination node.
+ */
 final class LinkProxies {
   private static final int ADDRESSES_TRIED = 5;
 

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One proxy and the toxics that Ordeal added to it. Updates move the proxy from its current state
- * to a desired state, so an update that failed halfway can be retried.
+ * One Toxiproxy proxy and the toxics (Toxiproxy's faults, such as added latency) that Ordeal added
+ * to it. Updates move the proxy from its current state to a desired state, so an update that failed
+ * halfway can be retried.
  */
 final class LinkProxy {
   private final Proxy proxy;

@@ -5,7 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A toxic that a proxy should have.
+ * A Toxiproxy toxic, such as added latency or a bandwidth limit, that Ordeal wants a proxy to
+ * apply.
  *
  * @param type the toxic's type in Toxiproxy
  * @param direction the direction of the data that it affects

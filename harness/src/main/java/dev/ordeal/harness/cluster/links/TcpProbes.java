@@ -97,7 +97,11 @@ public final class TcpProbes implements Probes {
     announcement.accept(List.copyOf(announced));
   }
 
-  /** Only a probe that accepts any response could mistake a greeting for one. */
+  /**
+   * Finds out which nodes send a greeting as soon as a client connects, so that later probes can
+   * skip the greeting. This is needed only for a probe that accepts any response, because such a
+   * probe could mistake the greeting for a response.
+   */
   @Override
   public void prepare(Collection<Node> all) {
     if (question.answer().isEmpty() && !question.says().isEmpty()) {

@@ -20,9 +20,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The on-disk cache of class archives, shared by all JVMs of a user. Each archive has a folder
- * named {@code PROGRAM-CONTENT}. The three most recently used folders of each program are kept,
- * unless they have been unused for two weeks.
+ * The on-disk cache of the class data sharing (CDS) archives that speed up the start of Java nodes.
+ * All JVMs of a user share the cache. Each archive has a folder named {@code PROGRAM-CONTENT}. The
+ * three most recently used folders of each program are kept, unless they have been unused for two
+ * weeks.
  *
  * <p>Each folder has two locks. A JVM holds the first exclusively while it fills the folder. Every
  * JVM that uses the folder holds the second as a shared lock until it exits. Deleting the folder

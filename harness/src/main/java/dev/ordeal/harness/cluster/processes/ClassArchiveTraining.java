@@ -24,11 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The training run that creates a {@link ClassArchive}. It runs the node's program alone until the
- * program accepts a connection, and then terminates it, so that its JVM writes the loaded classes
- * to the archive.
+ * The training run that creates a class data sharing archive ({@link ClassArchive}) for a Java
+ * node. It runs the node's program alone until the program accepts a connection. It then terminates
+ * the program, whose JVM writes the loaded classes to the archive as it exits.
  *
- * @param like a template that names all ports and peers that the program may look up
+ * @param like an example of a node's configuration, from which the training run takes the names of
+ *     the ports and peers that the program may look up
  */
 record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace like) {
   private static final long BOUND_SECONDS = 20;

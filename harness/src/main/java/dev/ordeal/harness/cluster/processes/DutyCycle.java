@@ -47,7 +47,10 @@ final class DutyCycle implements AutoCloseable {
     }
   }
 
-  /** Ends the cycle. The node may be left stopped, so the caller must resume it. Idempotent. */
+  /**
+   * Stops throttling the node's CPU time. The node's process may be left suspended, so the caller
+   * must resume it. Idempotent.
+   */
   @Override
   public void close() {
     ended.countDown();

@@ -44,7 +44,7 @@ public record JavaCommand(
           "-Xshare:auto",
           "-XX:-UsePerfData");
 
-  /** Creates a command with an immutable copy of the flags. */
+  /** Creates a Java command line. The list of JVM flags is copied. */
   public JavaCommand {
     flags = List.copyOf(flags);
   }
@@ -104,8 +104,8 @@ public record JavaCommand(
   }
 
   /**
-   * Returns a copy that computes the arguments of {@code main} from the node's place. By default
-   * there are no arguments.
+   * Returns a copy that computes the arguments of {@code main} from the node's {@code NodePlace},
+   * which holds its name, addresses and data folder. By default there are no arguments.
    */
   public JavaCommand arguments(Function<? super NodePlace, ? extends List<String>> arguments) {
     return new JavaCommand(mainClass, classPath, flags, arguments, archived);

@@ -12,8 +12,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * The log file of one node across all its incarnations. It interleaves the output of the node's
- * processes with markers for what Ordeal did to them.
+ * The log file of one node, kept across restarts. It interleaves the output of the node's processes
+ * with marker lines that record what Ordeal did to those processes.
  */
 final class NodeLog {
   private static final int TAIL_BYTES = 16 * 1024;

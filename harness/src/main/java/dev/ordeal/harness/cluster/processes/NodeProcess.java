@@ -29,7 +29,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The child process of one node, across all its incarnations. */
+/**
+ * Manages the child process that runs one node. The same object is used across all restarts of the
+ * node.
+ */
 final class NodeProcess {
   private static final long END_SECONDS = 10;
   private static final int TAIL_LINES = 12;

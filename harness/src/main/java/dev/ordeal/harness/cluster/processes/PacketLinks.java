@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The network of nodes that have their own IP addresses. Links between nodes are cut by dropping
- * packets, while clients still connect through proxies.
+ * The network of a cluster of child processes in which each node has its own IP address. Links
+ * between nodes are cut by dropping packets, while clients still connect through proxies.
  */
 final class PacketLinks {
   private final NodeNetwork own;

@@ -45,8 +45,8 @@ public final class ProcessBackend implements Backend {
   /**
    * Returns a backend with the nodes {@code n1} to {@code n<nodes>}.
    *
-   * @param command computes the program and its arguments from a node's place; it is called again
-   *     at each start
+   * @param command computes the program and its arguments from a node's name, addresses and data
+   *     folder; it is called again at each start
    * @throws IllegalArgumentException if {@code nodes} is less than 1
    */
   public static ProcessBackend of(

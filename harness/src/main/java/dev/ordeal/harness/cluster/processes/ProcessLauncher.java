@@ -20,7 +20,10 @@ final class ProcessLauncher extends NodeLauncher {
     this.clocks = clocks;
   }
 
-  /** Checks the ports: another program on a dead node's port would be mistaken for the node. */
+  /**
+   * Returns a reason to delay the node's launch if another program is listening on one of the
+   * node's ports. That program would otherwise be mistaken for the node.
+   */
   @Override
   public Optional<String> obstacle(Node node) {
     return homes.allOf(node.name()).stream()
@@ -76,14 +79,22 @@ final class ProcessLauncher extends NodeLauncher {
     return isTaken;
   }
 
-  /** Closed connections block a port for a node that does not set {@code SO_REUSEADDR}. */
+  /**
+   * Returns whether the node logged that its port is in use, and one of its ports is indeed not
+   * free. This can be temporary: recently closed connections block a port for a server that does
+   * not set {@code SO_REUSEADDR}.
+   */
   @Override
   public boolean isHeldUp(Node node) {
     return cluster.process(node).portTaken()
         && !homes.allOf(node.name()).stream().allMatch(Listening::isFree);
   }
 
-  /** Checks the ports of a node that is down. Its log alone is not enough to blame the harness. */
+  /**
+   * Returns why a failed launch is the fault of the harness or the machine rather than of the node,
+   * if it is. A port conflict counts only if the node is down and one of its ports really is in
+   * use; an error in the node's log is not enough.
+   */
   @Override
   public Optional<String> harnessTrouble(Node node) {
     boolean isBlocked = !alive(node) && (obstacle(node).isPresent() || isHeldUp(node));

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Gets the addresses of the nodes from the user's suppliers and parses them. */
+/**
+ * Obtains and parses the addresses of an already running system's nodes, by calling the suppliers
+ * that the user gave to {@code RunningBackend}.
+ */
 final class Addresses {
   /** An optional scheme and user, then a host and a port, then an optional path. */
   private static final Pattern ADDRESS =

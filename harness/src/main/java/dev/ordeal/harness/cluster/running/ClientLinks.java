@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The proxies between clients and nodes. Traffic between the nodes does not pass through them. */
+/**
+ * The proxies through which clients reach the nodes of an already running system. Traffic between
+ * the nodes does not pass through these proxies.
+ */
 final class ClientLinks implements Network, AutoCloseable {
   private final Map<String, HostPort> homes = new ConcurrentHashMap<>();
   private final LoopbackPorts ports = new LoopbackPorts();

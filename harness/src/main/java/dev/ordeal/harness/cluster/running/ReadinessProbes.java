@@ -8,7 +8,10 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Probes a library in this JVM, which has no port or links, with the user's readiness check. */
+/**
+ * Probes whether a node is up when the system under test is a library in this JVM. Such a node has
+ * no port to connect to and no links, so the probe calls the user's readiness check instead.
+ */
 record ReadinessProbes(Predicate<? super Node> readyWhen) implements Probes {
 
   @Override

@@ -108,7 +108,10 @@ final class RunningCluster implements Cluster {
     /** The error of each node whose latest start action failed. */
     private final Map<String, String> failures = new ConcurrentHashMap<>();
 
-    /** A start action that throws is retried, like a process that exits. */
+    /**
+     * Runs the user's start action for the node. If the action throws, the failure is recorded and
+     * the start is retried, as it is for a process that exits during startup.
+     */
     @Override
     public void launch(Node node) {
       failures.remove(node.name());
@@ -120,7 +123,10 @@ final class RunningCluster implements Cluster {
       }
     }
 
-    /** The node or the action itself may be at fault, so the system is not blamed. */
+    /**
+     * Returns the error of the user's start action, if the action threw. The cause may be the node
+     * or the action itself, so the error is not blamed on the system under test.
+     */
     @Override
     public Optional<String> harnessTrouble(Node node) {
       return Optional.ofNullable(failures.get(node.name()));
@@ -136,7 +142,10 @@ final class RunningCluster implements Cluster {
       return harnessTrouble(node).map(any -> "had an error in its start action");
     }
 
-    /** A node may listen elsewhere after a restart. */
+    /**
+     * Returns whether the node accepts connections. After a restart, the node's address is looked
+     * up again, because it may have changed.
+     */
     @Override
     public boolean listens(Node node) {
       if (failures.containsKey(node.name())) {
@@ -201,7 +210,10 @@ final class RunningCluster implements Cluster {
         : Optional.empty();
   }
 
-  /** Closes the proxies and deletes the run's data folder, which these nodes do not use. */
+  /**
+   * Closes the client proxies and deletes the run's data folder, which nodes that Ordeal did not
+   * start never use.
+   */
   @Override
   public void close() {
     supervisor.close();

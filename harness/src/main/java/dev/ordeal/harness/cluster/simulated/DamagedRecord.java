@@ -9,8 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated disk record with a flipped byte, modelled by replacing one of its values with another
- * value of the same type.
+ * A corrupted record on a simulated disk. Simulated disks store maps rather than bytes, so a
+ * flipped byte is modelled by replacing one value of the record with a different value of the same
+ * type.
  */
 final class DamagedRecord {
   private final PlainMap whole;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated disk of one node, across all its incarnations. It holds the durable records, the
+ * The simulated disk of one node, which is kept across restarts. It holds the durable records, the
  * unsynced writes that a crash may lose, and the active disk faults.
  */
 final class Disk {

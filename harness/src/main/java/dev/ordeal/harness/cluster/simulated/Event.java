@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cluster.simulated;
 
-/** An event that occurs at one instant of virtual time. */
+/** An event of the discrete-event simulation, scheduled for one instant of virtual time. */
 abstract class Event {
   private boolean cancelled;
 

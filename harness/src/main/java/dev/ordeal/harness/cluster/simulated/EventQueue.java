@@ -4,11 +4,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A priority queue of events, ordered by time and then by insertion.
+ * The simulation's priority queue of events, ordered by time and then by insertion.
  *
  * <p>It is a 4-ary heap in parallel arrays, so it is half as deep as a binary heap and comparisons
- * do not dereference events. A cancelled event stays in the heap until it is due or until most
- * events are cancelled. They are then all removed, so that unused timeouts do not accumulate.
+ * do not dereference events. A cancelled event stays in the heap until it is due, or until most
+ * events in the heap are cancelled. In the second case all cancelled events are removed at once, so
+ * that unused timeouts do not accumulate.
  */
 final class EventQueue {
   private static final int SWEEP_FROM = 64;

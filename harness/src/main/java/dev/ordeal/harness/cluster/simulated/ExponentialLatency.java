@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * A minimum latency plus an exponentially distributed delay. Samples are computed by inverse
- * transform from a table of quantiles, with linear interpolation.
+ * A distribution of simulated message latencies: a fixed minimum plus an exponentially distributed
+ * delay. Samples are computed by inverse transform from a table of quantiles, with linear
+ * interpolation.
  */
 final class ExponentialLatency implements LatencyDistribution {
   private static final int BITS = 12;

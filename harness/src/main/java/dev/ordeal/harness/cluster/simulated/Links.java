@@ -16,9 +16,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated network: the one-way links between nodes, and between clients and nodes. The state
- * of a link is kept in arrays at index {@code from * ends + to}. All clients share one endpoint,
- * which comes after the last node.
+ * The simulated network: the one-way links between nodes, and between clients and nodes. Endpoints
+ * are numbered, with the nodes first and then one endpoint that all clients share. The state of a
+ * link is kept in arrays at index {@code from * ends + to}, where {@code ends} is the number of
+ * endpoints.
  */
 final class Links implements Network, Traffic {
   private static final long NEVER = Long.MIN_VALUE;
@@ -65,7 +66,10 @@ final class Links implements Network, Traffic {
     }
   }
 
-  /** Disturbs links. A refusing cut or a reset also discards the messages in flight. */
+  /**
+   * Applies a network fault to the given simulated links. A fault that refuses or resets
+   * connections also discards the messages in flight on those links.
+   */
   @Override
   public Imposed impose(Set<Link> links, Disturbance disturbance) {
     int[] indices = links.stream().mapToInt(this::index).toArray();

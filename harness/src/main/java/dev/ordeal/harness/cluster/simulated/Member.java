@@ -20,7 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated node across all its incarnations, with its name, disk, log and client connections.
+ * One node of a simulated cluster, with its name, disk, log and client connections. The same object
+ * represents the node across all restarts.
  */
 final class Member implements Node {
   /** A crash within this time after a restart counts as a failure of that restart. */

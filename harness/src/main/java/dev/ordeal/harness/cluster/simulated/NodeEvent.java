@@ -1,6 +1,9 @@
 package dev.ordeal.harness.cluster.simulated;
 
-/** An event for a node's program. It is held back while the node is paused. */
+/**
+ * A simulation event that is delivered to a node's program. Delivery is postponed while the node is
+ * paused.
+ */
 abstract class NodeEvent extends Event {
 
   /** Calls the program. */

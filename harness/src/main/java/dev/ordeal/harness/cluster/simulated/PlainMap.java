@@ -12,7 +12,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map of plain data, stored in two arrays and sorted by key.
+ * An immutable map for the messages and disk records of the simulation, whose values are JSON-like
+ * data. It is stored in two arrays and sorted by key.
  *
  * <p>A message has few keys, so scanning is faster than hashing and copying is cheap. Unlike that
  * of {@link Map#of}, the iteration order is the same in every JVM.

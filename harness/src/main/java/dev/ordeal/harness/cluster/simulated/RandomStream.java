@@ -1,6 +1,9 @@
 package dev.ordeal.harness.cluster.simulated;
 
-/** The consumers of random numbers. Each has its own stream, so that they are independent. */
+/**
+ * The parts of the simulation that consume random numbers. Each part has its own random stream, so
+ * that its draws do not affect those of the others.
+ */
 enum RandomStream {
   NETWORK,
   CLIENTS,

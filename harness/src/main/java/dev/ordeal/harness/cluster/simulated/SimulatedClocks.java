@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Skews the wall clocks of simulated nodes, and reads them in the same way as their programs do.
+ * Skews the wall clocks of simulated nodes, and reads each clock as the node's own program would
+ * see it.
  */
 final class SimulatedClocks implements Clocks {
   private static final String READER = "the simulated host's clock";
@@ -44,7 +45,10 @@ final class SimulatedClocks implements Clocks {
             });
   }
 
-  /** Predicts the clock's rate instead of measuring it, because a probe must not advance time. */
+  /**
+   * Returns how fast a simulated node's wall clock runs. The rate is computed rather than measured
+   * over an interval, because a probe must not advance virtual time.
+   */
   @Override
   public Optional<Pace> pace(Node node, Duration apart) {
     var member = cluster.member(node);

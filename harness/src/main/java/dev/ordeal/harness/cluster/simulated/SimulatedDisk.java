@@ -17,9 +17,9 @@ public interface SimulatedDisk {
   Optional<Map<String, @Nullable Object>> read(String key);
 
   /**
-   * Writes a record. It is not durable until it has been synced.
+   * Writes a record to the simulated disk. The record is not durable until it has been synced.
    *
-   * @param record plain data, as in a message; it is copied
+   * @param record JSON-like data, with the same value types as a message body; it is copied
    * @throws java.io.UncheckedIOException if the disk is full; the node crashes unless it catches
    *     this
    */

@@ -19,10 +19,10 @@ public interface SimulatedNode {
   void start(SimulatedHost host);
 
   /**
-   * Handles a message.
+   * Handles a message that this simulated node has received.
    *
    * @param src the name of the sender: a node, or a client ({@code c1}, {@code c2}, ...)
-   * @param body immutable plain data, in which all integers are {@link Long}
+   * @param body immutable JSON-like data, in which all integers are {@link Long}
    */
   void receive(String src, Map<String, @Nullable Object> body);
 

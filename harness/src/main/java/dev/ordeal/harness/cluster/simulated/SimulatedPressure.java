@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Limits the CPU time of simulated nodes. A program normally handles events in zero time. Under
- * this fault, it handles them one after another, and each takes one millisecond divided by the CPU
- * share that is left.
+ * Simulates CPU starvation of a node. Normally a simulated node handles each event in zero virtual
+ * time. Under this fault it handles events one after another, and each takes one millisecond
+ * divided by the fraction of the CPU that the node has left.
  */
 final class SimulatedPressure implements Pressure {
   private static final double EVENT_NANOS = Duration.ofMillis(1).toNanos();
@@ -31,7 +31,10 @@ final class SimulatedPressure implements Pressure {
         : Optional.of("its nodes are objects that share this process's " + resource.words());
   }
 
-  /** Applies a limit. If several limits overlap, the strictest one applies. */
+  /**
+   * Limits the CPU share of a simulated node. If several limits are active at once, the strictest
+   * one applies.
+   */
   @Override
   public Pressed press(Node node, Resource resource, double left) {
     obstacle(resource, node)

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the simulated nodes that still crash at their restart when every fault is healed. */
+/**
+ * Detects simulated nodes that cannot recover: those that still crash on restart after all faults
+ * have been healed at the end of a run.
+ */
 final class SimulatedRestarts implements Supervision {
   private final SimulatedCluster cluster;
   private final VirtualTime time;

@@ -2,7 +2,7 @@ package dev.ordeal.harness.cluster.simulated;
 
 import dev.ordeal.harness.cluster.VirtualTime;
 
-/** The virtual clock and the queue of future events. */
+/** The core of the discrete-event simulation: the virtual clock and the queue of future events. */
 final class Simulation implements VirtualTime {
   private final EventQueue queue = new EventQueue();
   private long now;

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The wall clock of a simulated node, across all its incarnations. It is correct unless a clock
- * fault skews it.
+ * The wall clock of a simulated node, which is kept across restarts. It shows the correct time
+ * unless a clock fault skews it.
  */
 final class WallClock {
   /** The fixed wall-clock time at which every simulation starts. */

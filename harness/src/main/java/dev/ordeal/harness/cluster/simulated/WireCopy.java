@@ -8,9 +8,9 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies a message as if it had been serialised and sent: the result is immutable {@linkplain
- * PlainData plain data} whose maps are sorted by key. A value that is already such a copy is
- * shared.
+ * Copies a simulated message as if it had been serialised and sent over a network. The result is
+ * immutable {@linkplain PlainData JSON-like data} whose maps are sorted by key. A value that is
+ * already such a copy is reused instead of being copied again.
  */
 final class WireCopy {
   private WireCopy() {}

@@ -2,7 +2,10 @@ package dev.ordeal.harness.internal.clock;
 
 import dev.ordeal.harness.internal.reaper.Cleanup;
 
-/** The reaper's cleanup for the libfaketime state that remains after the test JVM was killed. */
+/**
+ * A cleanup task that removes the state that libfaketime leaves behind when the test JVM is killed.
+ * It runs in the reaper, a companion process that outlives the test JVM.
+ */
 public final class AbandonedClocks implements Cleanup {
 
   /** Called reflectively by the reaper. */

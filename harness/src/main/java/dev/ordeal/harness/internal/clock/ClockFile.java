@@ -14,9 +14,9 @@ import java.util.Locale;
 /**
  * The file that specifies the skew of one node's wall clock for libfaketime.
  *
- * <p>libfaketime applies a rate from the start of the process: at time t it returns {@code start +
- * offset + rate * (t - start)}. To obtain a linear skew s(t), the offset must therefore be
- * s(start).
+ * <p>libfaketime applies a clock rate from the start of the process: at time t it returns {@code
+ * start + offset + rate * (t - start)}. For a skew that changes linearly with time, the offset in
+ * the file must therefore be the value that the skew would have had when the process started.
  */
 final class ClockFile {
   private static final String TRUE = "+0 x1\n";

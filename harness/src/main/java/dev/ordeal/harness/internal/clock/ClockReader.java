@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Reads a node's wall clock from outside. Of several readings, it keeps the one with the shortest
- * round trip.
+ * Reads a node's wall clock from outside the node. It takes several readings and keeps the one with
+ * the shortest round trip.
  */
 public final class ClockReader {
   private static final int READINGS = 3;

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether libfaketime reaches the server processes of a node, which are those that have sockets. A
- * wrapper script may load the library although the server that it starts does not use it.
+ * The result of checking whether clock faults, which use libfaketime, affect a node's server
+ * processes. A process counts as a server if it has sockets. The check is needed because a wrapper
+ * script may load libfaketime while the server that the script starts does not use it.
  *
  * @param reason why a server process does not see clock faults; empty if all see them
  */

@@ -13,8 +13,8 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * Reads the time that a node reports as {@code "clock": millis} in its response to {@link
- * Question#ours}.
+ * Reads a node's wall clock by sending it Ordeal's default JSON probe ({@link Question#ours}). The
+ * node reports its time as {@code "clock": millis} in the response.
  */
 public record NodeAnswerSource(HostPort address) implements ClockReader.Source {
   /** The resolution of the reported time. */

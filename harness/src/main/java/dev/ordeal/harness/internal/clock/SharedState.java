@@ -19,9 +19,12 @@ import java.util.concurrent.atomic.AtomicLong;
  * The files in {@code /dev/shm} that the processes of a cluster's nodes need for libfaketime.
  *
  * <p>The first process under libfaketime creates a semaphore and a shared memory object that only
- * its user may open, so a node that drops root exits. Instead, each node gets accessible copies of
- * the objects that one helper process created. The clock files are here too, because such a node
- * may not be allowed into the run's folder, and would silently keep the true time.
+ * its own user may open. A node that starts as root and then switches to another user would
+ * therefore exit. To avoid this, one helper process creates the two objects, and each node gets
+ * copies that it may open.
+ *
+ * <p>The files that specify each node's clock skew are in {@code /dev/shm} too. After switching
+ * users, a node may be unable to read the run's folder, and would then silently keep the true time.
  */
 public final class SharedState {
   private static final AtomicLong CLUSTERS = new AtomicLong();

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The active skews of one wall clock: offsets, and rates that apply from a given time. They add up,
- * so each can be removed independently. At time t, the total skew is the sum of {@code offset +
- * (rate - 1) * (t - since)}.
+ * The clock faults that are active on one wall clock. Each is an offset, or a clock rate that
+ * applies from a given time. Their effects add up, so each can be removed independently. At time t,
+ * the total skew is the sum of {@code offset + (rate - 1) * (t - since)}.
  */
 public final class Skews {
   private final Runnable changed;

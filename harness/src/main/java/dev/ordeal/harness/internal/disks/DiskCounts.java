@@ -2,7 +2,10 @@ package dev.ordeal.harness.internal.disks;
 
 import dev.ordeal.harness.cluster.DiskEvidence;
 
-/** Counts the I/O that disk faults affected on one disk. Not thread-safe. */
+/**
+ * Counts the effects of disk faults on one disk, such as lost writes, flipped bytes and failed
+ * syncs. Not thread-safe.
+ */
 public final class DiskCounts {
   private long powerLosses;
   private long writesLost;

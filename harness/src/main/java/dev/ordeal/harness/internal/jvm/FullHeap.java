@@ -12,7 +12,10 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** Keeps the heap of a JVM full by loading {@link HeapHog} into it from a generated jar. */
+/**
+ * Injects heap exhaustion into a node's JVM. It loads the Java agent {@link HeapHog} from a
+ * generated jar, and the agent keeps the heap full.
+ */
 final class FullHeap {
   private static final String ENTRY = HeapHog.class.getName().replace('.', '/') + ".class";
 

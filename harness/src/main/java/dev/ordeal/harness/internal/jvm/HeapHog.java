@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent that fills the heap of its JVM and keeps it full while a lease file exists. It uses only
- * a minimal part of the JDK, because no memory is left to load more.
+ * A Java agent that fills the heap of the JVM that loads it. The agent keeps the heap full for as
+ * long as a given file exists, so deleting the file ends the fault. It uses only a minimal part of
+ * the JDK, because no memory is left to load more classes.
  */
 public final class HeapHog implements Runnable {
   private static final int MOST = 1 << 20;

@@ -6,7 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Registers the temporary files of JVM faults with the reaper, and deletes them on its behalf. */
+/**
+ * Ensures that the temporary files used to inject faults into a node's JVM are deleted even if the
+ * test JVM is killed. It registers each file with the reaper, a companion process that then runs
+ * this class to delete the file.
+ */
 public final class JvmFiles implements Cleanup {
 
   static void announce(Path file) {

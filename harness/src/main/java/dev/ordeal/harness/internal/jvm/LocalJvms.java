@@ -9,7 +9,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** JVM faults for nodes whose processes run on this machine. */
+/**
+ * Injects stop-the-world pauses and heap exhaustion into the JVMs of nodes whose processes run on
+ * this machine.
+ */
 public final class LocalJvms implements Jvms {
   private static final int LOOKS_MAX = 500;
 

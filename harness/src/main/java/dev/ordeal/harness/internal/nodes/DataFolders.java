@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The storage of nodes whose data folders are on this machine.
+ * Inspects and erases the data of nodes whose data folders are on this machine.
  *
  * @param folder returns the data folder of a node
  * @param alive tests whether a node is running

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * An unrequested exit of a node that had been ready.
+ * A record of a node that exited unexpectedly after it had become ready.
  *
- * @param how completes a sentence that begins with the node's name
- * @param log the end of its log
+ * @param how describes the exit, as the rest of a sentence that begins with the node's name
+ * @param log the last lines of the node's log
  */
 public record Death(String node, Instant at, String how, List<String> log) {
   /** Copies the log. */

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The steps of a node's start that depend on the backend. A {@link Supervisor} calls them, for
- * different nodes concurrently. An exception means that the harness failed, and not the node.
+ * The backend-specific steps of starting a node. A {@link Supervisor} calls these methods, and may
+ * do so for different nodes concurrently. An exception from one of them means that the harness
+ * failed, and not the node.
  */
 public interface Launcher {
 

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Passes the lines that are appended to a file to a listener. A dedicated thread polls every few
- * milliseconds, so that a trigger can react promptly.
+ * Tails a node's log file and passes each new line to a listener. A dedicated thread polls every
+ * few milliseconds, so that a fault that is triggered by a log line can be injected promptly.
  */
 final class LogFollower implements AutoCloseable {
   private static final long LOOK_MILLIS = 5;

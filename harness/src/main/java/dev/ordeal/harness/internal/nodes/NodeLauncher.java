@@ -5,7 +5,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The part of a launcher that processes and containers share. */
+/**
+ * The base class for starting nodes, with the code that the process backend and the container
+ * backend share.
+ */
 public abstract class NodeLauncher implements Launcher {
   /** The exit codes by which a shell or an engine reports that it cannot run a program. */
   private static final Set<Long> NOT_EXECUTABLE = Set.of(126L, 127L);

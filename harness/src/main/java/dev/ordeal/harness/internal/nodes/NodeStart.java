@@ -10,8 +10,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One start of one node, on a thread of its own. It launches the node, and again with backoff
- * whenever the node exits, until the node is ready, the start is cancelled, or it has failed.
+ * Starts one node, on a thread of its own. If the node exits during startup, it is launched again
+ * with backoff. This continues until the node is ready, or until the start is cancelled or has
+ * failed.
  */
 final class NodeStart {
   private static final Duration POLL = Duration.ofMillis(10);

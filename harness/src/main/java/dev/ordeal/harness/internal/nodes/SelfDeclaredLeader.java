@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks which node most recently logged that it is the leader, in its current incarnation. */
+/**
+ * Determines the leader from the nodes' logs. The leader is the node that most recently logged that
+ * it leads, provided that it has not restarted since.
+ */
 final class SelfDeclaredLeader {
   private final Pattern line;
   private @Nullable Node last;

@@ -4,11 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a node did not start.
+ * The reason why a node did not start.
  *
- * @param reason completes a sentence that begins with the node's name
- * @param explanation follows the reason: hints, the log and the command
- * @param thrown what a step of the backend threw, if that is the reason
+ * @param reason describes the failure, as the rest of a sentence that begins with the node's name
+ * @param explanation the text that follows the reason in the message: hints, the node's log and its
+ *     command line
+ * @param thrown the exception from the backend, if one caused the failure
  */
 record StartFailure(
     String node,

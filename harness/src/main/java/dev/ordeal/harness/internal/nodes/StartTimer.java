@@ -4,9 +4,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the time that counts against the starts in one cluster. A node may depend on links and
- * on other nodes, so this <em>quiet</em> time begins anew when the last fault is healed and when
- * another node becomes ready. Instants are those of {@link System#nanoTime}.
+ * Measures the time that counts towards the start timeout of a cluster's nodes, which this class
+ * calls <em>quiet</em> time. A starting node may depend on the network and on other nodes. Time
+ * during a fault therefore does not count, and the measurement restarts when the last fault is
+ * healed or when another node becomes ready. Instants are those of {@link System#nanoTime}.
  */
 final class StartTimer {
   private final Duration timeout;

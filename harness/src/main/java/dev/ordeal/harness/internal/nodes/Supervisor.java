@@ -28,9 +28,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The lifecycle of the real nodes of one cluster, whatever the backend. All nodes of a request are
- * launched before any is waited for, since a node may need the others to become ready. Each {@link
- * NodeStart} runs in the background, and callers only wait for it. Thread-safe.
+ * Manages the lifecycle of a cluster's nodes, for every backend except the simulation. When several
+ * nodes are started together, all are launched before any is waited for, because a node may need
+ * its peers in order to become ready. Each {@link NodeStart} runs in the background, and callers
+ * only wait for it. Thread-safe.
  */
 public final class Supervisor implements Supervision {
   private static final long LOOK = Duration.ofMillis(20).toNanos();

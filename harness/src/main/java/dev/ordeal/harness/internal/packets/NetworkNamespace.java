@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Runs the host's commands in the network namespace of a node. */
+/** Runs commands that are installed on the host inside the Linux network namespace of a node. */
 public final class NetworkNamespace {
   private static final Duration BOUND = Duration.ofSeconds(10);
   private static final int MOST_SAID = 60_000;

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Observes traffic between containers with the kernel's counters for incoming connections, TCP data
- * and datagrams. Counters have no timestamps, so traffic from before an observation began is
- * unknown. Client traffic is observed at the proxies.
+ * Detects which links between nodes carry traffic, using the kernel's counters for incoming
+ * connections, TCP data and datagrams. Counters have no timestamps, so traffic from before an
+ * observation began is unknown. Traffic from clients is observed at the proxies instead.
  */
 public final class PacketTraffic implements Traffic {
   private static final List<String> SPEECH =

@@ -3,7 +3,10 @@ package dev.ordeal.harness.internal.ports;
 import java.util.HashSet;
 import java.util.List;
 
-/** Validates the names of additional ports. */
+/**
+ * Validates the names that a user gives to a node's additional ports, such as {@code peer} or
+ * {@code admin}.
+ */
 public final class PortNames {
 
   private PortNames() {}

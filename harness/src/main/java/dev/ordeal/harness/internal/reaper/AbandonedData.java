@@ -13,8 +13,9 @@ import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Deletes the data folders that remain after the test JVM was killed. The reaper deletes them or,
- * if it was killed too, the next run in the same store does.
+ * Deletes the nodes' data folders that remain after the test JVM was killed. Normally the reaper, a
+ * companion process of the test JVM, deletes them. If the reaper was killed too, they are deleted
+ * by the next run that stores its results in the same place.
  */
 public final class AbandonedData implements Cleanup {
   private static final System.Logger LOG = System.getLogger(AbandonedData.class.getName());

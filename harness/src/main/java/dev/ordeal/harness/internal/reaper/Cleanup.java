@@ -1,8 +1,9 @@
 package dev.ordeal.harness.internal.reaper;
 
 /**
- * A task that the reaper runs after the test process has ended. An implementation must have a
- * public no-argument constructor, and may depend only on its argument.
+ * A cleanup task that runs after the test process has ended, in the companion process called the
+ * reaper. An implementation must have a public no-argument constructor, and may depend only on the
+ * argument that is passed to {@code clean}.
  */
 @FunctionalInterface
 public interface Cleanup {

@@ -12,11 +12,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Kills the processes left by JVMs that were killed together with their {@link Reaper}. The next
- * JVM finds them by an environment variable, which child processes inherit. Without this, a paused
- * process would remain forever, because it cannot notice that its standard input was closed.
+ * Kills the orphaned processes of test JVMs that were killed together with their cleanup process,
+ * the {@link Reaper}. The next test JVM recognises the orphans by an environment variable, which
+ * child processes inherit. Without this sweep, a paused process would remain forever, because it
+ * cannot notice that its standard input was closed.
  *
- * <p>It reads {@code /proc}, and does nothing on systems without it.
+ * <p>The sweep reads {@code /proc}, and does nothing on systems that lack it.
  */
 public final class OrphanSweep {
   private static final System.Logger LOG = System.getLogger(OrphanSweep.class.getName());

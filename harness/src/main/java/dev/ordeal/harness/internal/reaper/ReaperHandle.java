@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The test process's connection to its {@link Reaper}. The reaper is started on first use, and
- * restarted if it has ended. Thread-safe.
+ * The test process's connection to its {@link Reaper}, the companion process that cleans up if the
+ * test process is killed. The reaper is started on first use, and restarted if it has ended.
+ * Thread-safe.
  */
 public final class ReaperHandle {
   private static final ReaperHandle SHARED = new ReaperHandle();

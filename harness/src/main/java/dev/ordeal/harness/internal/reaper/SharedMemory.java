@@ -19,13 +19,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The shared memory that the processes of one node create, and that the kernel keeps when they are
- * killed: System V segments, files in {@code /dev/shm}, and the {@code hsperfdata} file of a JVM.
- * It reads {@code /proc}; where there is none, it finds nothing.
+ * Tracks and removes the shared memory that a node's processes leave behind when they are killed:
+ * System V segments, files in {@code /dev/shm}, and the {@code hsperfdata} file of a JVM. This
+ * class reads {@code /proc}, and finds nothing on systems that lack it.
  *
- * <p>A segment is the node's if the kernel names one of its live processes as the creator. A file
- * is the node's if such a process maps it, it did not exist at the node's launch, and no other
- * process maps it in the end.
+ * <p>A segment belongs to the node if the kernel names one of the node's live processes as its
+ * creator. A file belongs to the node if one of those processes maps it, it did not exist when the
+ * node was launched, and no other process maps it at the time of removal.
  */
 public final class SharedMemory implements Cleanup {
   private static final System.Logger LOG = System.getLogger(SharedMemory.class.getName());

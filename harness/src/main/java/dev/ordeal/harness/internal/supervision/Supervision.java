@@ -5,7 +5,11 @@ import dev.ordeal.history.internal.shared.NodeCrash;
 import java.time.Duration;
 import java.util.List;
 
-/** The capability through which a trial reports its current phase to a cluster's node lifecycle. */
+/**
+ * The interface between a trial and the code that starts and restarts a cluster's nodes. The trial
+ * reports whether faults are active and when the final heal begins, and learns which nodes have
+ * crashed or failed to restart.
+ */
 public interface Supervision {
 
   /** Reports whether any fault is active. Time under a fault does not count against a start. */

@@ -1,4 +1,7 @@
-/** The interface between a trial and the node lifecycle of any backend. */
+/**
+ * The interface between a trial and the code that starts and restarts nodes, which is the same for
+ * every backend.
+ */
 @NullMarked
 package dev.ordeal.harness.internal.supervision;
 

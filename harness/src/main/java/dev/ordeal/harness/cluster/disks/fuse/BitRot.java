@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** Simulates bit rot by corrupting durable bytes of a volume, chosen at random from a seed. */
+/**
+ * Simulates bit rot in the fault-injecting file system by corrupting durable bytes on a node's
+ * disk. The bytes are chosen at random from a seed.
+ */
 final class BitRot {
   private static final int DRAWS_PER_BYTE = 50;
 

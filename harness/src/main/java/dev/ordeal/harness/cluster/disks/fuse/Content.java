@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The bytes of a file, stored in pages; missing pages read as zeros. Tracks the corrupted bytes.
+ * The bytes of one file in the in-memory FUSE file system. They are stored in pages, and missing
+ * pages read as zeros. This class also tracks which bytes a fault has corrupted.
  */
 final class Content {
   static final int PAGE = 4096;

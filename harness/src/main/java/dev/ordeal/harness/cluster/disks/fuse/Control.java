@@ -9,8 +9,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the commands of the test JVM. Each command is one line with a verb, the name of a
- * volume, and arguments.
+ * Executes the commands that the test JVM sends to the FUSE server process to control disk faults.
+ * Each command is one line with a verb, the name of a volume (one node's disk), and arguments.
  */
 final class Control {
   private final Volumes volumes;

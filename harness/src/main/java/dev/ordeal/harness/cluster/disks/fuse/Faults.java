@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The faults that are currently active on a volume. */
+/** The disk faults that are currently active on one node's volume in the FUSE file system. */
 final class Faults {
   private boolean full;
   private boolean failSync;

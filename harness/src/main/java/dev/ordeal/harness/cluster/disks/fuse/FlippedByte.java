@@ -1,6 +1,9 @@
 package dev.ordeal.harness.cluster.disks.fuse;
 
-/** A corrupted byte: the bits that were flipped, and whether it has been read since. */
+/**
+ * One byte of a file that a disk fault has corrupted. It records which bits were flipped, and
+ * whether the byte has been read since.
+ */
 final class FlippedByte {
   private final byte mask;
   private boolean read;

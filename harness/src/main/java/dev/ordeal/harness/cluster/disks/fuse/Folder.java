@@ -3,7 +3,10 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A directory, with its visible entries and the entries that would survive a power loss. */
+/**
+ * A directory of the fault-injecting file system. It holds both the entries that programs currently
+ * see and the entries that would survive a power loss.
+ */
 final class Folder extends Inode {
   static final int TYPE_BITS = 0040000;
 

@@ -21,10 +21,16 @@ import java.util.concurrent.TimeUnit;
  * killed too.
  */
 public final class FuseMain {
-  /** The environment variable that holds the token. A command line is visible to all users. */
+  /**
+   * The name of the environment variable that holds the token with which the FUSE server identifies
+   * itself to the test JVM. The token is not passed as an argument, because all users can see a
+   * command line.
+   */
   public static final String TOKEN = "ORDEAL_DISKS_TOKEN";
 
-  /** The line that the server sends once the kernel has initialised the mount. */
+  /**
+   * The line that the FUSE server sends to the test JVM once the kernel has initialised the mount.
+   */
   public static final String READY = "ready";
 
   /** The line sent instead of {@link #READY} if the kernel cannot memory-map files on the mount. */

@@ -3,7 +3,10 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.util.HashMap;
 import java.util.Map;
 
-/** All inodes, by the number under which the kernel knows them. Numbers are never reused. */
+/**
+ * The inode table of the FUSE file system, indexed by the number under which the kernel knows each
+ * inode. Numbers are never reused.
+ */
 final class Inodes {
   private final Map<Long, Inode> byId = new HashMap<>();
   private long last;

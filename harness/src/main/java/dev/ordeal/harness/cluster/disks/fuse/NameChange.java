@@ -4,9 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An unsynced change to directory entries, such as a rename. Its steps become durable atomically.
+ * A change to directory entries in the FUSE file system, such as a rename, that has not been synced
+ * yet. All steps of the change become durable atomically.
  *
- * @param number its sequence number among all changes to the volume
+ * @param number the sequence number of this change among all changes to the node's volume
  */
 record NameChange(long number, List<Step> steps) {
 

@@ -1,6 +1,9 @@
 package dev.ordeal.harness.cluster.disks.fuse;
 
-/** The kinds of kernel request, from {@code enum fuse_opcode}. */
+/**
+ * The opcodes of the requests that the kernel sends to a FUSE server, from {@code enum
+ * fuse_opcode}.
+ */
 final class Opcode {
   static final int LOOKUP = 1;
   static final int FORGET = 2;

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a power loss to a volume, and rebuilds the volume from its durable state. */
+/**
+ * Simulates a power loss on one node's volume of the FUSE file system, and rebuilds the volume from
+ * its durable state.
+ */
 final class Power {
   private final Volume volume;
   private final Set<Inode> revived = Collections.newSetFromMap(new IdentityHashMap<>());

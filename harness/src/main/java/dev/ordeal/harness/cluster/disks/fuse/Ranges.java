@@ -2,7 +2,10 @@ package dev.ordeal.harness.cluster.disks.fuse;
 
 import java.util.TreeMap;
 
-/** A set of offsets, stored as non-adjacent ranges in a map from start to end. */
+/**
+ * A set of byte offsets in a file. It is stored as a map from the start to the end of each range,
+ * and adjacent ranges are merged.
+ */
 final class Ranges {
   private final TreeMap<Long, Long> ends = new TreeMap<>();
 

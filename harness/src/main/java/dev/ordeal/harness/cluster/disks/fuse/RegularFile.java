@@ -3,7 +3,11 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.util.ArrayDeque;
 import java.util.random.RandomGenerator;
 
-/** A regular file, with its visible content, its durable content, and the unsynced changes. */
+/**
+ * A regular file of the fault-injecting file system. It holds the content that programs currently
+ * see, the durable content that would survive a power loss, and the changes that have not been
+ * synced yet.
+ */
 final class RegularFile extends Inode {
   static final int TYPE_BITS = 0100000;
 

@@ -9,8 +9,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the kernel's FUSE requests one at a time. Only the replies to slowed reads and syncs are
- * sent later, from a timer thread.
+ * The request loop of the FUSE server, which handles the kernel's requests one at a time. Replies
+ * are sent immediately, except for reads and syncs that a disk fault slows down; a timer thread
+ * sends those replies later.
  */
 final class Server {
   private static final int O_DSYNC = 010000;

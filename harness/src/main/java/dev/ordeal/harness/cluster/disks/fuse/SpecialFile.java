@@ -1,6 +1,9 @@
 package dev.ordeal.harness.cluster.disks.fuse;
 
-/** A symbolic link with its target, or a socket or pipe, which the kernel handles itself. */
+/**
+ * An inode of the FUSE file system that is a symbolic link, a socket or a named pipe. A symbolic
+ * link stores its target. The kernel handles the I/O of sockets and pipes itself.
+ */
 final class SpecialFile extends Inode {
   static final int LINK_BITS = 0120000;
 

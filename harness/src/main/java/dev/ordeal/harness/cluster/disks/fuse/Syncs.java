@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fsync requests in flight, which a fault may delay. The sync of a process that is being killed
- * ends immediately, because the kernel would otherwise keep the process until the sync completes.
+ * The fsync requests that the FUSE server has not replied to yet, because a disk fault may delay
+ * them. If the calling process is being killed, its request ends immediately. Otherwise the kernel
+ * would not let that process exit until the fsync completed.
  */
 final class Syncs {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(20);

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The disk of one node: its files, their durable state, and its faults. Not thread-safe. */
+/**
+ * The disk of one node in the fault-injecting FUSE file system: its files, their durable state, and
+ * its faults. Not thread-safe.
+ */
 final class Volume {
   /** Above this limit, unsynced data is written back, as a kernel would, to bound memory use. */
   private static final long UNSYNCED_WEIGHT_MAX = 64L << 20;

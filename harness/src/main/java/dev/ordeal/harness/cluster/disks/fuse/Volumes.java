@@ -3,8 +3,8 @@ package dev.ordeal.harness.cluster.disks.fuse;
 import java.util.TreeMap;
 
 /**
- * All volumes of one mount, each of which is a top-level directory. Any access to a volume must
- * hold this object's lock.
+ * The disks of all nodes in one FUSE mount. Each disk, called a volume, is a top-level directory of
+ * the mount. Any access to a volume must hold this object's lock.
  */
 final class Volumes {
   private final Inodes inodes = new Inodes();
