@@ -2,7 +2,10 @@ package dev.ordeal.harness;
 
 import java.nio.file.Path;
 
-/** Notifies two observers. A user's observer must not displace the JUnit extension's. */
+/**
+ * A trial observer that forwards each notification to two observers. It lets a user add an observer
+ * to a trial without replacing the one that the JUnit extension has registered.
+ */
 record BothObservers(Trial.Observer first, Trial.Observer second) implements Trial.Observer {
   @Override
   public void began(Path directory) {

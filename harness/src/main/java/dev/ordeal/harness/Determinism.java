@@ -17,9 +17,9 @@ import java.util.Optional;
  *     () -> Trial.named("lock").on(backend()).workload(LOCK).faults(Plan.everything()));
  * }</pre>
  *
- * <p>Two runs in one JVM cannot show this. The iteration order of {@code Set.of}, {@code Map.of}
- * and their {@code copyOf}, and the hash codes of enums, are fixed within a JVM but differ between
- * JVMs.
+ * <p>Two runs in one JVM are not enough to prove determinism. The iteration order of {@code
+ * Set.of}, {@code Map.of} and their {@code copyOf}, and the hash codes of enums, are fixed within a
+ * JVM but differ between JVMs.
  */
 public final class Determinism {
   private static final String HINT =

@@ -7,9 +7,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The anomalies that a test expects; a run must have at least one of them.
+ * The anomalies that a test expects the checker to find. A run meets the expectation if it has at
+ * least one of them.
  *
- * @param acceptsAliases whether former and formal names match, too
+ * @param acceptsAliases whether an anomaly also matches by an alias, which is a former name or its
+ *     formal name
  */
 record ExpectedAnomalies(Set<String> names, boolean acceptsAliases) {
   ExpectedAnomalies {

@@ -42,9 +42,10 @@ public interface FaultPlan {
   }
 
   /**
-   * Returns whether, on real nodes, the nemesis may start other operations while the given one is
-   * in flight. The default is false. If it may, the nemesis must be thread-safe, and the schedule
-   * must pair completions with invocations by the {@code id} in their values.
+   * Returns whether the nemesis may start other operations while the given one is in flight. This
+   * applies only to real nodes, not to a simulation. The default is false. If this method returns
+   * true, the nemesis must be thread-safe, and the schedule must match each completion to its
+   * invocation by the {@code id} field of their values.
    */
   default boolean isConcurrent(Op op) {
     return false;
@@ -61,6 +62,9 @@ public interface FaultPlan {
     return this;
   }
 
-  /** Returns a map from each function that injects a fault to the function that heals it. */
+  /**
+   * Returns a map from the name of each nemesis function that injects a fault, such as {@code
+   * partition}, to the name of the function that heals that fault, such as {@code heal-partition}.
+   */
   Map<String, String> kinds();
 }

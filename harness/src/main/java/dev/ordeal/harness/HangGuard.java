@@ -10,9 +10,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interrupts a simulated trial that makes no progress. A single thread runs the whole simulation,
- * so a client that blocks or loops would stall it forever. The guard does not limit the wall-clock
- * duration of the trial, only the time that this thread itself spends without recording an event.
+ * A watchdog that interrupts a simulated trial when it makes no progress. A single thread runs the
+ * whole simulation, so a client that blocks or loops would stall it forever. The watchdog does not
+ * limit the wall-clock duration of the trial. It limits only the time that the simulation thread
+ * itself spends without recording an event.
  */
 final class HangGuard implements AutoCloseable {
   private final Thread guarded;

@@ -7,9 +7,9 @@ import dev.ordeal.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A generator that waits until the nemesis has healed all faults. A slow heal, such as a node
- * restart, must not be abandoned like an overdue client operation, or the final phase would start
- * while the fault is still active.
+ * A generator that waits until the nemesis has healed all faults, before the final phase starts.
+ * Overdue client operations are abandoned, but a slow heal, such as a node restart, must be
+ * awaited. Otherwise, the final phase would start while the fault is still active.
  *
  * <p>{@link Trial#stepTimeout} limits each operation of the nemesis.
  */

@@ -45,12 +45,13 @@ public interface Nemesis {
   void heal(Cluster cluster) throws Exception;
 
   /**
-   * Heals every active fault at the end of a trial, and returns information that was not available
-   * earlier. The default calls {@link #heal} and returns null.
+   * Heals every active fault at the end of a trial, and returns any information about the faults
+   * that became available only now. The default calls {@link #heal} and returns null.
    *
-   * @return plain data, or null. To report injections that were confirmed only now, return a map
-   *     whose key {@code healed} has a list of maps with the keys {@code f}, {@code id}, {@code
-   *     bit} (whether the fault took effect) and {@code probe}.
+   * @return plain (JSON-like) data, or null. To report faults whose effect was confirmed only now,
+   *     return a map with the key {@code healed}. Its value is a list with one map per fault, which
+   *     has the keys {@code f}, {@code id}, {@code bit} (whether the fault took effect) and {@code
+   *     probe}.
    */
   default @Nullable Object healAndTell(Cluster cluster) throws Exception {
     heal(cluster);

@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects one run with the node lifecycle of its cluster. It reports whether faults are active,
- * and records the nodes that crashed or cannot start.
+ * Tracks node crashes and failed restarts during one run. It notifies the cluster's node supervisor
+ * whether any fault is active, and records the nodes that crashed or cannot start.
  */
 final class NodeWatch implements AutoCloseable {
   private final Trial trial;

@@ -7,8 +7,9 @@ import dev.ordeal.history.Op;
 import dev.ordeal.results.Journal;
 
 /**
- * Records each op on disk and in memory, and validates it against the checker's vocabulary. A trial
- * whose operations the checker cannot parse would prove nothing, so it is aborted early.
+ * Records each event of a run's history on disk and in memory, and verifies that the checker
+ * recognises its function and value. A trial whose operations the checker cannot parse would prove
+ * nothing, so such a trial is aborted early.
  */
 final class Recorder implements OpLog {
   private final Journal journal;

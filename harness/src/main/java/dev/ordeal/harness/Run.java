@@ -205,20 +205,22 @@ public final class Run {
   }
 
   /**
-   * Asserts that throughput returned to 90 % of the fault-free baseline within the given time after
-   * each heal except the final one, and that every node worked again. The time is measured as in
-   * {@link #recoversWithin}.
+   * Asserts that, after each fault was healed, throughput returned to 90 % of the fault-free
+   * baseline within the given time. Throughput is not checked after the final heal at the end of
+   * the run. Also asserts that every node worked again. The time is measured as in {@link
+   * #recoversWithin}.
    *
-   * @throws RecoveryError if it took longer
-   * @throws InconclusiveError if there was too little fault-free time to measure it
+   * @throws RecoveryError if recovery took longer
+   * @throws InconclusiveError if there was too little fault-free time to measure throughput
    */
   public Run regainsThroughputWithin(Duration limit) {
     return claim(claims -> claims.regainsThroughputWithin(limit));
   }
 
   /**
-   * Asserts that clients never sent requests for longer than the given time without a success, with
-   * or without faults. The same limit applies to each single node while no fault is active.
+   * Asserts that no outage lasted longer than the given time. An outage is a period in which
+   * clients sent requests and none succeeded, whether or not a fault was active. The same limit
+   * also applies to each node on its own, but only while no fault is active.
    *
    * @throws RecoveryError if an outage was longer; the message gives its start, its end and the
    *     active faults
@@ -261,11 +263,12 @@ public final class Run {
   }
 
   /**
-   * Asserts that the run is valid and that no node crashed by itself. A crash that an injected
-   * disk, memory or membership fault explains is not counted, nor is a start that was retried.
+   * Asserts that the run is valid and that no node crashed by itself. A crash does not count if an
+   * injected disk, memory or membership fault explains it. A failed start of a node that was then
+   * retried does not count either.
    *
    * @throws ViolationError if a node crashed, or the run is invalid
-   * @throws InconclusiveError if the run is inconclusive, or the backend cannot see crashes
+   * @throws InconclusiveError if the run is inconclusive, or the backend cannot detect crashes
    */
   public Run assertNoCrashes() {
     return claim(unused -> requireNoCrashes());

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Runs trials in a child JVM whose immutable collections have a different iteration order. */
+/**
+ * Reruns trials in a child JVM, to check that they are deterministic. The child is chosen so that
+ * immutable collections such as {@code Set.of} iterate in a different order than in this JVM.
+ */
 final class SecondJvm {
   private static final int SAME_ORDER = 75;
 
@@ -122,7 +125,11 @@ final class SecondJvm {
     }
   }
 
-  /** The child's entry point. Its arguments are the parent's iteration order and the folder. */
+  /**
+   * The entry point of the child JVM that reruns the trials. The first argument is the order in
+   * which the parent JVM iterates over a sample {@code Set.of}. The second is the folder through
+   * which the two JVMs exchange the request and the results.
+   */
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
     if (iterationOrder().equals(arguments[0])) {
       System.exit(SAME_ORDER);

@@ -21,14 +21,17 @@ import java.util.stream.LongStream;
  * }</pre>
  *
  * <p>One line per seed is printed to standard output. If there are several seeds, runs with the
- * expected outcome are deleted, and all others stay in the store. A shard without seeds skips its
- * test.
+ * expected outcome are deleted, and all others stay in the store. {@code -Dordeal.shard} splits the
+ * seeds among several machines; on a machine that gets no seeds, the test is skipped.
  */
 public final class Seeds {
   /** The system property that selects the seeds: a count such as 200, or a list such as 1-20,77. */
   public static final String PROPERTY = "ordeal.seeds";
 
-  /** The system property that selects one machine's share of the seeds, such as 3/8. */
+  /**
+   * The system property that splits the seeds among several machines. For example, {@code 3/8}
+   * selects the third of eight shards.
+   */
   public static final String SHARD = "ordeal.shard";
 
   /** The default number of seeds. */
@@ -62,8 +65,8 @@ public final class Seeds {
 
   /**
    * Returns the seeds that the system properties specify, as {@link #configured()} does, or else
-   * the seeds 1 to {@code defaultCount}. With {@code -Dordeal.shard=3/8}, returns every eighth of
-   * them, starting with the third.
+   * the seeds 1 to {@code defaultCount}. {@code -Dordeal.shard} selects a part of these seeds: for
+   * example, {@code 3/8} selects every eighth seed, starting with the third.
    *
    * @throws IllegalArgumentException if a property is malformed
    */
@@ -176,7 +179,8 @@ public final class Seeds {
   /**
    * Runs the trial with each seed, and asserts that every run is valid.
    *
-   * @throws AssertionError if a run is not; it lists those seeds and shows the first verdict
+   * @throws AssertionError if a run is not valid; the message lists the seeds of such runs and
+   *     shows the first of their verdicts
    */
   public void assertValid(Trial trial) {
     new SeedSweep(trial, "valid", run -> run.outcome() == Outcome.VALID).run(seeds).demand(0);
@@ -186,7 +190,8 @@ public final class Seeds {
    * Runs the trial with each seed, and asserts that every run has an anomaly with exactly this
    * name.
    *
-   * @throws AssertionError if a run has not; it lists those seeds and shows the first verdict
+   * @throws AssertionError if a run lacks the anomaly; the message lists the seeds of such runs and
+   *     shows the first of their verdicts
    */
   public void assertAnomaly(Trial trial, String anomaly) {
     assertAnomaly(trial, anomaly, 1);
@@ -196,10 +201,13 @@ public final class Seeds {
    * Runs the trial with each seed, and asserts that at least a given share of the runs has an
    * anomaly with exactly this name.
    *
-   * @param share from 0 to 1; 0.95 means 19 of 20 seeds. A shard rounds in favour of the trial, but
-   *     never tolerates more misses than the whole sweep, nor a miss with each of its seeds.
+   * @param share from 0 to 1; 0.95 means 19 of 20 seeds. If the seeds are split among machines with
+   *     {@code -Dordeal.shard}, each shard rounds up the number of runs that may lack the anomaly.
+   *     That number never exceeds the number allowed for all shards together. Unless the share is
+   *     0, at least one run of each shard must have the anomaly.
    * @throws IllegalArgumentException if the share is not from 0 to 1
-   * @throws AssertionError if fewer runs have; it lists the misses and shows the first verdict
+   * @throws AssertionError if too few runs have the anomaly; the message lists the seeds of the
+   *     other runs and shows the first of their verdicts
    */
   public void assertAnomaly(Trial trial, String anomaly, double share) {
     assertAnomaly(trial, Set.of(anomaly), share);
@@ -211,7 +219,8 @@ public final class Seeds {
    *
    * @param share from 0 to 1; 0.95 means 19 of 20 seeds
    * @throws IllegalArgumentException if the set is empty, or the share is not from 0 to 1
-   * @throws AssertionError if fewer runs have; it lists the misses and shows the first verdict
+   * @throws AssertionError if too few runs have such an anomaly; the message lists the seeds of the
+   *     other runs and shows the first of their verdicts
    */
   public void assertAnomaly(Trial trial, Set<String> anomalies, double share) {
     assertFound(trial, ExpectedAnomalies.exactly(anomalies), share);

@@ -6,8 +6,9 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 
 /**
- * A time limit that restarts at the first successful operation, so that a slow start does not use
- * up the time for faults. If nothing succeeds, the limit counts from the start of the trial.
+ * A generator that limits the duration of a trial's main phase. The time limit restarts at the
+ * first successful operation, so that a system that starts slowly does not use up the time meant
+ * for faults. If no operation succeeds, the limit counts from the start of the trial.
  */
 record TimeFromFirstSuccess(Generator work, Duration time) implements Generator {
   @Override

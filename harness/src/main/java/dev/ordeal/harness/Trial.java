@@ -152,8 +152,9 @@ public final class Trial {
   }
 
   /**
-   * Returns a copy of this trial that runs on an open cluster whose logs are in the given run
-   * folder. The first run is stored in that folder. The caller must close the cluster.
+   * Returns a copy of this trial that runs on a cluster that is already open and writes its logs to
+   * the given run directory. The first run of the trial is stored in that directory. The caller
+   * must close the cluster.
    */
   public Trial on(Cluster open, RunFolder openFolder) {
     return with(
@@ -182,9 +183,9 @@ public final class Trial {
   }
 
   /**
-   * Returns a copy of this trial that allows the given nodes, or all nodes if none is given, to
-   * fail to restart after a crash. Such a failure is then only a note. By default, it is the
-   * anomaly {@code failed-restart}.
+   * Returns a copy of this trial that allows the given nodes to fail to restart after a crash. If
+   * no node is given, this applies to all nodes. Such a failure is then reported only as a note. By
+   * default, it is reported as the anomaly {@code failed-restart}.
    */
   public Trial expectsFailedRestarts(String... nodes) {
     return with(trial -> trial.fragileNodes = Optional.of(List.of(nodes)));
@@ -256,17 +257,18 @@ public final class Trial {
   }
 
   /**
-   * Returns a copy of this trial with the given command for the {@code reproduce:} line of a
-   * failure. The seed is appended to the command as a {@code -D} option. The JUnit extension sets a
-   * command automatically.
+   * Returns a copy of this trial with the given command for rerunning it. A failure message shows
+   * this command on its {@code reproduce:} line, with the seed appended as a {@code -D} option. The
+   * JUnit extension sets a command automatically.
    */
   public Trial again(String command) {
     return again(settings -> withProperties(command, settings));
   }
 
   /**
-   * Returns a copy of this trial that builds the {@code reproduce:} line of a failure with the
-   * given function. Use it for a build tool that does not pass {@code -D} options to the test JVM.
+   * Returns a copy of this trial that uses the given function to build the command for rerunning
+   * it. A failure message shows that command on its {@code reproduce:} line. Use this method with a
+   * build tool that does not pass {@code -D} options to the test JVM.
    *
    * @param command receives the system properties that are needed to reproduce the run, including
    *     {@link #SEED_PROPERTY}, and returns the command line

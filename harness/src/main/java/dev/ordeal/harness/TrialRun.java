@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * cluster, checks the history, and stores the result.
  *
  * <p>Errors are classified as follows. A cluster that cannot start is a setup failure. A violation
- * stands, even if the trial fails after it. Any other error is a harness failure. A resource that
- * cannot be closed is reported as a problem next to the verdict.
+ * is still reported if an error aborts the trial afterwards. Any other error is a harness failure.
+ * A resource that cannot be closed is reported as a problem next to the verdict.
  */
 final class TrialRun {
   private static final Set<Path> SWEPT = ConcurrentHashMap.newKeySet();

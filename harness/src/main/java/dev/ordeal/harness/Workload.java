@@ -62,16 +62,18 @@ public record Workload(
   }
 
   /**
-   * Returns a copy of this workload whose clients hold a lease. A run is then inconclusive if its
-   * faults only made nodes unreachable, and none did so for as long as the lease lasts.
+   * Returns a copy of this workload which declares that its clients hold a lease, such as a lock
+   * that expires. A run should then give the lease a chance to expire. If its faults only made
+   * nodes unreachable, and each of them was shorter than the lease, the run is inconclusive.
    */
   public Workload expects(Lease held) {
     return expecting(expected.expects(held));
   }
 
   /**
-   * Returns a copy of this workload whose checker treats the clients' function {@code from} as its
-   * own function {@code to}, as in {@code renaming("get", "read")}.
+   * Returns a copy of this workload in which the checker reads operations named {@code from} as if
+   * they were named {@code to}. For example, use {@code renaming("get", "read")} if the clients
+   * perform {@code get} and the checker expects {@code read}.
    */
   public Workload renaming(String from, String to) {
     return judgedBy(checker.renaming(from, to));

@@ -11,9 +11,9 @@ import java.util.concurrent.ExecutionException;
 public interface AsyncClient extends Client {
 
   /**
-   * Starts an operation without blocking. The returned stage completes with the completion of the
-   * operation. If it completes exceptionally, that is treated like an exception from {@link
-   * #invoke}.
+   * Starts an operation without blocking. The returned stage yields the operation's result: an
+   * {@code ok}, {@code fail} or {@code info} completion. If the stage completes exceptionally, the
+   * exception is treated like one thrown by {@link #invoke}.
    */
   CompletionStage<Op> begin(Op op);
 

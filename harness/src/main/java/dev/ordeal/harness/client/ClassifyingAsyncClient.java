@@ -4,7 +4,10 @@ import dev.ordeal.history.Op;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 
-/** Wraps an {@link AsyncClient} and classifies its exceptions with an {@link Outcomes} table. */
+/**
+ * Wraps an {@link AsyncClient}, and uses an {@link Outcomes} table to record each of its exceptions
+ * as {@code fail} or {@code info}.
+ */
 final class ClassifyingAsyncClient implements AsyncClient {
   private final Outcomes outcomes;
   private final AsyncClient client;

@@ -8,8 +8,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a blocking client and classifies its exceptions with an {@link Outcomes} table. If it has a
- * way to reconnect, it replaces the client after an exception.
+ * Wraps a blocking client, and uses an {@link Outcomes} table to record each of its exceptions as
+ * {@code fail} or {@code info}. If this wrapper was given a way to reconnect, it replaces the
+ * wrapped client after an exception.
  */
 final class ClassifyingClient implements Client {
   private static final int RELEASE_RETRIES = 3;

@@ -11,8 +11,9 @@ import java.io.IOException;
  *
  * <p>{@link #invoke} returns the completion of an operation: {@link Op#ok()} if it took effect,
  * {@link Op#fail} only if it definitely did not, or {@link Op#info} if the outcome is
- * indeterminate. An exception is recorded as {@code info}, unless it is a definite {@link
- * RpcException} or {@link Outcomes} classifies it as a failure.
+ * indeterminate. An exception is recorded as {@code info}. It is recorded as {@code fail} only if
+ * it is an {@link RpcException} whose {@code definite()} is true, or if an {@link Outcomes} table
+ * classifies it as a failure.
  */
 @FunctionalInterface
 public interface Client extends AutoCloseable {

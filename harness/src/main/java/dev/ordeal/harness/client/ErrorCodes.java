@@ -70,7 +70,10 @@ public final class ErrorCodes {
     return "error".equals(body.get("type"));
   }
 
-  /** Converts the body of an error response to an exception. The default code is {@link #CRASH}. */
+  /**
+   * Converts the body of an error response to an exception. If the body has no error code, {@link
+   * #CRASH} is used.
+   */
   public static RpcException exception(Map<String, ? extends @Nullable Object> body) {
     int code = body.get("code") instanceof Number number ? number.intValue() : CRASH;
     var cause =
@@ -90,7 +93,10 @@ public final class ErrorCodes {
     return new RpcException(true, TEMPORARILY_UNAVAILABLE, FailureCause.NOT_SENT, text);
   }
 
-  /** Returns an exception with the given code and message. It is definite if the code is. */
+  /**
+   * Returns an exception with the given error code and message. Its {@code definite()} method
+   * returns true if the code proves that the request did not take effect.
+   */
   public static RpcException exception(int code, String text) {
     return new RpcException(definite(code), code, text);
   }

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * An immutable client that has one handler per function. Create one with {@link Client#on} or
- * {@link Client#does}.
+ * An immutable client that dispatches each operation to the handler for its function name, such as
+ * {@code read} or {@code write}. Create one with {@link Client#on} or {@link Client#does}.
  */
 public final class Handlers implements Client {
   private final Map<String, Client> byF;

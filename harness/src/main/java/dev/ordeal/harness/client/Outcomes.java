@@ -79,10 +79,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A library that retries by itself may throw "connection refused" although its first attempt
  * took effect. If it reports earlier attempts as {@linkplain Throwable#getSuppressed suppressed}
- * exceptions, the outcome is {@code fail} only if each of them means {@code fail} too. If it does
- * not, disable its retries, or list its exceptions with {@link #info}. The silent retries and
- * redirects of {@link java.net.HttpURLConnection} are recognised: a refused connection then means
- * {@code info}.
+ * exceptions, the outcome is {@code fail} only if each of them means {@code fail} too. If the
+ * library does not report them, disable its retries, or list its exceptions with {@link #info}. The
+ * silent retries and redirects of {@link java.net.HttpURLConnection} are recognised: a refused
+ * connection then means {@code info}.
  */
 public final class Outcomes {
   private static final Outcomes STANDARD =
@@ -149,8 +149,9 @@ public final class Outcomes {
   }
 
   /**
-   * Returns a copy of this table in which an exception without an entry means {@code fail}. The
-   * default is {@code info}.
+   * Returns a copy of this table in which any exception that the table does not list means {@code
+   * fail}: the operation definitely did not take effect. By default, such an exception means {@code
+   * info}.
    */
   public Outcomes failByDefault() {
     return new Outcomes(rules, reads, true, limit);
@@ -169,9 +170,9 @@ public final class Outcomes {
 
   /**
    * Returns a copy of this table with a timeout for connecting and for each operation. A client
-   * that exceeds it is abandoned, and an operation in flight is indeterminate. By default there is
-   * no timeout. It applies only to blocking clients that {@link #connector} opens; an {@link
-   * AsyncClient} needs its own timeouts.
+   * that exceeds the timeout is abandoned, and its operation in flight is indeterminate. By default
+   * there is no timeout. The timeout applies only to blocking clients that {@link #connector}
+   * opens; an {@link AsyncClient} needs its own timeouts.
    */
   public Outcomes within(Duration limit) {
     return new Outcomes(rules, reads, failByDefault, Optional.of(limit));
@@ -227,9 +228,9 @@ public final class Outcomes {
   }
 
   /**
-   * Wraps a client so that this table classifies its exceptions. The client is reused after an
-   * operation that failed. If it holds a connection that may be broken by then, use {@link
-   * #connector} instead.
+   * Wraps a client so that this table classifies its exceptions as {@code fail} or {@code info}.
+   * The same client is used again after it has thrown. If an exception can leave the client's
+   * connection broken, use {@link #connector} instead, which reconnects.
    */
   public Client around(Client client) {
     return client instanceof AsyncClient async
@@ -242,10 +243,12 @@ public final class Outcomes {
    * has thrown is closed, and a new one is opened for the next operation of the process. A late
    * response therefore cannot be mistaken for the response to a later request.
    *
-   * <p>Closing a client may free its lock. So if {@code release} throws a definite failure after a
-   * successful {@code acquire}, it is retried on the same client. If that does not succeed either,
-   * the client is closed and the release is indeterminate. After an indeterminate {@code acquire}
-   * or {@code release}, the client stays open for further releases, and for nothing else.
+   * <p>The lock operations {@code acquire} and {@code release} are treated specially, because
+   * closing a client may free a lock that it holds. If {@code release} throws an exception that
+   * means {@code fail} while the client holds a lock, the release is retried on the same client. If
+   * the retries do not succeed either, the client is closed and the release is recorded as
+   * indeterminate. After an indeterminate {@code acquire} or {@code release}, the client stays
+   * open, but is used only for further releases.
    */
   public Client.Connector connector(Client.Connector connector) {
     Client.Connector opening =

@@ -17,7 +17,10 @@ final class OwnThreadClient implements Client {
     return thread.call(() -> client.invoke(op));
   }
 
-  /** Closes the client on the calling thread, because an operation may be blocking its own. */
+  /**
+   * Closes the wrapped client on the calling thread, because the client's dedicated thread may
+   * still be blocked in an operation.
+   */
   @Override
   public void close() throws IOException {
     try {

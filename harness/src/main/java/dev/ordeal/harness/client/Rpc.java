@@ -14,11 +14,12 @@ public interface Rpc extends AutoCloseable {
   /**
    * Sends a request, and returns a stage that completes with the body of the response.
    *
-   * <p>On an error, the stage completes exceptionally with an {@link RpcException}. The exception
-   * is definite if the request was never sent, or the node responded with a definite error code.
-   * After a timeout, a lost connection or any other error code, the outcome is indeterminate.
+   * <p>On an error, the stage completes exceptionally with an {@link RpcException}. Its {@code
+   * definite()} method returns true if the request was never sent, or if the node's error code
+   * proves that the request had no effect. After a timeout, a lost connection or any other error
+   * code, the outcome is indeterminate.
    *
-   * @param body plain data with a {@code type} field
+   * @param body plain (JSON-like) data with a {@code type} field
    * @param timeout how long to wait for the response
    */
   CompletionStage<Map<String, @Nullable Object>> call(

@@ -30,7 +30,10 @@ public final class RpcException extends Exception {
         text);
   }
 
-  /** Creates an exception with the cause that the history records for the operation. */
+  /**
+   * Creates an exception with an explicit failure cause, such as "not sent" or "no response". The
+   * history records this cause for the operation.
+   */
   public RpcException(boolean definite, int code, FailureCause failureCause, String text) {
     super(text, null, false, false);
     this.definite = definite;
@@ -38,7 +41,10 @@ public final class RpcException extends Exception {
     this.failureCause = failureCause;
   }
 
-  /** Returns whether the request was not sent, got no response, or got a negative response. */
+  /**
+   * Returns why the request did not succeed: it was not sent, it got no response, or the response
+   * was a rejection or an error.
+   */
   public FailureCause failureCause() {
     return failureCause;
   }

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * dependent actions must not block. This class is thread-safe. Responses are matched by {@code
  * in_reply_to}, so calls may overlap.
  *
- * <p>A call without a response fails with one of these codes:
+ * <p>A call without a response fails with one of these error codes:
  *
  * <ul>
- *   <li>11 (definite) if no byte was sent: the connection was refused, was still being established
- *       at the timeout, or was closed;
+ *   <li>11 (the request had no effect) if no byte was sent: the connection was refused, was still
+ *       being established at the timeout, or was closed;
  *   <li>13 (indeterminate) if the connection was lost after sending;
  *   <li>0 (indeterminate) if the timeout expired after sending.
  * </ul>

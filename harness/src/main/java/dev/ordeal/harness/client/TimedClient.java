@@ -69,9 +69,10 @@ final class TimedClient implements Client {
   }
 
   /**
-   * Closes the client. A client that has hung is closed in the background, so that its process does
-   * not wait for a second timeout. That close is not cut short, because the server may keep the
-   * session and its locks until it finishes.
+   * Closes the wrapped client. If an operation of that client has timed out, the client is closed
+   * on a background thread, so that the caller does not wait for a second timeout. The background
+   * close has no time limit, because the server may keep the client's session and locks until the
+   * close finishes.
    */
   @Override
   public void close() throws IOException {

@@ -26,28 +26,29 @@ public interface Backend {
   Cluster open(Site site);
 
   /**
-   * Returns a backend whose clusters also have the {@link Membership} capability, which membership
-   * faults need. Call this method after the methods of the specific backend, because it returns a
-   * plain {@code Backend}.
+   * Returns a copy of this backend whose clusters can add and remove nodes through the given {@link
+   * Membership} implementation. Membership faults need this. Call this method after any
+   * backend-specific configuration methods, because it returns a plain {@code Backend}.
    *
-   * @param membership creates the capability from the nodes of an open cluster
+   * @param membership creates the implementation from the nodes of an open cluster
    */
   default Backend membership(Function<? super List<Node>, ? extends Membership> membership) {
     return new MembershipBackend(this, membership);
   }
 
   /**
-   * Returns a backend in which the given nodes have a role that faults can target, as in {@code
-   * role("sentinel", "n4", "n5", "n6")}. Call this method after the methods of the specific
-   * backend.
+   * Returns a copy of this backend in which the given nodes have a named role that faults can
+   * target, as in {@code role("sentinel", "n4", "n5", "n6")}. Call this method after any
+   * backend-specific configuration methods, because it returns a plain {@code Backend}.
    */
   default Backend role(String role, String... nodes) {
     return new RolesBackend(this).role(role, nodes);
   }
 
   /**
-   * Returns a backend whose clients connect only to the given nodes. By default, clients connect to
-   * all nodes. Call this method after the methods of the specific backend.
+   * Returns a copy of this backend whose clients connect only to the given nodes. By default,
+   * clients connect to all nodes. Call this method after any backend-specific configuration
+   * methods, because it returns a plain {@code Backend}.
    *
    * @param places the names of nodes or of roles
    */
@@ -56,9 +57,10 @@ public interface Backend {
   }
 
   /**
-   * Returns a backend in which machine faults treat the given nodes as sharing one machine. On a
-   * swarm this is not necessary, because the placement is detected. Call this method after the
-   * methods of the specific backend.
+   * Returns a copy of this backend in which the given nodes count as running on one machine, so
+   * that a fault of that machine affects them all. On a Docker swarm this is not necessary, because
+   * the placement of nodes is detected. Call this method after any backend-specific configuration
+   * methods, because it returns a plain {@code Backend}.
    */
   default Backend machine(String machine, String... nodes) {
     return new RolesBackend(this).machine(machine, nodes);

@@ -23,17 +23,21 @@ public interface Clocks {
   }
 
   /**
-   * A reading of a node's wall clock.
+   * A reading of a node's wall clock, used to confirm clock skew.
    *
-   * @param at when it was read, by the test's clock
-   * @param skew how far it is ahead of the test's clock; negative if it is behind
+   * @param at when the clock was read, according to the clock of the test JVM
+   * @param skew how far the node's clock is ahead of the test JVM's clock; negative if it is behind
    * @param within the measurement error in either direction, caused by the time that the reading
    *     took
-   * @param by what read the clock: {@code itself} for the node, or the description of a helper
+   * @param by the source of the reading: {@code itself} if the node reported its own time, or else
+   *     a description of the helper that read the clock
    */
   record Reading(Instant at, Duration skew, Duration within, String by) {
 
-    /** Returns a description such as {@code skewed by +30.000 s, read by itself}. */
+    /**
+     * Describes this clock reading for reports, for example {@code skewed by +30.000 s, read by
+     * itself}. Here, "itself" means that the node reported its own time.
+     */
     public String words() {
       return "skewed by " + signed(skew) + ", read by " + by;
     }
@@ -42,13 +46,16 @@ public interface Clocks {
   /**
    * A measurement of how fast a node's wall clock runs.
    *
-   * @param rate the seconds on the node's clock per second on the test's clock
+   * @param rate the seconds that pass on the node's clock per second on the test JVM's clock
    * @param within the measurement error of the rate, in either direction
-   * @param by what read the clock, as in {@link Reading}
+   * @param by the source of the measurement, as in {@link Reading}
    */
   record Pace(double rate, double within, String by) {
 
-    /** Returns a description such as {@code at 1.500 times normal speed, read by itself}. */
+    /**
+     * Describes this clock rate for reports, for example {@code at 1.500 times normal speed, read
+     * by itself}. Here, "itself" means that the node reported its own time.
+     */
     public String words() {
       return String.format(Locale.ROOT, "at %.3f times normal speed, read by %s", rate, by);
     }

@@ -28,8 +28,9 @@ public interface Cluster extends AutoCloseable {
   <C> Optional<C> capability(Class<C> kind);
 
   /**
-   * Explains why this cluster lacks a capability and how to enable it. The default is empty, which
-   * means that the generic explanation applies.
+   * Returns a backend-specific explanation of why this cluster lacks a capability, such as network
+   * or disk faults, and how to enable it. The default is empty, in which case a generic explanation
+   * is shown.
    */
   default Optional<String> whyNot(Class<?> kind) {
     return Optional.empty();

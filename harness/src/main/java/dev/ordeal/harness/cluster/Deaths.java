@@ -3,12 +3,15 @@ package dev.ordeal.harness.cluster;
 import java.util.List;
 import java.util.Optional;
 
-/** The capability to report parts of a cluster that died without being killed by a fault. */
+/**
+ * The capability of a cluster to report unexpected crashes: nodes, or parts of the test
+ * infrastructure, that died although no injected fault killed them.
+ */
 public interface Deaths {
 
   /**
-   * Returns one line for each unexpected death so far, in order. A line states how the node ended,
-   * and quotes the end of its log.
+   * Returns one line of text for each node that has died unexpectedly so far, in order. Each line
+   * states how the node ended, and quotes the end of its log.
    */
   List<String> unasked();
 

@@ -20,8 +20,9 @@ public interface Disks {
   void losePower(Node node);
 
   /**
-   * Simulates a power loss with torn writes. Each file keeps a prefix of its writes that were not
-   * fsynced, and a part of the next write. The seed determines how much is kept.
+   * Simulates a power loss with torn writes. Of the writes to each file that were not yet fsynced,
+   * the first few survive completely, the next one survives in part, and the rest are lost. The
+   * seed determines how much survives.
    */
   void tear(Node node, long seed);
 
@@ -57,19 +58,20 @@ public interface Disks {
   void full(Node node, boolean full);
 
   /**
-   * Makes each fsync of a node take the given time. Zero ends the delay, also for calls in flight.
+   * Makes each fsync call of a node take the given time. A time of zero removes the delay, even for
+   * calls that are already waiting.
    */
   void slowSync(Node node, Duration time);
 
   /**
-   * Makes each fsync of a node fail and discard the data that it should have written, or ends that
-   * if {@code fail} is false.
+   * If {@code fail} is true, makes each fsync call of a node fail and discard the data that it
+   * should have written. If {@code fail} is false, makes fsync work normally again.
    */
   void failSync(Node node, boolean fail);
 
   /**
-   * Ends {@link #full}, {@link #slowSync} and {@link #failSync}. Lost or corrupt data is not
-   * restored.
+   * Heals the disk faults that {@link #full}, {@link #slowSync} and {@link #failSync} injected into
+   * a node. Lost or corrupt data is not restored.
    */
   void heal(Node node);
 

@@ -40,13 +40,14 @@ public interface Jvms {
     private static final double MEBI = 1024 * 1024;
 
     /**
-     * Returns whether at least 85 % is used. A garbage collector never hands out the whole heap.
+     * Returns whether at least 85 % of the heap is used. The threshold is below 100 % because a
+     * garbage collector never makes the whole heap available to the program.
      */
     public boolean isFull() {
       return used >= FULL * size;
     }
 
-    /** Returns a description such as {@code holds 58 of 61 MiB}. */
+    /** Describes this heap usage for reports, for example {@code holds 58 of 61 MiB}. */
     public String words() {
       return String.format(Locale.ROOT, "holds %.0f of %.0f MiB", used / MEBI, size / MEBI);
     }

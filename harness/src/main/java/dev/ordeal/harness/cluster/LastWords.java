@@ -27,7 +27,10 @@ public final class LastWords {
     return node + " died unexpectedly: it " + how + "; " + words;
   }
 
-  /** Returns the last lines of a log, without the frames of stack traces, which hide the cause. */
+  /**
+   * Returns the last {@code count} lines of a node's log. Stack trace frames are skipped, because
+   * they would crowd out the error message.
+   */
   public static List<String> last(int count, List<String> lines) {
     var words = lines.stream().filter(line -> !NOISE.matcher(line).find()).toList();
     return words.subList(Math.max(0, words.size() - count), words.size());

@@ -10,15 +10,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The capability to find out which machine each node runs on, if there are several machines. They
- * are the hosts of a swarm, or were declared with {@link Backend#machine}.
+ * The capability of a cluster that spans several machines to report which machine each node runs
+ * on. The machines are either the hosts of a Docker swarm, or were declared with {@link
+ * Backend#machine}.
  */
 public interface Machines {
 
   /** Returns a map from the name of each machine that hosts nodes to the names of those nodes. */
   SortedMap<String, Set<String>> nodes();
 
-  /** Returns the placement as text, such as {@code e1: n1 n3, e2: n2}. */
+  /**
+   * Returns a text that lists each machine with the nodes that run on it, such as {@code e1: n1 n3,
+   * e2: n2}.
+   */
   default String words() {
     return nodes().entrySet().stream()
         .map(machine -> machine.getKey() + ": " + String.join(" ", machine.getValue()))
@@ -57,7 +61,10 @@ public interface Machines {
    */
   record Lost(String machine, long heard, String why) {}
 
-  /** Returns a fixed placement of nodes, whose machines are never lost. */
+  /**
+   * Returns an instance with a fixed assignment of nodes to machines. It never reports a machine as
+   * unreachable.
+   */
   static Machines of(Map<String, Set<String>> nodes) {
     var copy = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
     return () -> copy;

@@ -13,7 +13,10 @@ import java.util.Set;
  * method returns when its change has taken effect. Only one thread at a time may use an instance.
  */
 public interface Network {
-  /** The name that stands for all clients as the source of a {@link Link}. */
+  /**
+   * The name that stands for all clients, in place of a node name, at the sending end of a network
+   * {@link Link}.
+   */
   String CLIENTS = "clients";
 
   /** How a cut link behaves. */
@@ -55,7 +58,10 @@ public interface Network {
       }
     }
 
-    /** Resets existing connections, and new ones for as long as the fault is active. */
+    /**
+     * A network fault that resets the existing connections on a link. New connections are reset
+     * too, for as long as the fault is active.
+     */
     record Resetting() implements Disturbance {}
   }
 
@@ -80,7 +86,10 @@ public interface Network {
     return objection(disturbance);
   }
 
-  /** Injects a fault into the given links. It stays active until the returned handle is lifted. */
+  /**
+   * Injects a network fault into the given links. The fault stays active until {@code lift()} is
+   * called on the returned handle.
+   */
   Imposed impose(Set<Link> links, Disturbance disturbance);
 
   /** Creates a network partition by cutting every link of the grudge. */

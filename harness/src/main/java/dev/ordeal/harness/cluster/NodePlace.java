@@ -9,8 +9,8 @@ import java.util.TreeMap;
  *
  * @param name the name of the node, such as {@code n1}
  * @param listen the address on which the node must listen, for both clients and peers
- * @param peers for each other node, the address that this node must use to reach it; each address
- *     is a proxy for this node alone, which the nemesis can cut
+ * @param peers for each other node, the address that this node must use to reach it. Each address
+ *     belongs to a proxy that only this node uses, so that the nemesis can cut that one link.
  * @param data the folder for durable data, as the node sees it
  * @param ports the addresses for each additional port that was declared on the backend, by name
  */
@@ -29,7 +29,10 @@ public record NodePlace(
    */
   public record Port(HostPort listen, SortedMap<String, HostPort> peers) {
 
-    /** Creates a port with an unmodifiable copy of the peers. */
+    /**
+     * Creates the addresses for a named port. The map of peer addresses is copied, and the copy is
+     * unmodifiable.
+     */
     public Port {
       peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
     }

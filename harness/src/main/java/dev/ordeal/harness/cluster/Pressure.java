@@ -14,11 +14,13 @@ public interface Pressure {
     /** CPU time. The limit is a fraction of one processor, between 0 and 1. */
     CPU("processor time"),
     /**
-     * Memory. The limit is the number of bytes that a node may use in addition to its current use.
+     * Memory. The limit is the number of bytes that a node may use in addition to what it already
+     * uses.
      */
     MEMORY("memory"),
     /**
-     * File descriptors. The limit is the number that a node may open in addition to those it has.
+     * File descriptors. The limit is the number of descriptors that a node may open in addition to
+     * those that it already has open.
      */
     FILES("file descriptors");
 
@@ -55,9 +57,10 @@ public interface Pressure {
   Optional<String> obstacle(Resource resource, Node node);
 
   /**
-   * Limits a resource of a running node.
+   * Limits the CPU time, memory or file descriptors of a running node.
    *
-   * @param left how much remains available, in the unit that the {@link Resource} describes
+   * @param left how much of the resource remains available to the node, in the unit that the {@link
+   *     Resource} constant documents
    */
   Pressed press(Node node, Resource resource, double left);
 

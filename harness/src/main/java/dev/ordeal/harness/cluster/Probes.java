@@ -69,10 +69,16 @@ public interface Probes {
     return links(links, bytes, PATIENCE);
   }
 
-  /** Learns how these nodes respond to probes. Called before a run, while no fault is active. */
+  /**
+   * Records how the given nodes normally respond to probes, so that later responses can be
+   * interpreted. Called before a run, while no fault is active.
+   */
   default void prepare(Collection<Node> nodes) {}
 
-  /** Returns false if {@link #node} has to use the clients' link, which a fault may disturb. */
+  /**
+   * Returns whether {@link #node} can probe the given node directly. If not, the probe uses the
+   * same network link as the clients, so a network fault may affect its result.
+   */
   default boolean reachesDirectly(Node node) {
     return true;
   }

@@ -14,11 +14,11 @@ public interface Processes {
 
   /** The kinds of process fault. */
   enum Deed {
-    /** {@link #kill}, healed by {@link #start}. */
+    /** An immediate kill of the process with {@link #kill}. It is healed by {@link #start}. */
     KILL,
-    /** {@link #stop}, healed by {@link #start}. */
+    /** A graceful shutdown of the process with {@link #stop}. It is healed by {@link #start}. */
     STOP,
-    /** {@link #pause}, healed by {@link #resume}. */
+    /** A suspension of the process with {@link #pause}. It is healed by {@link #resume}. */
     PAUSE
   }
 
@@ -61,15 +61,18 @@ public interface Processes {
   }
 
   /**
-   * Starts a killed node again on its durable data, and returns when it is ready. A real node that
-   * exits is launched again until the start timeout. The call also returns if the node is killed
-   * meanwhile, or if other faults of a trial are still active after the start timeout.
+   * Restarts a killed node with its existing durable data, and returns when the node is ready. If
+   * the process of a real (not simulated) node exits during startup, it is launched again until the
+   * start timeout expires. The call also returns, without the node being ready, in two cases: if
+   * the node is killed in the meantime, or if the start timeout expires while other faults of the
+   * trial are still active.
    */
   void start(Node node);
 
   /**
-   * Starts all these nodes, and only then waits for them, since a node may need the others to
-   * become ready. Tries every node, and then throws the first failure with the others attached.
+   * Starts all the given nodes before waiting for any of them, because a node may need the others
+   * in order to become ready. A failure to start one node does not stop the others from being
+   * tried. The first failure is then thrown, with any others attached to it.
    */
   default void startTogether(Collection<Node> nodes) {
     var failures = new ArrayList<RuntimeException>();
@@ -96,8 +99,9 @@ public interface Processes {
   boolean alive(Node node);
 
   /**
-   * Returns whether the backend sees the state of the processes. If it only runs the user's
-   * actions, probes are the only evidence that a node was killed or paused.
+   * Returns whether the backend can observe the state of the nodes' processes. A backend that only
+   * runs user-supplied actions to kill or pause a node cannot. In that case, probes are the only
+   * evidence that such a fault took effect.
    */
   default boolean isObserved() {
     return true;

@@ -63,12 +63,13 @@ public record Question(String says, Optional<String> answer) {
   }
 
   /**
-   * Returns a probe that sends no data. It connects and closes its side, and the node counts as
-   * reachable if it closes the connection too. Most servers do not log this.
+   * Returns a probe that sends no data. The probe connects to the node and closes its own side of
+   * the connection. The node counts as reachable if it then closes the connection too. Most servers
+   * do not log this.
    *
    * <p>This probe detects nodes that are down or paused, and links that refuse or reset
    * connections. It cannot detect links that drop data, add latency or limit bandwidth, so a trial
-   * with such faults does not start.
+   * that combines this probe with such faults does not start.
    */
   public static Question none() {
     return new Question("", Optional.empty());

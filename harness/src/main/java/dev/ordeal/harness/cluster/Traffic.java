@@ -12,8 +12,9 @@ import java.util.Set;
 public interface Traffic {
 
   /**
-   * Starts observing traffic from the given time in the past. If the backend keeps no record of
-   * past traffic, the observation starts now.
+   * Starts observing which network links carry traffic. The observation also covers the period
+   * {@code ago} before this call. If the backend keeps no record of past traffic, the observation
+   * starts now.
    */
   Ear since(Duration ago);
 
@@ -21,14 +22,15 @@ public interface Traffic {
   Set<Link> ever();
 
   /**
-   * Returns whether nodes could bypass the {@link Network}. If so, a node without observed traffic
-   * may still be communicating.
+   * Returns whether nodes could connect to each other without going through the {@link Network}
+   * that Ordeal controls. If so, a node without observed traffic may still be communicating.
    */
   boolean isAvoidable();
 
   /**
-   * Returns the current connections that bypass the {@link Network} and its faults, as links from
-   * the initiator to the acceptor. The set is empty if the backend cannot detect such connections.
+   * Returns the open connections that bypass the {@link Network} that Ordeal controls, and are
+   * therefore immune to network faults. Each is given as a link from the side that connected to the
+   * side that accepted. The set is empty if the backend cannot detect such connections.
    */
   default Set<Link> pastTheNetwork() {
     return Set.of();
@@ -38,8 +40,9 @@ public interface Traffic {
   interface Ear {
 
     /**
-     * Returns the links that have carried traffic since the observation started, including traffic
-     * that a cut dropped. Attempts on a link that refuses connections cannot be observed.
+     * Returns the network links that have carried traffic since the observation started. Traffic
+     * counts even if a partition dropped it. Connection attempts on a link that refuses connections
+     * cannot be observed.
      */
     Set<Link> heard();
   }

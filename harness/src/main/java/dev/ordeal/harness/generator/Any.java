@@ -6,8 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs several generators concurrently, and emits the operation that has been due the longest. Ties
- * are broken at random. Operations that were delayed by a busy process therefore keep their order.
+ * A generator that runs several generators concurrently, and emits whichever of their operations
+ * has the earliest scheduled time. Ties are broken at random. Operations that had to wait for a
+ * busy process are therefore still emitted in their scheduled order.
  */
 record Any(List<Generator> parts, long count) implements Generator {
 

@@ -3,7 +3,8 @@ package dev.ordeal.harness.generator;
 import java.time.Duration;
 
 /**
- * Emits nothing until the nemesis has been idle for a given time, or twice that time has passed.
+ * A generator that emits no operations and waits for a pause in fault injection. It ends when the
+ * nemesis has been idle for a given time. If that does not happen, it ends after twice that time.
  */
 record Calm(long nanos, long begun) implements Generator {
   private static final long NOT_BEGUN = Long.MAX_VALUE;

@@ -10,7 +10,8 @@ import java.util.random.RandomGenerator;
  * @param time nanoseconds since the trial began
  * @param processes all live processes, including the nemesis as -1 if there is one
  * @param free the processes that can start an operation now
- * @param seed the seed of the trial, salted by the path of combinators that leads to this generator
+ * @param seed the seed of the trial, mixed with this generator's position among the generators that
+ *     enclose it
  * @param disturbed when the nemesis last started or completed an operation, in nanoseconds since
  *     the trial began; 0 if it never did
  * @param finalPhase present while the final generator of a trial runs

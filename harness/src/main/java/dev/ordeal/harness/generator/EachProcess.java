@@ -4,7 +4,10 @@ import dev.ordeal.history.Op;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a separate copy of a generator for each process. A replacement process gets a new copy. */
+/**
+ * Runs a separate copy of a generator for each process. When a process is replaced after an
+ * indeterminate operation, the new process starts with a fresh copy.
+ */
 final class EachProcess implements Generator {
 
   /**

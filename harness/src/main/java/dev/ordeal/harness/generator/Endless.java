@@ -3,7 +3,10 @@ package dev.ordeal.harness.generator;
 import dev.ordeal.history.Op;
 import java.util.random.RandomGenerator;
 
-/** An infinite generator that builds each operation from its index, the context and randomness. */
+/**
+ * An infinite generator that calls a function to build each operation. The function can use the
+ * operation's sequence number, the generator context and random numbers.
+ */
 record Endless(Maker maker, long count) implements Generator {
 
   /** Builds the operation with a given index. */

@@ -10,17 +10,17 @@ import java.util.function.UnaryOperator;
  * Decides which operation to invoke next. A generator is immutable, has no side effects, and is
  * deterministic for the seed in its context.
  *
- * <p>Calling {@link #next} repeatedly neither changes nor postpones the result. The generator
- * advances only when the caller takes the emitted operation and continues with the returned rest.
- * Most generators are built from {@link Generators} and the methods of this interface. To write
- * your own, implement {@link #next}.
+ * <p>{@link #next} returns an operation together with a new generator for the remaining operations.
+ * Calling it repeatedly neither changes nor postpones the result. To advance, the caller invokes
+ * the operation and continues with the new generator. Most generators are built from {@link
+ * Generators} and the methods of this interface. To write your own, implement {@link #next}.
  */
 @FunctionalInterface
 public interface Generator {
 
   /**
-   * Returns the next step for the time and the free processes of the context: an operation to
-   * invoke, a request to wait, or the end of the generator.
+   * Returns what should happen next, given the current time and the free processes in the context.
+   * The result is an operation to invoke, a request to wait, or the end of the generator.
    */
   Next next(Context context);
 
@@ -119,9 +119,10 @@ public interface Generator {
   }
 
   /**
-   * Returns a generator that runs this one until one of its operations completes as {@code ok}. The
-   * process that ran that operation then continues with the generator that {@code next} returns for
-   * the completion. If no operation succeeds, it ends when this generator does.
+   * Returns a generator that runs this one until one of its operations completes as {@code ok}.
+   * That completion is passed to the function {@code next}, and the process that ran the operation
+   * continues with the generator that the function returns. If no operation succeeds, the returned
+   * generator ends when this one does.
    *
    * <p>This method is meant for {@link Generators#eachProcess}, where each process reacts to its
    * own completions.
@@ -160,7 +161,11 @@ public interface Generator {
 
   /** The result of {@link Generator#next}: {@link Emit}, {@link Pending} or {@link Exhausted}. */
   sealed interface Next {
-    /** Returns this result with the function applied to its remaining generator, if it has one. */
+    /**
+     * Returns a copy of this result in which the generator to continue with ({@code rest}) has been
+     * transformed by the given function. An {@code Exhausted} result has no such generator, and is
+     * returned unchanged.
+     */
     default Next withRest(UnaryOperator<Generator> change) {
       if (this instanceof Emit emit) {
         return new Emit(emit.op(), change.apply(emit.rest()));

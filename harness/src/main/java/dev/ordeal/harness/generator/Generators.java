@@ -64,8 +64,8 @@ public final class Generators {
   }
 
   /**
-   * Returns a generator that runs the parts in order. It does not wait for operations in flight
-   * between two parts; see {@link #phases}.
+   * Returns a generator that runs the given generators in order. It starts each one without waiting
+   * for the operations in flight of the previous one. To wait for them, use {@link #phases}.
    */
   public static Generator sequence(Generator... parts) {
     return parts.length == 1 ? parts[0] : new Sequence(List.of(parts), 0);
@@ -79,7 +79,10 @@ public final class Generators {
     return sequence(Stream.of(phases).map(Generator::synchronize).toArray(Generator[]::new));
   }
 
-  /** Returns a generator that runs the parts in order, and repeats that indefinitely. */
+  /**
+   * Returns a generator that runs the given generators in order, and repeats that sequence
+   * indefinitely.
+   */
   public static Generator cycle(Generator... parts) {
     return sequence(parts).repeat();
   }
@@ -90,40 +93,40 @@ public final class Generators {
   }
 
   /**
-   * Returns a generator that emits nothing, and ends when the nemesis has been idle for the given
-   * time, or after twice that time at the latest. Use it to make a process hold something, such as
-   * a lock, until a fault is over.
+   * Returns a generator that emits no operations and waits for a pause in fault injection. It ends
+   * when the nemesis has been idle for the given time, or after twice that time at the latest. Use
+   * it to make a process hold something, such as a lock, until a fault is over.
    */
   public static Generator calm(Duration time) {
     return Calm.of(time);
   }
 
   /**
-   * Returns a generator that runs the parts concurrently. It always emits the operation that has
-   * been due the longest.
+   * Returns a generator that runs the given generators concurrently. Of their next operations, it
+   * always emits the one with the earliest scheduled time.
    */
   public static Generator any(Generator... parts) {
     return new Any(List.of(parts), 0);
   }
 
   /**
-   * Returns a generator that takes each operation from a part chosen uniformly at random, until all
-   * parts are exhausted.
+   * Returns a generator that takes each operation from one of the given generators, chosen
+   * uniformly at random, until all of them are exhausted.
    */
   public static Generator mix(Generator... parts) {
     return mix(Stream.of(parts).map(part -> weighted(1, part)).toArray(Weighted[]::new));
   }
 
   /**
-   * Returns a generator that takes each operation from a part chosen at random in proportion to its
-   * weight, until all parts are exhausted.
+   * Returns a generator that takes each operation from one of the given generators, chosen at
+   * random in proportion to its weight, until all of them are exhausted.
    */
   public static Generator mix(Weighted... parts) {
     return Mix.of(List.of(parts));
   }
 
   /**
-   * Returns a weighted part for {@link #mix(Weighted...)}.
+   * Pairs a generator with a weight, for use in {@link #mix(Weighted...)}.
    *
    * @throws IllegalArgumentException if the weight is not positive
    */
@@ -139,7 +142,7 @@ public final class Generators {
    */
   public record Weighted(int weight, Generator generator) {
     /**
-     * Creates a weighted part.
+     * Pairs a generator with its weight.
      *
      * @throws IllegalArgumentException if the weight is not positive
      */
@@ -194,7 +197,8 @@ public final class Generators {
     }
 
     /**
-     * Assigns all remaining client processes to the given generator, and returns the combination.
+     * Assigns all remaining client processes to the given generator. Returns one generator that
+     * runs this generator and the reserved ones concurrently, each on its own processes.
      */
     public Generator rest(Generator generator) {
       return new Any(with(Integer.MAX_VALUE, generator).parts, 0);

@@ -4,7 +4,10 @@ import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes each operation from a part chosen at random by weight. Exhausted parts get weight 0. */
+/**
+ * A generator that takes each operation from one of several generators, chosen at random in
+ * proportion to its weight. The weight of an exhausted generator is set to 0.
+ */
 record Mix(List<Generator> parts, int[] weights, int total, long count) implements Generator {
 
   static Mix of(List<Generators.Weighted> weighted) {

@@ -2,7 +2,10 @@ package dev.ordeal.harness.generator;
 
 import dev.ordeal.history.Op;
 
-/** Selects a subset of the processes of a context. */
+/**
+ * Selects the processes on which a restricted generator may run, such as only the clients or only
+ * the nemesis.
+ */
 sealed interface Part {
   Part CLIENTS = new Clients();
   Part NEMESIS = new Nemesis();

@@ -4,12 +4,13 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * An immutable set of live processes.
+ * An immutable set of the logical processes (clients and the nemesis) of a running trial.
  *
- * <p>Each process has a fixed slot. The slot of a client is its process number modulo the
- * concurrency, and the nemesis has one extra slot. A process retires after an indeterminate
- * operation. Its successor takes over the slot, with a number that is higher by a multiple of the
- * concurrency. A set stores one bit per slot, so creating one takes nanoseconds.
+ * <p>Each process occupies a fixed position, called its slot. The slot of a client is its process
+ * number modulo the number of concurrent clients. The nemesis has one extra slot. After an
+ * indeterminate operation, a client process is retired and a new process takes over its slot. The
+ * new process number is higher by a multiple of the number of clients. A set stores one bit per
+ * slot, so creating one takes nanoseconds.
  */
 public final class ProcessSet {
   private static final int NEMESIS = -1;
@@ -37,7 +38,10 @@ public final class ProcessSet {
     return none.between(0, slots, true);
   }
 
-  /** Returns the number of client slots, regardless of which processes are in this set. */
+  /**
+   * Returns the number of concurrent clients in the trial, regardless of which processes are in
+   * this set.
+   */
   public int concurrency() {
     return clients;
   }
@@ -87,7 +91,10 @@ public final class ProcessSet {
     return numbers[slot];
   }
 
-  /** Returns the process numbers in slot order: clients first, then the nemesis. */
+  /**
+   * Returns the process numbers in this set. Clients come first, ordered by their process number
+   * modulo the concurrency. The nemesis comes last.
+   */
   public IntStream stream() {
     return IntStream.range(0, numbers.length).filter(this::has).map(slot -> numbers[slot]);
   }
@@ -109,7 +116,8 @@ public final class ProcessSet {
   }
 
   /**
-   * Returns the clients in this set whose slot is at least {@code from} and less than {@code to}.
+   * Returns the clients in this set whose slot (the process number modulo the concurrency) is at
+   * least {@code from} and less than {@code to}.
    */
   public ProcessSet slots(int from, int to) {
     return between(from, Math.min(to, clients), false);
@@ -132,17 +140,20 @@ public final class ProcessSet {
   }
 
   /**
-   * Returns a copy of this set in which a retired client is replaced by its successor, whose number
-   * is higher by the concurrency.
+   * Returns a copy of this set in which the given client process is replaced by a new one, as
+   * happens after an indeterminate operation. The new process number is the old one plus the number
+   * of concurrent clients.
    */
   public ProcessSet afterRetirementOf(int process) {
     return afterRetirementOf(process, process + clients);
   }
 
   /**
-   * Returns a copy of this set in which a retired client is replaced by the given successor.
+   * Returns a copy of this set in which the given client process is replaced by the process {@code
+   * successor}, as happens after an indeterminate operation.
    *
-   * @throws IllegalArgumentException if the successor has a different slot
+   * @throws IllegalArgumentException if the two process numbers are not equal modulo the number of
+   *     concurrent clients
    */
   public ProcessSet afterRetirementOf(int process, int successor) {
     if (slot(successor) != slot(process)) {
@@ -158,7 +169,9 @@ public final class ProcessSet {
   }
 
   /**
-   * Returns a set with the same slots as this one, but with the process numbers of {@code roster}.
+   * Returns a copy of this set with up-to-date process numbers. A client gets a new process number
+   * after an indeterminate operation. The copy contains the same clients as this set, each under
+   * the number that it has in {@code roster}.
    */
   public ProcessSet renumberedAs(ProcessSet roster) {
     return new ProcessSet(roster.numbers, clients, bits);

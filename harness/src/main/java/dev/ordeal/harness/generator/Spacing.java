@@ -5,9 +5,9 @@ import java.time.Duration;
 
 /**
  * Enforces a fixed or random gap between the operations of a generator. The gap is measured from
- * the last emission rather than the last poll, or frequent polling would postpone the next
- * operation forever. The inner generator is not polled during the gap, so its view of time does not
- * depend on how often this one is polled.
+ * the last emitted operation. If it were measured from the last poll, frequent polling would
+ * postpone the next operation forever. The wrapped generator is not polled during the gap, so the
+ * times that it sees do not depend on how often this generator is polled.
  */
 record Spacing(Generator generator, long nanos, boolean random, long notBefore, long count)
     implements Generator {

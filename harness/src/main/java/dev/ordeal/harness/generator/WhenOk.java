@@ -3,7 +3,10 @@ package dev.ordeal.harness.generator;
 import dev.ordeal.history.Op;
 import java.util.function.Function;
 
-/** Runs a generator until its first ok completion, which determines what that process does next. */
+/**
+ * Runs a generator until one of its operations completes as {@code ok}. The process that ran the
+ * operation then continues with a second generator, which is computed from that completion.
+ */
 record WhenOk(Generator generator, Function<Op, Generator> next, Numbers open)
     implements Generator {
   private static final long BEFORE = 0;

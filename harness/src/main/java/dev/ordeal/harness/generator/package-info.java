@@ -15,8 +15,9 @@
  *
  * <p>The design follows jepsen.generator. A generator is a value that returns the next operation
  * together with the remaining generator, so it can be tested without a cluster. In Ordeal,
- * randomness is stateless too: each random number is a hash of the trial's seed, the path of
- * combinators to the generator, and the number of operations that it has emitted.
+ * randomness is stateless too: each random number is a hash of the trial's seed, the generator's
+ * position among the generators that enclose it, and the number of operations that the generator
+ * has emitted.
  */
 @NullMarked
 package dev.ordeal.harness.generator;

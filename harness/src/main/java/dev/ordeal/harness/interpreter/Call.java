@@ -4,7 +4,10 @@ import dev.ordeal.history.Op;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** An operation in flight, and the actor that executes it. */
+/**
+ * An operation that the interpreter has started and that is still in flight, together with the
+ * client or nemesis that executes it.
+ */
 final class Call {
   final Actor actor;
   final Op op;

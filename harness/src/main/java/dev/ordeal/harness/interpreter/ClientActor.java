@@ -10,7 +10,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A client process: opens its client when it is first needed. */
+/**
+ * Executes the operations of one client process for the interpreter. It opens the process's client
+ * when that client is first needed.
+ */
 final class ClientActor implements Actor {
   private final Client.Connector connector;
   private final Node node;

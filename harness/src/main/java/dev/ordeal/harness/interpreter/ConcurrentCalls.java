@@ -9,8 +9,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the nemesis calls in flight that allow others to start. An exclusive call may start
- * alongside them, but completes after them, so that no part of a fault follows the final heal.
+ * Tracks the nemesis operations in flight that are marked as concurrent, which means that other
+ * nemesis operations may start before they complete. An operation that is not concurrent, such as
+ * the final heal, may also start while they are in flight. Its completion is held back until all of
+ * them have completed, so that no part of a fault comes after the final heal.
  */
 final class ConcurrentCalls {
 

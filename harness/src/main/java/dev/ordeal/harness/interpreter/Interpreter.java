@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Executes the operations of generators on the clients and the nemesis, and records them as a
  * well-formed history.
  *
- * <p>{@link #run} may be called once for each phase of a trial. The clock, the journal, the
+ * <p>{@link #run} may be called once for each phase of a trial. The clock, the log of events, the
  * processes and the open clients carry over between calls. Only {@link #progress} is thread-safe.
  */
 public final class Interpreter implements AutoCloseable {
@@ -77,8 +77,8 @@ public final class Interpreter implements AutoCloseable {
 
   /**
    * Runs a generator until it is exhausted, and then waits for the operations in flight. An
-   * operation that exceeds {@link Setup#stragglers} is recorded as {@code info}, and its thread and
-   * client are abandoned.
+   * operation that is still in flight after the grace period {@link Setup#stragglers} is recorded
+   * as {@code info}, and its thread and client are abandoned.
    *
    * @throws InterruptedException promptly if this thread is interrupted; operations stay in flight
    * @throws ClientContractException if a client violates its contract
@@ -112,9 +112,9 @@ public final class Interpreter implements AutoCloseable {
   }
 
   /**
-   * Runs the final generator of a trial like {@link #run}, for at most the recovery time.
-   * Operations in flight may use the rest of that time, even if it exceeds {@link
-   * Setup#stragglers}.
+   * Runs the generator of a trial's final phase like {@link #run}, for at most the recovery time.
+   * Operations in flight may take until the end of the recovery time, even if that is longer than
+   * the usual grace period, {@link Setup#stragglers}.
    *
    * @param history the events so far, for {@link Context#finalPhase}
    */
@@ -343,7 +343,10 @@ public final class Interpreter implements AutoCloseable {
         .toList();
   }
 
-  /** Closes all clients and stops all threads, within {@link Setup#stragglers}. Idempotent. */
+  /**
+   * Closes all clients and stops all threads. Waits for at most the grace period {@link
+   * Setup#stragglers}. Idempotent.
+   */
   @Override
   public void close() {
     if (!closed) {

@@ -45,10 +45,11 @@ public record Setup(
   }
 
   /**
-   * Returns the number of the process that replaces a retired one. If every node has clients, the
-   * successor stays on the same node. Otherwise, processes with indeterminate operations would move
-   * from node to node while those with failed operations stayed, until all were on an unavailable
-   * node.
+   * Returns the number of the process that replaces a client process after an indeterminate
+   * operation. If there are at least as many clients as nodes, the number is chosen so that the new
+   * process connects to the same node. Without this rule, clients would move to another node after
+   * each indeterminate operation, but stay after a failed one. Eventually, all clients would be
+   * stuck on an unavailable node.
    */
   int successorOf(int process) {
     int successor = process + concurrency;
@@ -58,7 +59,10 @@ public record Setup(
     return successor;
   }
 
-  /** Returns a configuration without a nemesis, in which {@link #stragglers} is 5 seconds. */
+  /**
+   * Returns an interpreter configuration without a nemesis. The grace period for operations that
+   * are still in flight when their generator ends ({@link #stragglers}) is 5 seconds.
+   */
   public static Setup of(
       Client.Connector connector, List<Node> nodes, int concurrency, long seed, OpLog journal) {
     var stragglers = Duration.ofSeconds(5);
@@ -70,7 +74,11 @@ public record Setup(
     return new Setup(connector, nodes, concurrency, seed, journal, Optional.of(call), stragglers);
   }
 
-  /** Returns a copy of this configuration with the given value of {@link #stragglers}. */
+  /**
+   * Returns a copy of this configuration with the given grace period ({@link #stragglers}). It
+   * limits how long operations may stay in flight after their generator ends, and how long closing
+   * the interpreter may take.
+   */
   public Setup withStragglers(Duration time) {
     return new Setup(connector, nodes, concurrency, seed, journal, nemesis, time);
   }

@@ -11,12 +11,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A thread pool for tasks that may block, which wakes as few threads as possible.
+ * The interpreter's thread pool for tasks that may block. It wakes as few threads as possible,
+ * because waking a thread costs more than running a short task.
  *
- * <p>Waking a thread costs more than a short task. So no thread is woken while another one is
- * searching for tasks; a searcher that takes a task and leaves others in the queue wakes a
- * successor, as Go's scheduler does. A blocked thread therefore never delays a task, and few
- * threads run all short tasks. There are never more threads than concurrent tasks.
+ * <p>As in Go's scheduler, no thread is woken while another one is already looking for work. When
+ * that thread takes a task and more tasks remain in the queue, it wakes one more thread. A blocked
+ * thread therefore never delays a task, and a few threads suffice for all short tasks. There are
+ * never more threads than concurrent tasks.
  */
 final class Workers {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();

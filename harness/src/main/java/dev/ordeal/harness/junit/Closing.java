@@ -5,9 +5,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
 /**
- * Creates a resource that any JUnit version closes with its store. Since 5.13, JUnit closes an
- * {@link AutoCloseable}. Earlier versions need a {@code CloseableResource}, which is now deprecated
- * and may be removed.
+ * Wraps a clean-up action in an object that every JUnit version closes when it closes the {@code
+ * ExtensionContext.Store} that holds the object. Since 5.13, JUnit closes an {@link AutoCloseable}.
+ * Earlier versions need a {@code CloseableResource}, which is now deprecated and may be removed.
  */
 final class Closing {
   private static final String CLOSEABLE_RESOURCE = Store.class.getName() + "$CloseableResource";

@@ -11,8 +11,9 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
- * Creates the Gradle command that reruns a test. Gradle passes environment variables to the test
- * JVM, but not {@code -D} options. It reruns a passed test only after its last result is cleaned.
+ * Creates the Gradle command that reruns a test. The command passes settings as environment
+ * variables, because Gradle does not forward {@code -D} options to the test JVM. It also cleans the
+ * previous test results, because Gradle would otherwise skip a test that has passed.
  *
  * @param command {@code ./gradlew} if there is a wrapper, or else {@code gradle}
  * @param project the project directory, relative to the root of the build; empty for the root

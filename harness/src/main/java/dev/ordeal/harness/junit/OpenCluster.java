@@ -11,9 +11,9 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 
 /**
- * A cluster that the extension has opened for one test, or for all tests of a class.
+ * A cluster that Ordeal's JUnit extension has opened for one test, or for all tests of a class.
  *
- * @param folder the run folder that holds its logs and data
+ * @param folder the run directory that holds the cluster's logs and data
  */
 record OpenCluster(Cluster cluster, RunFolder folder) {
 

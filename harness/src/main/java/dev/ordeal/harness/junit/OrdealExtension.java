@@ -39,10 +39,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * {@code @ExtendWith(OrdealExtension.class)}, the test must set the backend itself.
  *
  * <p>Each test has its own trial and cluster, as does each invocation of a parameterized or
- * repeated test. {@code @BeforeEach} and {@code @AfterEach} methods receive those of their test. If
- * a {@code @BeforeAll} method declares a {@link Cluster} parameter, all trials of the class share
- * that cluster, and it is closed after the last test. If several extensions are registered, the
- * innermost one applies, so a nested class can have its own backend.
+ * repeated test. {@code @BeforeEach} and {@code @AfterEach} methods receive the same trial and
+ * cluster as their test. If a {@code @BeforeAll} method declares a {@link Cluster} parameter, all
+ * trials of the class share that cluster, and it is closed after the last test. If several
+ * extensions are registered, the innermost one applies, so a nested class can have its own backend.
  */
 public final class OrdealExtension
     implements ParameterResolver,

@@ -5,12 +5,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Identifies the running test.
+ * Identifies the running JUnit test.
  *
  * @param type the test class, which may have inherited the method
  * @param method the name of the test method
- * @param invocation the 1-based invocation of a parameterized or repeated test, such as {@code 2},
- *     or {@code 1.2} if the class is a template too; empty for any other test
+ * @param invocation the 1-based invocation number of a parameterized or repeated test, such as
+ *     {@code 2}. If the class is itself run several times (a JUnit class template), the number has
+ *     two parts, such as {@code 1.2}. Empty for any other test.
  */
 record TestName(Class<?> type, String method, String invocation) {
   /** The system property that picks one invocation of a parameterized or repeated test. */

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.opentest4j.TestAbortedException;
 
-/** Holds the trial of one test and collects its runs, so that none goes unasserted. */
+/**
+ * The JUnit extension's state for one test. It holds the injected trial and collects its runs, so
+ * that the extension can check the verdict of any run on which the test called no assertion.
+ */
 final class TestSession implements Trial.Observer {
   private final ExtensionContext context;
   private final Store store;

@@ -6,7 +6,8 @@ import java.util.concurrent.Flow.Subscriber;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A request body that counts how often the JDK sends the request, and can prevent a second time.
+ * An HTTP request body that counts how often the JDK's HTTP client sends the request, and can
+ * prevent the request from being sent twice.
  *
  * <p>The JDK silently repeats a GET or HEAD whose connection closes before the response, and has no
  * option to disable that. It calls {@link #contentLength} once per attempt, after it has connected

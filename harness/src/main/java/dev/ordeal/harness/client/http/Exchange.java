@@ -19,7 +19,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Sends a request once, and classifies the result. */
+/**
+ * Sends an HTTP request once, and classifies the result as {@code ok}, {@code fail} or {@code
+ * info}.
+ */
 record Exchange(HttpSettings settings, Statuses statuses, boolean isReadOnly) {
 
   /** With this property the JDK repeats requests of every method. */

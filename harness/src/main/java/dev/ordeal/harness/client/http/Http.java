@@ -40,9 +40,11 @@ import java.util.function.Function;
  * </table>
  *
  * <p>GET, HEAD, OPTIONS and TRACE are read-only (9.2.1), and so are {@link HttpCall#readOnly()}
- * calls. They fail unless the response is a success or reports missing data. A 410 reports missing
- * data, and so does a 404 once any request to that path, with any key, has succeeded. The read is
- * then ok, with the value null. Use {@code fail(404)} or {@code ok(404)} to override this.
+ * calls. A read-only request is recorded as {@code fail} unless the response is a success or means
+ * that the data is missing. A read of missing data is {@code ok}, with the value null. A 410 means
+ * missing data. A 404 does too, but only once a request to the same path, with any key, has
+ * succeeded; until then, the path may simply be wrong. Use {@code fail(404)} or {@code ok(404)} to
+ * override this.
  *
  * <p>By default, the clients use HTTP/1.1 with persistent connections and ignore the system's proxy
  * settings. They follow redirects only with {@link #following}. Without {@link #retrying}, only
@@ -56,10 +58,10 @@ public final class Http {
   }
 
   /**
-   * Returns a builder of clients with the given timeout and default settings.
+   * Returns a builder of HTTP clients with the given timeout and default settings.
    *
-   * @param timeout how long each attempt waits for the response headers; the body may take as long
-   *     again
+   * @param timeout how long each attempt waits for the response headers; the same timeout then
+   *     applies separately to the response body
    * @throws IllegalArgumentException if the timeout is not positive
    */
   public static Http within(Duration timeout) {
@@ -152,9 +154,10 @@ public final class Http {
   }
 
   /**
-   * Returns a connector for a workload.
+   * Returns a connector that opens HTTP clients with these settings, for use in a workload.
    *
-   * @param client creates the client of one process from a session that is bound to its node
+   * @param client creates the client for one process. It receives an {@code HttpSession}, which
+   *     sends requests to the node that the process uses.
    */
   public Client.Connector connector(Function<HttpSession, Client> client) {
     var routes = new KnownRoutes();

@@ -119,9 +119,10 @@ public final class HttpCall {
   }
 
   /**
-   * Sends the request and returns the completion of the op. A write keeps the value of the op. A
-   * read returns the {@linkplain HttpAnswer#value value} of the body. If it finds no data, it
-   * returns null, or {@code [key nil]} if that is the input of the op.
+   * Sends the HTTP request and returns the completion of the operation. For a write, the completion
+   * has the same value as the invocation. For a read, it has the {@linkplain HttpAnswer#value
+   * value} of the response body. If a read finds no data (404 or 410), the value is null. As an
+   * exception, a read that was invoked with a {@code [key nil]} pair keeps that pair as its value.
    */
   public Op complete(Op op) throws RpcException, InterruptedException {
     HttpAnswer answer = send();
@@ -151,8 +152,8 @@ public final class HttpCall {
    * Sends the request and returns the response. Use it for operations that make several requests.
    *
    * @throws RpcException unless the response is a success, or a read {@linkplain HttpAnswer#isFound
-   *     found no data}. The exception is definite if the request definitely did not take effect.
-   *     Its code is the HTTP status, if there was a response.
+   *     found no data}. The exception's {@code definite()} method returns true if the request
+   *     certainly did not take effect. Its code is the HTTP status, if there was a response.
    */
   public HttpAnswer send() throws RpcException, InterruptedException {
     var exchange = new Exchange(settings, statuses, readOnly);

@@ -11,8 +11,10 @@ import dev.ordeal.history.Op;
 import java.io.IOException;
 
 /**
- * Checks the result of an operation against all of its requests. If one of them may have changed
- * something, a later failure makes the operation indeterminate instead of failed.
+ * Wraps an HTTP client whose operations may each send several requests, and checks the result of an
+ * operation against all of them. If an earlier request may have changed the server's state and a
+ * later one fails, the operation is recorded as {@code info} (indeterminate) instead of {@code
+ * fail}.
  */
 final class HttpProcess implements Client {
   private static final String EARLIER = "; an earlier request may have taken effect";

@@ -9,11 +9,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes a 404 for missing data from a 404 for a wrong path. All clients of a connector
- * share one instance.
+ * Distinguishes an HTTP 404 that means missing data from one that means a wrong URL path. All
+ * clients of a connector share one instance.
  *
- * <p>A route is a path without its keys: {@code /kv/7}, {@code /kv?key=7} and {@code /kv} have the
- * same route. A route exists once any request to it has succeeded.
+ * <p>This class remembers which routes exist. A route is a URL path without the data key: {@code
+ * /kv/7}, {@code /kv?key=7} and {@code /kv} have the same route. A route is known to exist once any
+ * request to it has succeeded.
  */
 final class KnownRoutes {
   private static final String KEY = "#";
