@@ -44,13 +44,14 @@ public final class Systems {
 
   private Systems() {}
 
-  /** Returns the names of all systems. */
+  /** Returns the names of all example systems under test. */
   public static List<String> names() {
     return FAMILIES.stream().flatMap(family -> family.names().stream()).toList();
   }
 
   /**
-   * Returns a factory that creates a new program for the given system each time a node starts.
+   * Returns a factory that creates the {@code NodeProgram} of the named example system. Each call
+   * of the factory returns a new instance, for one start of a node.
    *
    * @param name one of {@link #names}
    * @param options the option values by name; each {@link Family} documents its options

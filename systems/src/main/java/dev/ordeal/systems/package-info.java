@@ -1,5 +1,6 @@
 /**
- * Example systems under test. Each family has naive, buggy variants and at least one correct
+ * Example systems under test. They are grouped into families that solve the same problem, such as
+ * locking or leader election. Each family has naive or buggy variants, and at least one correct
  * variant.
  */
 @NullMarked

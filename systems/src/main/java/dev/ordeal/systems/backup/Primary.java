@@ -18,8 +18,10 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primary role of a node. The primary acknowledges an entry once it is durable on all members
- * of the view, removes silent members, and adds nodes that have caught up.
+ * The primary's role in primary-backup replication. The primary acknowledges a log entry once the
+ * entry is durable on all members of the current view, that is, on the primary and all its backups.
+ * It also proposes new views, to remove members that have stopped responding and to add nodes that
+ * have caught up.
  */
 final class Primary {
 

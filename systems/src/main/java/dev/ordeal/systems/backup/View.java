@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view: the assignment of the primary and backup roles to nodes.
+ * A view in primary-backup replication: the assignment of the primary and backup roles to nodes.
  *
  * @param number increases by one with each view, and serves as the primary's term in the log
  * @param primary the node that serves all clients

@@ -8,7 +8,10 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A CASPaxos register that holds the latest view. Changing it requires a majority of all nodes. */
+/**
+ * A CASPaxos register that holds the latest view of a primary-backup system, which names the
+ * primary and its backups. Changing the register requires a majority of all nodes.
+ */
 final class ViewRegister {
   private static final String KEY = "view";
 

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Correct primary-backup replication, after Lin et al., PacificA: Replication in Log-Based
- * Distributed Storage Systems (MSR-TR-2008-25). A write is durable on all members of the view
- * before it is acknowledged, so any member can take over. Views are numbered, and a majority of all
- * nodes chooses the next view.
+ * Distributed Storage Systems (MSR-TR-2008-25). A view names the primary and its backups, which
+ * together are its members. A write is durable on all members before it is acknowledged, so any
+ * member can take over. Views are numbered, and a majority of all nodes chooses the next view.
  *
  * <p>A replaced primary cannot continue. Its successor was a member of its view and now rejects
  * messages from older views, and without that member the old primary can complete neither writes

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The acceptance test of a recovery block: a plausibility check of a transaction's result that is
- * cheaper than executing the transaction again. It checks the sum for a number, and only the length
- * for a list.
+ * cheaper than executing the transaction again. If a key holds a number, the test checks that the
+ * transaction's additions produced the right sum. If a key holds a list, the test checks only the
+ * list's length.
  */
 final class AcceptanceTest {
   private final List<TxnOp> ops;

@@ -13,8 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory store on one node. A {@link Routine} executes its transactions, and a {@link Keeper}
- * makes them durable.
+ * The transactional key-value store of the recovery-block examples, which keeps its data in the
+ * memory of one node. A {@link Routine} executes its transactions, and a {@link Keeper} makes them
+ * durable.
  */
 final class BlockStore extends HostedStore {
   /** The delay before damaged blocks are read again, because a read error may be transient. */

@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Naive block storage: each changed block is saved separately, and each block is read separately
- * after a crash. A transaction is acknowledged when all blocks that it changed have been saved.
+ * Naive persistence for an in-memory store whose keys are partitioned into blocks. Each changed
+ * block is saved to disk separately, and each block is read separately after a crash. A transaction
+ * is acknowledged when all blocks that it changed have been saved.
  *
  * <p><b>Bugs:</b> a crash between two block writes leaves a new block next to an old one, which is
  * a state that never existed. In addition, blocks have no checksums, so data that the disk has
@@ -45,7 +46,8 @@ final class BlocksApart implements Keeper {
   }
 
   /**
-   * Schedules the changed blocks for saving. If a save is in progress, they wait for the next one.
+   * Schedules the blocks that a transaction changed to be saved to disk. If a save is already in
+   * progress, these blocks are written by the next save.
    */
   @Override
   public void keep(Values changes, Runnable answer) {

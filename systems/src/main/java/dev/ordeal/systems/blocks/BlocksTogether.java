@@ -16,13 +16,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Block storage with shadow paging, which restores all blocks to one point in time (Lorie, Physical
- * integrity in a large segmented database, ACM TODS 1977).
+ * Correct persistence for an in-memory store whose keys are partitioned into blocks. It uses shadow
+ * paging to restore all blocks to the same point in time after a crash (Lorie, Physical integrity
+ * in a large segmented database, ACM TODS 1977).
  *
  * <p>A changed block is saved next to its current version, the shadow. When all changed blocks are
  * durable, a single record switches to the new versions. Recovery therefore always finds a
- * consistent set of blocks. Transactions acknowledged since then are replayed from a log, whose
- * snapshot is that record.
+ * consistent set of blocks. Transactions that were acknowledged after the last switch are replayed
+ * from a write-ahead log. The record that lists the current versions is stored as the snapshot of
+ * that log.
  *
  * <p>All data is kept in {@link StableStorage}, which repairs or reports corruption.
  */
@@ -90,8 +92,9 @@ final class BlocksTogether implements Keeper {
   }
 
   /**
-   * Logs the changes. Reads also wait for the fsync, so that a crash cannot undo data that a client
-   * has seen.
+   * Appends a transaction's changes to the write-ahead log, and runs {@code answer} once the log is
+   * durable. Read-only transactions also wait for the fsync, so that a crash cannot undo data that
+   * a client has seen.
    */
   @Override
   public void keep(Values changes, Runnable answer) {

@@ -5,8 +5,9 @@ import dev.ordeal.systems.transaction.TxnOp;
 import java.util.List;
 
 /**
- * The simple alternate routine: it works on copies of the values, and writes them to the memory
- * when the transaction is complete.
+ * The alternate routine of a recovery block: the simple implementation that executes a transaction
+ * if the result of the fast one is rejected. It works on copies of the values, and writes them to
+ * the store's memory when the transaction is complete.
  */
 final class CarefulRoutine implements Routine {
 

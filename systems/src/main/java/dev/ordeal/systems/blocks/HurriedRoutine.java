@@ -10,12 +10,13 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast primary routine: it executes consecutive operations on one key in a register, and then
- * writes the register directly to the memory.
+ * The primary routine of a recovery block: the fast but faulty implementation that executes a
+ * transaction first. It collects the effect of consecutive operations on one key in a temporary
+ * variable, like a CPU register, and then writes that variable directly to the store's memory.
  *
- * <p>It has a deliberate design fault. If it is interrupted before it moves to the next key, it
- * continues as if the register had been written. The interruption is random, and can only affect a
- * transaction with at least two keys.
+ * <p>The routine has a deliberate bug. If it is interrupted before it moves to the next key, it
+ * skips that write but continues as if the write had happened. The interruption is simulated at
+ * random, and can only affect a transaction with at least two keys.
  */
 final class HurriedRoutine implements Routine {
   private static final int SELDOM = 50;

@@ -7,7 +7,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a store, partitioned by key into blocks.
+ * The in-memory keys and values of a transactional store. The keys are partitioned into blocks,
+ * which are the units that are saved to disk.
  *
  * <p>The values that a transaction overwrites are kept until it {@linkplain #commit commits}, so
  * that it can be {@linkplain #rollBack rolled back}. This is the recovery cache of Horning, Lauer,

@@ -7,10 +7,12 @@ import dev.ordeal.systems.transaction.TxnOp;
 import java.util.List;
 
 /**
- * A recovery block, which tolerates design faults in software: <i>ensure</i> an acceptance test
- * <i>by</i> a fast routine, <i>else by</i> a simple routine, <i>else error</i>.
+ * A recovery block, Randell's technique for tolerating software bugs. A fast primary routine
+ * executes a transaction, and an acceptance test checks the result. If the test fails, a simple
+ * alternate routine executes the transaction. If the test fails again, the result is an error.
  *
- * <p>After every 100 transactions, it reports as a metric how many needed the simple routine.
+ * <p>After every 100 transactions, this class logs as a metric how many of them needed the
+ * alternate routine.
  */
 abstract class RecoveryBlock implements Routine {
   private static final int TOLD = 100;

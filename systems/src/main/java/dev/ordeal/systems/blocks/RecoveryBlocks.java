@@ -9,9 +9,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The family of stores with recovery blocks. Options, in milliseconds: {@code save-ms} (the
- * interval at which the blocks are saved together, default 300) and {@code timeout-ms} (how long a
- * node waits for the node that hosts the store, default 1000).
+ * The family of example stores that demonstrate recovery blocks, both as blocks of state that are
+ * restored after a crash and as Randell's technique for tolerating software bugs. Options, in
+ * milliseconds: {@code save-ms} (the interval at which all changed blocks are saved to disk in one
+ * atomic step, default 300) and {@code timeout-ms} (how long a node waits for the node that hosts
+ * the store, default 1000).
  */
 public final class RecoveryBlocks implements Family {
 

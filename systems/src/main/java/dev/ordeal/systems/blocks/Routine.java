@@ -4,7 +4,10 @@ import dev.ordeal.systems.transaction.Execution;
 import dev.ordeal.systems.transaction.TxnOp;
 import java.util.List;
 
-/** An algorithm that executes transactions. */
+/**
+ * An algorithm that executes a transaction against an in-memory store, such as the primary or the
+ * alternate routine of a recovery block.
+ */
 interface Routine {
 
   /**

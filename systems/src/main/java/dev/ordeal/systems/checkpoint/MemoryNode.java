@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of both checkpoint stores. It executes transactions serially in the memory of one
- * node, and writes a checkpoint periodically.
+ * The base class of the two example stores that recover from checkpoints after a crash. It executes
+ * transactions serially in the memory of one node, and writes a checkpoint periodically.
  */
 abstract class MemoryNode extends HostedStore {
   private final Duration every;

@@ -3,7 +3,7 @@ package dev.ordeal.systems.commit;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a transaction that runs at one participant. */
+/** The part of a distributed transaction that runs at one participant of two-phase commit. */
 final class Branch {
   /** The progress of a branch through two-phase commit. */
   enum State {

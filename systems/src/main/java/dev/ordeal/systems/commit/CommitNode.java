@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of all two-phase commit variants, which commit transactions across shards. It
- * holds a node's coordinator, participant and relay, and dispatches messages to them.
+ * dispatches messages to a node's three components: the coordinator, the participant, and the relay
+ * that forwards client transactions to the coordinator.
  */
 abstract class CommitNode extends ServiceNode {
   private static final String LIFE = "life";

@@ -4,11 +4,12 @@ import dev.ordeal.systems.port.Bodies;
 import java.util.Map;
 
 /**
- * The cooperative termination protocol (Bernstein, Hadzilacos, Goodman 1987, section 7.4). A
- * participant that is in doubt queries the coordinator and, if there is no response, the other
- * participants too. A participant that knows the decision passes it on. A participant that has not
- * voted gives up its vote, and therefore knows that the decision is abort. If all participants are
- * in doubt, they block until the coordinator responds.
+ * The cooperative termination protocol of two-phase commit (Bernstein, Hadzilacos, Goodman 1987,
+ * section 7.4). A participant that is in doubt queries the coordinator and, if there is no
+ * response, the other participants too. A participant that knows the decision passes it on. A
+ * participant that has not voted when it is queried gives up the right to vote yes, and therefore
+ * knows that the decision is abort. If all participants are in doubt, they block until the
+ * coordinator responds.
  *
  * <p>The responses are ordinary decision messages, like the coordinator's.
  */

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Correctness: a commit decision is announced only after it is durable, and is recovered after a
  * restart. A transaction that is neither in flight nor in the log can therefore be reported as
- * aborted. Either it was aborted, or all participants have acknowledged its commit, and then none
- * is in doubt and can be misled. An error that reports an abort is definite, because a transaction
- * that is undecided when this incarnation ends is never committed.
+ * aborted. Either it was aborted, or all participants have acknowledged its commit. In the second
+ * case no participant is still in doubt, so the report misleads none. An error that reports an
+ * abort is definite, because a transaction that is undecided when the coordinator crashes is never
+ * committed.
  *
  * <p>A read-only transaction needs no decision and no log record. When all votes have arrived, the
  * participants release its locks, and each reports whether it held them until then. If all did, all

@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The log of a coordinator's commit decisions. Aborts are not logged: a transaction that is not in
- * the log is presumed to have aborted (Mohan, Lindsay, Obermarck, Transaction Management in the R*
- * Distributed Database Management System, 1986).
+ * The log in which a two-phase commit coordinator records its commit decisions. Aborts are not
+ * logged: a transaction that is not in the log is presumed to have aborted (Mohan, Lindsay,
+ * Obermarck, Transaction Management in the R* Distributed Database Management System, 1986).
  *
- * <p>A decision stays in its slot until all participants have applied it and another transaction
- * needs the slot, so the log does not grow. A participant that inquires about a transaction whose
- * slot has been reused may presume an abort. If the transaction had committed, that participant
- * would already have applied the commit and would not inquire.
+ * <p>The log consists of reusable slots, each of which holds one decision. A decision stays in its
+ * slot until all participants have applied it and another transaction needs the slot, so the log
+ * does not grow. A participant that inquires about a transaction whose slot has been reused may
+ * presume an abort. If the transaction had committed, that participant would already have applied
+ * the commit and would not inquire.
  */
 interface DecisionLog {
 

@@ -4,7 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The latest known incarnation number of each node.
+ * The latest known incarnation number of each node in the two-phase commit examples. An incarnation
+ * is the lifetime of a node's process, from one start to the next crash.
  *
  * <p>A request that must execute at most once is addressed to one incarnation of its receiver. That
  * incarnation remembers the requests it has accepted, and later incarnations reject the request. A

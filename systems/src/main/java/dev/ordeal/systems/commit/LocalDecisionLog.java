@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision log on the coordinator's own disk. A decision takes effect when its record is durable.
- * The end of a transaction is also logged, but without waiting for the fsync: if that record is
- * lost, the decision is merely sent again after a restart.
+ * A log of two-phase commit decisions on the coordinator's own disk. A decision takes effect when
+ * its record is durable. The end of a transaction is also logged, but without waiting for the
+ * fsync: if that record is lost, the decision is merely sent again after a restart.
  */
 final class LocalDecisionLog implements DecisionLog {
   static final int SLOTS = 128;

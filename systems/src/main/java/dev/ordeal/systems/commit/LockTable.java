@@ -15,10 +15,10 @@ import java.util.TreeMap;
  *
  * <p>Waiting transactions are queued by age, and a younger transaction never overtakes an older one
  * that it conflicts with. A transaction therefore waits only for older transactions, and for
- * younger ones that already hold locks. The latter must be wounded, which aborts them. This is
- * wound-wait (Rosenkrantz, Stearns, Lewis, System Level Concurrency Control for Distributed
- * Database Systems, 1978). All remaining waits go from younger to older, so there is no deadlock,
- * even across shards.
+ * younger ones that already hold locks. A younger transaction that holds such a lock must be
+ * aborted ("wounded"). This is wound-wait (Rosenkrantz, Stearns, Lewis, System Level Concurrency
+ * Control for Distributed Database Systems, 1978). All remaining waits go from younger to older, so
+ * there is no deadlock, even across shards.
  */
 final class LockTable {
   private final Map<TxnId, Claim> held = new LinkedHashMap<>();

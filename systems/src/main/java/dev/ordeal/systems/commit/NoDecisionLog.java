@@ -3,7 +3,10 @@ package dev.ordeal.systems.commit;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A decision log that stores nothing, so decisions are lost when the coordinator crashes. */
+/**
+ * A log of two-phase commit decisions that stores nothing, so the decisions are lost when the
+ * coordinator crashes.
+ */
 final class NoDecisionLog implements DecisionLog {
 
   @Override

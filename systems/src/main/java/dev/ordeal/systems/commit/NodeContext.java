@@ -8,7 +8,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that the components of one node share.
+ * The state that the components of one two-phase commit node share, such as its coordinator and its
+ * participant.
  *
  * @param storage the storage for all of the node's writes
  * @param life this node's incarnation number

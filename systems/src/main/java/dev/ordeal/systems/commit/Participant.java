@@ -27,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  *       as long as exclusive locks. When the last vote arrives, all of the transaction's locks are
  *       held on all shards, and this is its serialization point. A read-only transaction is not
  *       logged. Instead, the participant reports at the end whether it held the locks throughout.
- *   <li><b>Requests execute at most once.</b> The participant accepts each sequence number of a
- *       coordinator's incarnation once, and only in requests that are addressed to its own current
- *       incarnation ({@link KnownIncarnations}).
+ *   <li><b>Requests execute at most once.</b> Each incarnation (process lifetime) of a coordinator
+ *       numbers its transactions, and the participant accepts each number only once. It also
+ *       rejects requests that were addressed to one of its own earlier incarnations ({@link
+ *       KnownIncarnations}).
  *   <li><b>Locks are released only when the outcome is durable</b>, so recovery never finds two
  *       prepared transactions with conflicting locks.
  * </ul>

@@ -13,12 +13,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A participant's write-ahead log. It records each transaction that the participant voted yes on,
- * with everything needed to commit it after a crash, and then its outcome (Bernstein, Hadzilacos,
- * Goodman 1987, section 7.5).
+ * The write-ahead log of a participant in two-phase commit. It records each transaction that the
+ * participant voted yes on, with everything needed to commit it after a crash, and then its outcome
+ * (Bernstein, Hadzilacos, Goodman 1987, section 7.5).
  *
- * <p>A record is kept until the transaction's pages are durable, and then its slot is reused. The
- * log therefore never exceeds {@link #SLOTS} records, and is read in full at a restart.
+ * <p>A record is kept until the data pages that the transaction wrote are durable, and then its
+ * place in the log is reused. The log therefore never exceeds {@link #SLOTS} records, and is read
+ * in full at a restart.
  */
 final class ParticipantLog {
   static final int SLOTS = 512;

@@ -9,7 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A prepare request: the coordinator asks a participant to execute operations and to vote.
+ * A prepare request of two-phase commit: the coordinator asks a participant to execute operations
+ * and to vote.
  *
  * @param age the timestamp that resolves lock conflicts; smaller is older
  * @param slot the decision's slot in the decision log, or a negative number for a read-only

@@ -15,18 +15,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision log that is replicated in CASPaxos registers on a majority of the nodes. Each slot of
- * each coordinator is one register, which holds the latest transaction decided in that slot and its
- * outcome.
+ * A log of two-phase commit decisions that is replicated in CASPaxos registers on a majority of the
+ * nodes. Each coordinator has a fixed number of reusable slots, and assigns one to each transaction
+ * that writes. A slot is one register, which holds the latest transaction decided in that slot and
+ * its outcome.
  *
  * <p>Correctness: a register only moves from a transaction to a later one of the same coordinator,
- * and the outcome that it holds for a transaction never changes. There is therefore one decision,
- * and a node that proposes a different one learns the first. A coordinator reuses a slot only after
- * the previous transaction has aborted or been acknowledged by all participants. Each incarnation
- * claims a slot before first using it. After the claim no proposal of an earlier incarnation can
- * win, and any commit left in the slot is found and completed first. A participant that finds a
- * later transaction in the slot may therefore presume that its own was aborted: if it had
- * committed, the participant would have acknowledged it and would not inquire.
+ * and the outcome that it holds for a transaction never changes. Each transaction therefore has one
+ * decision, and a node that proposes a different one learns the existing decision instead.
+ *
+ * <p>A coordinator reuses a slot only after the previous transaction has aborted or been
+ * acknowledged by all participants. After each start, the coordinator claims a slot before it first
+ * uses that slot. After the claim, no proposal from before the restart can be chosen, and any
+ * commit left in the slot is found and completed first. A participant that finds a later
+ * transaction in the slot may therefore presume that its own transaction was aborted. If that
+ * transaction had committed, the participant would have acknowledged the commit and would not be
+ * inquiring.
  */
 final class RegisterDecisionLog implements DecisionLog {
   static final int SLOTS = 128;
@@ -81,8 +85,9 @@ final class RegisterDecisionLog implements DecisionLog {
   }
 
   /**
-   * Returns nothing, because old decisions are found when their slots are claimed or when
-   * participants inquire.
+   * Returns an empty list, because this log does not load unfinished commits at a restart. A commit
+   * decision from before the restart is found later, when the coordinator claims the register that
+   * holds it or when a participant inquires about the transaction.
    */
   @Override
   public List<Pending> load() {
@@ -90,8 +95,9 @@ final class RegisterDecisionLog implements DecisionLog {
   }
 
   /**
-   * Returns true only for this incarnation's transactions. Earlier ones may have a decision that
-   * has not been found yet.
+   * Returns whether a transaction with no known commit decision may be presumed aborted. That is
+   * true only if this coordinator began the transaction since its last restart. An older
+   * transaction may have a decision in the replicated registers that has not been found yet.
    */
   @Override
   public boolean wouldKnow(TxnId txn) {
@@ -138,8 +144,9 @@ final class RegisterDecisionLog implements DecisionLog {
   }
 
   /**
-   * Proposes to commit. If the proposal was certainly never sent, the transaction has aborted,
-   * because only its coordinator proposes commits.
+   * Proposes the decision to commit to the transaction's replicated register. If no such proposal
+   * can have reached an acceptor, the transaction is reported as aborted. That is safe because no
+   * node but the transaction's coordinator proposes to commit.
    */
   @Override
   public void commit(Pending pending, Consumer<Fate> decided) {

@@ -12,11 +12,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards client transactions from any node to the coordinator, which begins each at most once. A
- * call is addressed to one incarnation of the coordinator, which accepts each call number once. A
- * call is resent only if it was addressed to no incarnation, because none was known. If a later
- * incarnation rejects a call, the outcome is indeterminate: the rejected message may be a duplicate
- * of one that the earlier incarnation executed.
+ * Forwards client transactions from any node to the two-phase commit coordinator, which begins each
+ * transaction at most once.
+ *
+ * <p>Each forwarded transaction is a numbered call that is addressed to one incarnation (process
+ * lifetime) of the coordinator. That incarnation accepts each call number once. A call is resent
+ * only if the sender did not yet know any incarnation to address it to. If the coordinator has
+ * restarted and therefore rejects a call, the outcome is indeterminate: the rejected message may be
+ * a duplicate of one that the coordinator executed before the restart.
  *
  * <p>If the coordinator was silent for the entire duration of a call, later calls fail without
  * being sent until the coordinator responds again. Their clients thus get a definite failure.

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * nodes. Only the coordinator proposes commit, and only when all participants have voted yes. Any
  * participant that is in doubt may propose abort. The failure of a single node therefore never
  * leaves the others in doubt. This follows Paxos Commit (Gray and Lamport, Consensus on Transaction
- * Commit, 2006), which has a register per vote and so saves one message delay. A transaction that
- * needs an unavailable shard must still wait for that shard.
+ * Commit, 2006), although Paxos Commit has a register per vote and so saves one message delay. A
+ * transaction that needs an unavailable shard must still wait for that shard.
  */
 public final class ReplicatedCommit extends CommitNode {
   private @Nullable RegisterDecisionLog registers;

@@ -5,10 +5,11 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A termination protocol that does not depend on the coordinator. The participant queries the
- * coordinator first. If the voting period has passed without a decision, the participant proposes
- * abort to the transaction's register. The value that the register then holds is the decision for
- * all participants.
+ * A termination protocol for two-phase commit, by which a participant that is in doubt obtains a
+ * decision even if the coordinator is down. The participant queries the coordinator first. If the
+ * voting period has passed without a decision, the participant proposes abort to the replicated
+ * register that stores the transaction's decision. The value that the register then holds is the
+ * decision for all participants.
  */
 final class SettlingTermination implements Termination {
   private final NodeContext context;

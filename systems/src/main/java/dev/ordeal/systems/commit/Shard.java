@@ -7,9 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one shard, stored as one page per key. Each page holds the log sequence number of the
- * transaction that last wrote it, so that redo after a crash skips newer pages (the page LSN of
- * Mohan et al., ARIES, 1992). Only committed data is written to the pages, so no undo is needed.
+ * The data of one shard in the two-phase commit examples, stored as one page per key. Each page
+ * holds the log sequence number of the transaction that last wrote it, so that redo after a crash
+ * skips newer pages (the page LSN of Mohan et al., ARIES, 1992). Only committed data is written to
+ * the pages, so no undo is needed.
  */
 final class Shard {
   private final WriteAhead storage;

@@ -1,8 +1,8 @@
 package dev.ordeal.systems.commit;
 
 /**
- * A termination protocol: how a participant resolves a transaction that it voted yes on but has
- * received no decision for.
+ * A termination protocol of two-phase commit: how a participant resolves a transaction that it
+ * voted yes on but has received no decision for.
  *
  * <p>A correct protocol learns the decision, or causes one to be made. While it can do neither, the
  * participant waits and keeps all its locks. It never guesses.

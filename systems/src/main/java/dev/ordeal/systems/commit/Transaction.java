@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The coordinator's state for one transaction. */
+/** The state that a two-phase commit coordinator keeps for one transaction. */
 final class Transaction {
   /** The progress of a transaction through two-phase commit. */
   enum State {

@@ -6,8 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction ID, such as {@code n1.3.42}. A restarted coordinator starts numbering from 1 again,
- * but never reuses an ID, because it stores its incarnation number on disk.
+ * The ID of a transaction in two-phase commit. For example, {@code n1.3.42} is the 42nd transaction
+ * of coordinator n1 in its third incarnation (process lifetime). A restarted coordinator starts
+ * numbering from 1 again, but never reuses an ID, because it stores its incarnation number on disk.
  *
  * @param coordinator the node that created the ID and decides the transaction
  * @param life the coordinator's incarnation number

@@ -1,9 +1,10 @@
 package dev.ordeal.systems.consensus;
 
 /**
- * Ballot numbers, packed into a {@code long} whose numeric order is the order in the CASPaxos
- * paper: by counter, then by proposer. The counter has 37 bits, the node 10 and its incarnation 16.
- * A restarted proposer therefore never reuses a ballot, although it does not store its ballots.
+ * CASPaxos ballot numbers, each packed into a {@code long}. They are ordered as in the CASPaxos
+ * paper: by counter, then by proposer. The counter takes 37 bits. The proposer consists of 10 bits
+ * for the node and 16 bits for the node's incarnation number, which increases with each restart. A
+ * restarted proposer therefore never reuses a ballot, although it does not store its ballots.
  */
 public final class Ballot {
   /** The ballot of a register that was never written. It is lower than every other ballot. */
@@ -49,8 +50,8 @@ public final class Ballot {
   }
 
   /**
-   * Returns the same proposer's next ballot, which an acceptor promises when it accepts the given
-   * one.
+   * Returns the ballot that follows the given one for the same proposer. An acceptor that accepts
+   * the given ballot also promises this next one.
    */
   public static long next(long ballot) {
     return ballot + (1L << PROPOSER_BITS);

@@ -9,8 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's share of a set of replicated registers: its acceptor, its proposer, and their messages
- * to other nodes. There is no leader, so any node accepts any change.
+ * Runs CASPaxos on one node, for a set of registers that are replicated on all nodes. It contains
+ * the node's acceptor and proposer, and exchanges their messages with the other nodes. There is no
+ * leader, so a change to any register may be submitted at any node.
  *
  * <p>Each register is linearizable as long as acceptors lose no durable state, and available as
  * long as a majority of the nodes is connected. The algorithm is Rystsov's <a
@@ -26,8 +27,8 @@ public final class CasPaxos {
    *
    * @param storage the host's storage, which all of the program's writes must use
    * @param timeout how long a change may take before it is abandoned
-   * @param retry how long to wait for the preferred majority before a request is sent to all
-   *     acceptors
+   * @param retry how long to wait for the majority of acceptors that is contacted first, before the
+   *     request is sent to all acceptors
    */
   public CasPaxos(Host host, WriteAhead storage, Duration timeout, Duration retry) {
     this.host = host;
@@ -36,7 +37,8 @@ public final class CasPaxos {
   }
 
   /**
-   * Submits a change that is likely to write.
+   * Applies a change function to the replicated register with the given key. Use this method if the
+   * function is likely to modify the register.
    *
    * @param done receives the outcome once, within the timeout
    */
@@ -45,8 +47,9 @@ public final class CasPaxos {
   }
 
   /**
-   * Submits a change that is unlikely to write. It first reads the state in one round trip without
-   * a disk write, and runs the prepare and accept phases only if necessary.
+   * Applies a change function that is unlikely to modify the replicated register, such as a read.
+   * The proposer first reads the register's state in one round trip without a disk write, and runs
+   * the prepare and accept phases only if necessary.
    *
    * @param done receives the outcome once, within the timeout
    */

@@ -20,25 +20,34 @@ public interface Change {
    */
   Decision apply(@Nullable Map<String, @Nullable Object> state);
 
-  /** The effect of a change on the register, and the response to the client. */
+  /**
+   * The result of a CASPaxos change function: its effect on the register, and the response to the
+   * client.
+   */
   sealed interface Decision {
     /** Returns the response to the client. */
     Map<String, @Nullable Object> answer();
   }
 
-  /** Gives the register a new state. The response is sent once that state is chosen. */
+  /**
+   * The result of a change function that gives the CASPaxos register a new state. The response is
+   * sent to the client once that state is chosen, that is, accepted by a majority.
+   */
   record Become(Map<String, @Nullable Object> state, Map<String, @Nullable Object> answer)
       implements Decision {}
 
   /**
-   * Leaves the register unchanged. The response reveals the state, so it is sent only once that
-   * state is known to be chosen.
+   * The result of a change function that leaves the CASPaxos register unchanged, as a read does.
+   * The response reveals the register's state, so it is sent only once that state is known to be
+   * chosen, that is, accepted by a majority.
    */
   record Keep(Map<String, @Nullable Object> answer) implements Decision {}
 
   /**
-   * Leaves the register unchanged and responds that nothing happened. That is true whether the
-   * state was chosen or only proposed, so no write-back is needed.
+   * The result of a change function that rejects the request and leaves the CASPaxos register
+   * unchanged. The response reports only that the request had no effect. That is true whether the
+   * state that the function saw was chosen or only proposed, so the state need not be written back
+   * to a majority first.
    */
   record Refuse(Map<String, @Nullable Object> answer) implements Decision {}
 }

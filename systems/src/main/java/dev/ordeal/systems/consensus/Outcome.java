@@ -4,7 +4,7 @@ import dev.ordeal.systems.port.ErrorCode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The outcome of a change that was submitted to a register. */
+/** The outcome of a change that was submitted to a CASPaxos register. */
 public sealed interface Outcome {
 
   /**
@@ -14,14 +14,14 @@ public sealed interface Outcome {
   Map<String, @Nullable Object> answer();
 
   /**
-   * Returns the number of nodes known to have accepted the change, or 0 if it needed no accept
-   * phase or was not chosen.
+   * Returns the number of nodes known to have accepted the change to the CASPaxos register, or 0 if
+   * the change needed no accept phase or was not chosen.
    */
   default int votes() {
     return 0;
   }
 
-  /** The change was chosen, and its response is final. */
+  /** The outcome in which CASPaxos chose the change, so the response to the client is final. */
   record Chosen(Map<String, @Nullable Object> answer, int votes) implements Outcome {
 
     /**

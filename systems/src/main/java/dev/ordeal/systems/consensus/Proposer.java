@@ -26,12 +26,13 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Peek.</b> If a majority reports the same accepted ballot, that state is chosen. No newer
  *       state was chosen before the request, because the two majorities would intersect. A read
  *       therefore costs one round trip and no disk write.
- *   <li><b>Retry after accept.</b> A proposal that met a conflict may survive at one acceptor, and
- *       the next prepare phase reveals its fate. If the state with the highest accepted ballot is
- *       the proposed state or descends from it, the change is included. If that state's lineage
- *       bypasses the proposal, the change is permanently excluded once the new proposal is chosen.
- *       Each state carries the ballots of its last eight ancestors. If those are not enough to
- *       decide, the outcome is indeterminate.
+ *   <li><b>Retry after accept.</b> A proposal that met a conflict may still have been accepted by
+ *       one acceptor, and the next prepare phase reveals whether it took effect. If the state with
+ *       the highest accepted ballot is the proposed state or descends from it, the change is
+ *       already part of that state. If the proposal is not among that state's ancestors, the first
+ *       attempt can never take effect once the new proposal is chosen. Each state carries the
+ *       ballots of its last eight ancestors. If those are not enough to decide, the outcome is
+ *       indeterminate.
  *   <li><b>One change at a time.</b> Changes to the same register are queued, so that a node does
  *       not conflict with itself.
  * </ul>

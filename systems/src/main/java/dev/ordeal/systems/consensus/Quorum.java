@@ -4,9 +4,9 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Selects the acceptors to contact: a majority first, and the rest only if that majority does not
- * respond. All proposers prefer the same majority, so that a read usually gets unanimous responses.
- * A set of nodes is a {@code BitSet} of their indexes in name order.
+ * Selects the acceptors that a CASPaxos proposer contacts: a majority first, and the rest only if
+ * that majority does not respond. All proposers prefer the same majority, so that a read usually
+ * gets unanimous responses. A set of nodes is a {@code BitSet} of their indexes in name order.
  */
 final class Quorum {
   private final List<String> nodes;

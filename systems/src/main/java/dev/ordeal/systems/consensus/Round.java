@@ -7,7 +7,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A submitted change in flight: its current phase, and the responses received in that phase. */
+/**
+ * A CASPaxos proposer's state for one register change that is in flight: the current protocol
+ * phase, and the acceptors' responses in that phase.
+ */
 final class Round {
   /** The protocol phase of a round. */
   enum Phase {

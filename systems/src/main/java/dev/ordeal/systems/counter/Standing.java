@@ -1,8 +1,9 @@
 package dev.ordeal.systems.counter;
 
 /**
- * Tracks whether another node currently counts as a replica and receives changes. The status flips
- * after a given number of consecutive responses or misses.
+ * Tracks whether a node of the broadcast counter still treats one peer as a live replica and sends
+ * it additions. The peer is excluded after a given number of consecutive missed responses, and
+ * readmitted after the same number of consecutive responses.
  */
 final class Standing {
   private final int threshold;

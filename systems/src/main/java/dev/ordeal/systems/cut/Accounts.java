@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A set of accounts and their balances. */
+/**
+ * A set of bank accounts and their balances, in the example bank that demonstrates distributed
+ * snapshots.
+ */
 final class Accounts {
   private final Values balances = new Values();
 

@@ -16,9 +16,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of the nodes of a bank with branches. A transfer debits one account and is then
- * acknowledged, and the money reaches the other account asynchronously. A crash loses nothing,
- * because each event is durable in a log before any message reveals it.
+ * The base class of the nodes of the example bank that demonstrates distributed snapshots. Each
+ * node is one branch of the bank. A transfer debits one account and is then acknowledged, and the
+ * money reaches the other account asynchronously. A crash loses nothing, because each event is
+ * durable in a log before any message reveals it.
  */
 abstract class BranchNode extends ServiceNode {
   private static final Map<String, @Nullable Object> TOTAL = Bodies.of("type", "total");
@@ -210,7 +211,10 @@ abstract class BranchNode extends ServiceNode {
     changed();
   }
 
-  /** Returns whether this is the first branch, which collects the checkpoints. */
+  /**
+   * Returns whether this node is the bank's first branch, which assembles each distributed
+   * checkpoint from the parts that the branches record.
+   */
   @Override
   protected final boolean isLeader() {
     return branch().first().equals(host().name());

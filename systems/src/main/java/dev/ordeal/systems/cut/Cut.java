@@ -8,9 +8,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One branch's part of a consistent cut, recorded with the Chandy-Lamport algorithm (Chandy and
- * Lamport, "Distributed snapshots: determining global states of distributed systems", ACM TOCS
- * 1985).
+ * One bank branch's part of a consistent cut (a distributed snapshot of the bank's accounts),
+ * recorded with the Chandy-Lamport algorithm (Chandy and Lamport, "Distributed snapshots:
+ * determining global states of distributed systems", ACM TOCS 1985).
  *
  * <p>The initiator records its accounts and sends a marker to all other branches before any other
  * message. A branch does the same when it receives its first marker. Money that arrives from a

@@ -9,13 +9,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A correct distributed checkpoint, which is a {@linkplain Cut consistent cut} (Chandy-Lamport
- * snapshot). It counts money in flight exactly once, and never stops a branch.
+ * A correct distributed checkpoint of a bank that has one branch on each node. The checkpoint is a
+ * {@linkplain Cut consistent cut} (Chandy-Lamport snapshot). It counts money in flight exactly
+ * once, and never stops a branch.
  *
- * <p>Clients are an external channel between branches, which carries no markers. A transfer that
- * follows the local cut is therefore acknowledged only when all other branches have recorded that
- * cut, so its client cannot reach a branch that is still before the cut. This gives cuts and
- * transfers a total order that is consistent with the real-time order that clients observe.
+ * <p>A client that talks to two branches is an extra channel between them, and that channel carries
+ * no snapshot markers. If a branch executes a transfer after it has recorded its part of a
+ * snapshot, it therefore delays the acknowledgement until all other branches have recorded theirs.
+ * The client thus cannot go on to a branch that has yet to record its part. This gives snapshots
+ * and transfers a total order that is consistent with the real-time order that clients observe.
  */
 final class CutCheckpoint extends BranchNode {
   private final List<Runnable> held = new ArrayList<>();

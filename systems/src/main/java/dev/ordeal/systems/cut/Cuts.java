@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The family of banks with branches, whose checkpoints span all nodes. Options, in milliseconds:
- * {@code timeout-ms} (how long a branch waits for another branch's response, default 1000) and
- * {@code retry-ms} (the interval at which unacknowledged messages are resent, default 20).
+ * The family of example banks that demonstrate distributed checkpoints. Each node is one branch of
+ * the bank, and a checkpoint covers all branches. Options, in milliseconds: {@code timeout-ms} (how
+ * long a branch waits for another branch's response, default 1000) and {@code retry-ms} (the
+ * interval at which unacknowledged messages are resent, default 20).
  */
 public final class Cuts implements Family {
 

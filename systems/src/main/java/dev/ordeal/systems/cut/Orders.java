@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the operations of a client transaction into a bank event. */
+/**
+ * Translates the operations of a client's transaction into the event that a branch of the example
+ * bank applies: either a transfer or the opening of accounts.
+ */
 final class Orders {
   private Orders() {}
 

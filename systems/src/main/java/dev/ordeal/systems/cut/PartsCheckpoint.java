@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A naive distributed checkpoint: each branch saves its accounts when the request reaches it, and
- * the union of these parts is taken as the state of the bank.
+ * A naive distributed checkpoint of a bank that has one branch on each node. Each branch saves its
+ * accounts when the checkpoint request reaches it, and the union of these parts is taken as the
+ * state of the bank.
  *
  * <p><b>Bug:</b> the parts form an inconsistent cut, a state that never existed. Money in flight is
  * in no part, and money that moves between two local checkpoints can be in both.

@@ -11,7 +11,8 @@ import java.util.function.Supplier;
  * The family of failure detectors. Options: {@code beat-ms} (the heartbeat interval, default 50),
  * {@code timeout-ms} (how long a node may be silent before it is suspected, default 400) and {@code
  * phi} (the φ threshold of {@code detector-phi}, default 8). For {@code detector-timer}, {@code
- * timeout-ms} is the initial timeout. For {@code detector-ask}, it is two protocol periods.
+ * timeout-ms} is the initial timeout. For {@code detector-ask}, the SWIM detector, {@code
+ * timeout-ms} is the length of two probing periods.
  */
 public final class Detectors implements Family {
 

@@ -3,8 +3,9 @@ package dev.ordeal.systems.detector;
 import java.time.Duration;
 
 /**
- * An adaptive timeout. Each time a suspected node turns out to be alive, its timeout increases, up
- * to a limit. False suspicions therefore stop once the timeout exceeds the longest delay.
+ * A failure detector with an adaptive heartbeat timeout. Each time a suspected node turns out to be
+ * alive, the timeout for that node increases, up to a limit. False suspicions therefore stop once
+ * the timeout exceeds the longest delay.
  */
 final class GrowingTimeout implements Listener {
   private static final int MOST = 4;

@@ -1,8 +1,9 @@
 package dev.ordeal.systems.detector;
 
 /**
- * Decides from the heartbeats of one node whether to suspect that node. Times are in nanoseconds,
- * on the observer's own clock.
+ * The part of a failure detector that monitors one peer. It decides from the peer's heartbeats
+ * whether to suspect that the peer has failed. Times are in nanoseconds, on the observer's own
+ * clock.
  */
 interface Listener {
 

@@ -9,7 +9,7 @@ import java.util.Deque;
  * suspicion depends on how regular the previous heartbeats were.
  *
  * <p>Assuming normally distributed heartbeat intervals, φ is 1 if suspecting the node now would be
- * wrong with a probability of 10%, 2 if with 1%, and so on.
+ * wrong with a probability of 10%. Each increase of φ by 1 divides that probability by ten.
  */
 final class PhiAccrual implements Listener {
   private static final int WINDOW = 200;
@@ -55,7 +55,8 @@ final class PhiAccrual implements Listener {
   }
 
   /**
-   * Records a heartbeat. An interval that caused a suspicion is not sampled, because it would mask
+   * Records the arrival of a heartbeat. If the gap since the previous heartbeat was so long that
+   * the sender was suspected, the gap is left out of the interval statistics, because it would mask
    * the next failure.
    */
   @Override

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
  * The family of leader election algorithms. Options, in milliseconds: {@code beat-ms} (the leader's
  * heartbeat interval, default 50), {@code lease-ms} (how long the leader may be silent before
  * another is elected, default 500), {@code timeout-ms} (how long a node tries to reach a majority,
- * default 1000) and {@code retry-ms} (how long it waits for the preferred majority before it
- * contacts all nodes, default 40).
+ * default 1000) and {@code retry-ms} (how long a node waits for the majority that it contacts
+ * first, before it contacts all nodes, default 40).
  */
 public final class Elections implements Family {
 

@@ -18,7 +18,7 @@ public final class Heartbeat {
     this.beat = beat;
   }
 
-  /** Runs {@code beat} now, and then repeatedly at the given interval. */
+  /** Runs the task {@code beat} now, and then repeatedly at the given interval. */
   public static void begin(Host host, Duration every, Runnable beat) {
     new Heartbeat(host, every, beat).next();
   }

@@ -45,13 +45,13 @@ public final class FencedLock extends LockNode {
   private long grantedHere;
 
   /**
-   * Creates a node.
+   * Creates a node of the lock service with fencing tokens.
    *
    * @param lease how long a node must see the same holder before it grants the lock to another
    *     client
    * @param timeout how long a node tries to reach a majority for one request
-   * @param retry how long to wait for the preferred majority before a request is sent to all
-   *     acceptors
+   * @param retry how long to wait for the majority of CASPaxos acceptors that is contacted first,
+   *     before the request is sent to all acceptors
    */
   public FencedLock(Duration lease, Duration timeout, Duration retry) {
     this.lease = lease;

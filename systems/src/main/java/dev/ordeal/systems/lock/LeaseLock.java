@@ -44,10 +44,10 @@ public final class LeaseLock extends LockNode {
   }
 
   /**
-   * Creates a node that measures leases with the monotonic clock.
+   * Creates a node of the lock service that measures leases with the monotonic clock.
    *
    * @param lease how long a grant lasts
-   * @param timeout how long an agent waits for the lock server
+   * @param timeout how long a node that forwards a client's request waits for the lock server
    */
   public LeaseLock(Duration lease, Duration timeout) {
     this(lease, timeout, false);
@@ -60,8 +60,8 @@ public final class LeaseLock extends LockNode {
   }
 
   /**
-   * Creates a node that measures leases with the wall clock. If that clock jumps forward, the
-   * holder loses the lock without knowing it.
+   * Creates a node of the lock service that measures leases with the wall clock. If that clock
+   * jumps forward, the holder loses the lock without knowing it.
    */
   public static LeaseLock byWallClock(Duration lease, Duration timeout) {
     return new LeaseLock(lease, timeout, true);

@@ -24,9 +24,10 @@ public final class LocalLock extends LockNode {
   private long token;
 
   /**
-   * Creates a node.
+   * Creates a node of the naive lock service.
    *
-   * @param timeout how long a node waits for the first node, which hosts the resource
+   * @param timeout how long a node waits for the first node, which hosts the resource that the lock
+   *     protects
    */
   public LocalLock(Duration timeout) {
     this.timeout = timeout;

@@ -33,8 +33,8 @@ abstract class LockNode extends ServiceNode {
   }
 
   /**
-   * Reports the node whose client holds the lock as the leader, because such locks are used for
-   * leader election.
+   * Returns whether a client of this node holds the lock. Such a node is reported as the leader,
+   * because distributed locks are used for leader election.
    */
   @Override
   protected final boolean isLeader() {

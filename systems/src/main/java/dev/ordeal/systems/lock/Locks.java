@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 /**
  * The family of distributed locks. Options, in milliseconds: {@code lease-ms} (the lease duration,
  * default 500), {@code timeout-ms} (the request timeout, default 1000) and {@code retry-ms} (how
- * long a node waits for the preferred majority before it contacts all nodes, default 40).
+ * long a node waits for the majority that it contacts first, before it contacts all nodes, default
+ * 40).
  */
 public final class Locks implements Family {
 

@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource without fencing: it accepts every write, whatever its token. A write is durable before
- * it is acknowledged, so the missing token check is the only defect.
+ * The shared resource that a distributed lock protects, in a variant without fencing: it accepts
+ * every write, whatever the write's fencing token. A write is durable before it is acknowledged, so
+ * the missing token check is the only defect.
  */
 final class Resource {
   private static final String RECORD = "resource";

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *     advertisements
  * @param neighbours the nodes with which it has a working two-way link
  * @param born when the advertisement was created
- * @param silence how long a link that was just lost had been silent, or 0 if none was lost
+ * @param silence if the advertisement reports the loss of a link, how long no message had arrived
+ *     over that link; otherwise 0
  */
 record LinkState(String node, long number, Set<String> neighbours, long born, long silence) {
 

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * from a low number, so others ignore it at first. As in OSPF, its neighbours send it the last
  * advertisement of its previous incarnation, and it continues from that number, so no disk is
  * needed. Advertisements also age out unless they are refreshed (Perlman, Fault-tolerant broadcast
- * of routing information, 1983). A node that has left permanently is therefore forgotten, and so is
- * an excessive sequence number.
+ * of routing information, 1983). A node that has left permanently is therefore forgotten. So is an
+ * advertisement whose sequence number is too high, which would otherwise hide newer ones.
  *
  * <p><b>Lost advertisements</b> are retransmitted: a hello lists the sequence numbers that its
  * sender knows, and the receiver replies with any newer advertisements.

@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of network nodes, which send only to their neighbours and forward packets for
- * other nodes. A client asks one node to reach another. The packet records the nodes that it
- * passes, and the response returns along the same path.
+ * The base class of the nodes of the packet-routing examples, which send only to their neighbours
+ * and forward packets for other nodes. A client asks one node to reach another. The packet records
+ * the nodes that it passes, and the response returns along the same path.
  */
 abstract class Router extends ServiceNode {
   private final Links given;
@@ -37,8 +37,8 @@ abstract class Router extends ServiceNode {
   }
 
   /**
-   * Starts the request IDs at a random value, so that responses to an earlier incarnation match no
-   * request.
+   * Initialises the router. Request IDs start at a random value, so that a late response to a
+   * request from before a restart does not match a new request.
    */
   @Override
   protected void begin() {

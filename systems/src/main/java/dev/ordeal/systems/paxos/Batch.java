@@ -10,7 +10,10 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The requests that share one log slot, and the callers that are waiting for them. */
+/**
+ * The client requests that a Multi-Paxos leader proposes together in one slot of its log, and the
+ * callers that are waiting for the responses.
+ */
 final class Batch {
   private final List<Map<String, @Nullable Object>> commands = new ArrayList<>();
   private final List<Ask> askers = new ArrayList<>();

@@ -8,8 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of leaderless nodes that decide one value per slot. The request is {@code decide
- * {slot, value}}.
+ * The base class of the leaderless consensus examples, whose nodes agree on one value for each
+ * slot. A slot is an independent instance of consensus. A client proposes a value with the request
+ * {@code decide {slot, value}}.
  */
 abstract class DecisionNode extends ServiceNode {
 

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The durable state of a Multi-Paxos acceptor: its highest promised ballot, the value that it
- * accepted for each slot, and a snapshot that replaces a prefix of the slots. Storage records are
- * reused in a ring, each as soon as a durable snapshot covers its previous slot.
+ * accepted for each slot, and a snapshot that replaces a prefix of the slots. The slots are stored
+ * in a fixed number of records, like a ring buffer. A record may be reused as soon as a durable
+ * snapshot covers the slot that the record held.
  */
 final class Slots {
   /** The maximum number of slots that have a storage record. */

@@ -4,13 +4,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Static methods that create message bodies and read their fields by type. */
+/**
+ * Static methods that create the bodies of the messages that nodes exchange, and read their fields
+ * with type checks. A body is a map from field names to JSON-like values.
+ */
 public final class Bodies {
 
   private Bodies() {}
 
   /**
-   * Returns a body with the given fields, in the given order.
+   * Returns a message body with the given fields, in the given order.
    *
    * @param namesAndValues alternating field names and values; the names must be distinct strings
    * @throws IllegalArgumentException if the number of arguments is odd
@@ -23,7 +26,10 @@ public final class Bodies {
     return new CompactMap(namesAndValues);
   }
 
-  /** Returns a copy of a body with one more field. The body must not already have that field. */
+  /**
+   * Returns a copy of a message body with one more field. The body must not already have that
+   * field.
+   */
   public static Map<String, @Nullable Object> with(
       Map<String, @Nullable Object> body, String name, @Nullable Object value) {
     return CompactMap.append(body, name, value);
@@ -39,7 +45,7 @@ public final class Bodies {
   }
 
   /**
-   * Returns a string field.
+   * Returns a string field of a message body.
    *
    * @throws MalformedBodyException if the field is missing or has another type
    */
@@ -51,7 +57,7 @@ public final class Bodies {
   }
 
   /**
-   * Returns a string field, or null if the field is null or missing.
+   * Returns a string field of a message body, or null if the field is null or missing.
    *
    * @throws MalformedBodyException if the field has another type
    */
@@ -60,7 +66,7 @@ public final class Bodies {
   }
 
   /**
-   * Returns a 64-bit integer field.
+   * Returns a 64-bit integer field of a message body.
    *
    * @throws MalformedBodyException if the field is missing or has another type
    */
@@ -72,7 +78,7 @@ public final class Bodies {
   }
 
   /**
-   * Returns a field that is a nested object.
+   * Returns the nested object in a field of a message body.
    *
    * @throws MalformedBodyException if the field is missing or has another type
    */
@@ -86,7 +92,8 @@ public final class Bodies {
   }
 
   /**
-   * Returns a field that is a nested object, or null if the field is null or missing.
+   * Returns the nested object in a field of a message body, or null if the field is null or
+   * missing.
    *
    * @throws MalformedBodyException if the field has another type
    */
@@ -101,7 +108,7 @@ public final class Bodies {
   }
 
   /**
-   * Returns a field that is a list of integers.
+   * Returns the list of integers in a field of a message body.
    *
    * @throws MalformedBodyException if the field is missing or has another type
    */
@@ -119,7 +126,7 @@ public final class Bodies {
   }
 
   /**
-   * Returns a field that is a list of strings.
+   * Returns the list of strings in a field of a message body.
    *
    * @throws MalformedBodyException if the field is missing or has another type
    */
@@ -133,7 +140,7 @@ public final class Bodies {
   }
 
   /**
-   * Returns a field that is a list of objects.
+   * Returns the list of nested objects in a field of a message body.
    *
    * @throws MalformedBodyException if the field is missing or has another type
    */

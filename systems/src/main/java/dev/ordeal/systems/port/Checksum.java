@@ -17,8 +17,8 @@ public final class Checksum {
   private Checksum() {}
 
   /**
-   * Returns the checksum of a record and its key. Including the key detects a record that is stored
-   * under the wrong key.
+   * Returns the checksum of a storage record and its key. Including the key detects a record that
+   * is stored under the wrong key.
    */
   public static long of(String key, Map<?, ?> record) {
     var checksum = new Checksum();

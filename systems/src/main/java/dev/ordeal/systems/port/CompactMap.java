@@ -10,9 +10,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map with a few fields in a fixed order. Every message creates a body of fewer than
- * ten fields, for which scanning an array is faster than hashing. {@code Map.of} is unsuitable
- * because its iteration order differs between JVM runs.
+ * An immutable map with a few fields in a fixed order. It is used for message bodies, which have
+ * fewer than ten fields. At that size, scanning an array is faster than hashing. {@code Map.of} is
+ * unsuitable because its iteration order differs between JVM runs.
  */
 final class CompactMap extends AbstractMap<String, @Nullable Object> {
   private final @Nullable Object[] items;

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The environment of a node program: network, timers, clocks, randomness, storage and log. */
+/**
+ * The environment in which one node of an example system runs: network, timers, clocks, randomness,
+ * storage and log.
+ */
 public interface Host {
 
   /** Returns the name of this node. */
@@ -67,8 +70,9 @@ public interface Host {
   }
 
   /**
-   * Logs a metric of this node's work, as in {@code figure votes was 3 of 5 nodes}. Ordeal
-   * aggregates these lines into the run's statistics.
+   * Logs a metric of this node's work, as in {@code figure votes was 3 of 5 nodes}. In that example
+   * the name is {@code votes}, the number is 3 and the whole is {@code 5 nodes}. Ordeal aggregates
+   * these lines into the run's statistics.
    *
    * @param name the metric's name, a single word
    * @param whole the total that {@code number} is part of: a number, optionally followed by a

@@ -8,8 +8,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plain data that caches its serialized form, so that it is serialized once when it is sent to
- * several nodes or also written to disk. It equals any map with the same fields.
+ * A map of JSON-like data that caches its serialized form, so that the data is serialized only once
+ * even if it is sent to several nodes or also written to disk. It equals any map with the same
+ * fields.
  */
 public final class WrittenOnce extends AbstractMap<String, @Nullable Object> {
   private static final long UNKNOWN = -1;
@@ -41,7 +42,8 @@ public final class WrittenOnce extends AbstractMap<String, @Nullable Object> {
   }
 
   /**
-   * Returns the estimated size, which is cached. All calls must come from one thread.
+   * Returns the estimated size of this map when serialized. The estimate is computed once and then
+   * cached. All calls must come from one thread.
    *
    * @param scale computes the size on first use; all callers must pass an equivalent function
    */

@@ -157,8 +157,8 @@ final class RaftNode extends StoreNode {
   }
 
   /**
-   * Handles a Raft message. A node that sees a later term enters it, except in a pre-vote request
-   * (Raft paper, section 5.1).
+   * Handles a Raft message. If the message has a later term than this node's, the node adopts that
+   * term, unless the message is a pre-vote request (Raft paper, section 5.1).
    */
   @Override
   protected void fromServer(String src, Map<String, @Nullable Object> body) {

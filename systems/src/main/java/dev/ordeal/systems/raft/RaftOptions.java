@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param election the minimum election timeout; the actual timeout is random, up to twice this
  *     value
  * @param timeout the request timeout
- * @param snapshot the number of entries after which a snapshot replaces them
+ * @param snapshot the number of entries that the log accumulates before it is compacted into a
+ *     snapshot
  */
 record RaftOptions(
     int members, Duration heartbeat, Duration election, Duration timeout, int snapshot) {}

@@ -8,10 +8,10 @@ import java.util.function.Supplier;
 
 /**
  * The family of Raft systems. Options: {@code members} (the number of initial members, default all
- * nodes), {@code snapshot-entries} (the number of entries after which a snapshot replaces them,
- * default 1000), {@code heartbeat-ms} (the leader's heartbeat interval, default 50), {@code
- * election-ms} (the minimum election timeout, randomised up to twice this value, default 300) and
- * {@code timeout-ms} (the request timeout, default 1000).
+ * nodes), {@code snapshot-entries} (the number of entries that the log accumulates before it is
+ * compacted into a snapshot, default 1000), {@code heartbeat-ms} (the leader's heartbeat interval,
+ * default 50), {@code election-ms} (the minimum election timeout, randomised up to twice this
+ * value, default 300) and {@code timeout-ms} (the request timeout, default 1000).
  */
 public final class Rafts implements Family {
 

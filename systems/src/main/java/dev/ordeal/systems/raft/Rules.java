@@ -3,8 +3,10 @@ package dev.ordeal.systems.raft;
 import dev.ordeal.systems.replicated.ReplicatedLog;
 
 /**
- * The rules that Raft adds to terms, votes and majorities. Raft appears to work without them, so
- * simplified descriptions often omit them. {@link VotesAlone} turns them all off.
+ * The rules that Raft needs beyond the basic ideas of terms, votes and majorities, such as the
+ * election restriction and durable votes. Raft appears to work without these rules, so simplified
+ * descriptions often omit them. The deliberately buggy subclass {@link VotesAlone} turns them all
+ * off.
  */
 class Rules {
 

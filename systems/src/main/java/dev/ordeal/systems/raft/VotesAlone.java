@@ -3,8 +3,8 @@ package dev.ordeal.systems.raft;
 import dev.ordeal.systems.replicated.ReplicatedLog;
 
 /**
- * The rules of naive Raft: a majority of votes elects a leader, and an entry on a majority is
- * committed.
+ * A deliberately naive variant of Raft with only two rules: a majority of votes elects a leader,
+ * and a log entry is committed once a majority has stored it.
  *
  * <p><b>Bugs:</b> voters do not compare logs, a restarted node forgets its vote, and any node that
  * believes it is the leader serves reads.

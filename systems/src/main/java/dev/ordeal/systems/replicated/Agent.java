@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards the requests of this node's clients to the leader. It retries when the leader changes or
- * is silent, and responds to every request by its timeout. {@link Sessions} ensures that a retried
- * command executes only once.
+ * Forwards the requests of this node's clients to the leader of a replicated store. It retries when
+ * the leader changes or is silent, and responds to every request no later than the request's
+ * timeout. {@link Sessions} ensures that a retried command executes only once.
  */
 public final class Agent {
   private static final long LIVES = 1L << 52;
@@ -28,7 +28,10 @@ public final class Agent {
   private long lastId;
   private boolean ticking;
 
-  /** Gives an agent access to the current leader. */
+  /**
+   * Tells the {@code Agent}, which forwards client requests, which node is the current leader, and
+   * sends the agent's messages.
+   */
   public interface Leadership {
     /** Returns the leader as known to this node, or null if none is known. */
     @Nullable String leader();
@@ -38,7 +41,7 @@ public final class Agent {
   }
 
   /**
-   * The timeouts of an agent.
+   * The timeouts for forwarding client requests to the leader.
    *
    * @param look the interval at which pending requests are checked
    * @param silence how long to wait for the leader's response before a retry
@@ -64,7 +67,10 @@ public final class Agent {
     }
   }
 
-  /** Creates an agent with no pending requests. */
+  /**
+   * Creates the agent that forwards this node's client requests to the leader. It starts with no
+   * pending requests.
+   */
   public Agent(Host host, Leadership leadership, Patience patience) {
     this.host = host;
     this.leadership = leadership;
@@ -130,8 +136,8 @@ public final class Agent {
   }
 
   /**
-   * Retries the requests whose leader has changed or been silent too long, and fails those that
-   * have timed out.
+   * Checks all pending client requests. A request is forwarded again if the leader has changed or
+   * has not responded for too long, and gets an error response if it has timed out.
    */
   public void lookAfterAll() {
     long now = host.now();
@@ -158,8 +164,8 @@ public final class Agent {
   }
 
   /**
-   * Handles a rejection from a node that is not the leader or is not ready. That attempt had no
-   * effect.
+   * Handles the rejection of a forwarded client request by a node that is not the leader or is not
+   * ready. The rejected attempt had no effect.
    */
   public void turnedDown(Map<String, @Nullable Object> body) {
     Waiting asked = Bodies.number(body, "life") == life ? waiting.get(id(body)) : null;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Applies committed log entries to the state machine, and takes snapshots of it. */
 public final class Applier {
 
-  /** Receives the result of each applied entry. */
+  /** Receives the result of each log entry that is applied to the state machine. */
   @FunctionalInterface
   public interface Listener {
     void applied(long index, Map<String, @Nullable Object> answer);
@@ -21,7 +21,8 @@ public final class Applier {
   private long commit;
 
   /**
-   * Creates an applier that starts from the log's snapshot. Later commits are learned again.
+   * Creates an applier whose state machine starts from the log's snapshot. Entries after the
+   * snapshot are applied only when the node learns again that they are committed.
    *
    * @param snapshotAfter the minimum number of entries to keep when a snapshot replaces the others
    */
@@ -34,7 +35,10 @@ public final class Applier {
     }
   }
 
-  /** Sets the listener, replacing any previous one. */
+  /**
+   * Sets the listener that receives the result of each applied log entry, replacing any previous
+   * one.
+   */
   public void listener(Listener newListener) {
     listener = newListener;
   }

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  * Identifies a client request that a node has forwarded to the leader.
  *
  * @param node the node that the client is connected to
- * @param life the random ID of that node's incarnation
+ * @param life the random ID of that node's incarnation (process lifetime)
  * @param id that node's sequence number for the request
  */
 public record Ask(String node, long life, long id) {
 
-  /** Returns the identity of the request in a message from the given node. */
+  /** Reads the ID of a forwarded client request from a message that the given node sent. */
   public static Ask of(String node, Map<String, @Nullable Object> body) {
     return new Ask(node, Bodies.number(body, "life"), Bodies.number(body, "id"));
   }
@@ -23,7 +23,10 @@ public record Ask(String node, long life, long id) {
     return Bodies.of("type", "told", "life", life, "id", id, "answer", answer);
   }
 
-  /** Returns the message that rejects one attempt of this request, which had no effect. */
+  /**
+   * Returns the message by which a node rejects this forwarded request, for example because it is
+   * not the leader. The message identifies the rejected attempt, which had no effect.
+   */
   public Map<String, @Nullable Object> turnedDown(Map<String, @Nullable Object> body) {
     return Bodies.of("type", "elsewhere", "life", life, "id", id, "attempt", body.get("attempt"));
   }

@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
  * A client request in a replicated log. After retries, the log may contain the same command several
  * times.
  *
- * @param session the session: a node's name, or the ID that {@link Sessions#open} gave to a client
- * @param life the random ID of the node's incarnation, or 0 for a client's session
+ * @param session the session in which duplicates are detected: either the name of the node that
+ *     forwarded the request, or the ID that {@link Sessions#open} gave to a client
+ * @param life the random ID of the forwarding node's incarnation (process lifetime), or 0 for a
+ *     client's session
  * @param serial the sequence number within the session
  * @param done the lowest sequence number in the session whose response is still awaited
  * @param request the operation to execute

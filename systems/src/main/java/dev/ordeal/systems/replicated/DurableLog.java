@@ -16,13 +16,15 @@ import org.jspecify.annotations.Nullable;
  * truncated, and the head can be replaced by a snapshot.
  *
  * <p>Changes are durable once {@link WriteAhead#whenDurable} runs its callback, and all appends
- * since the last sync share one sync. An earlier crash may undo some changes, but always leaves a
- * log that once existed: its entries are in order, without gaps, and include no truncated ones.
+ * since the last sync share one sync. A crash before that callback may undo some changes, but
+ * always leaves a log that once existed: its entries are in order, without gaps, and include no
+ * truncated ones.
  *
  * <p>Storage records can be replaced but not deleted. Each entry therefore occupies a slot, which
- * is reused once the entry's removal is durable, and points to the slot of the next entry. Stale
- * contents that a crash left in a slot are recognised by their index and by the ID of the run in
- * which their predecessor was written. Each start and each truncation begins a new run.
+ * is reused once the entry's removal is durable, and points to the slot of the next entry. A crash
+ * may leave a stale entry in a slot. To detect this, the log picks a new random ID, the run ID, at
+ * each start and each truncation. Each entry stores its own index and the run ID under which its
+ * predecessor was written. An entry is stale if either value does not match the entry before it.
  */
 public final class DurableLog {
   private static final String INDEX = "index";

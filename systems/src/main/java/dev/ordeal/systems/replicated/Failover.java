@@ -12,27 +12,38 @@ public final class Failover {
   private final Host host;
   private long since;
 
-  /** Creates the failover timer of one node. It logs nothing until the node suspects the leader. */
+  /**
+   * Creates the object that measures the phases of a failover on one node. It logs nothing until
+   * the node suspects that the leader has failed.
+   */
   public Failover(Host host) {
     this.host = host;
   }
 
   /**
-   * Ends the detection phase, when this node starts to take over.
+   * Logs how long it took to detect the leader's failure, which is the first phase of a failover.
+   * Call this method when this node starts to take over.
    *
-   * @param lastHeard when it last received a message from a leader, by {@link Host#now}
+   * @param lastHeard when this node last received a message from a leader, as a value of {@link
+   *     Host#now}
    */
   public void suspects(long lastHeard) {
     since = lastHeard;
     tell("failover-detect");
   }
 
-  /** Ends the election phase, when this node has been elected. */
+  /**
+   * Logs the duration of the election phase of a failover. Call this method when this node has been
+   * elected leader.
+   */
   public void isChosen() {
     tell("failover-elect");
   }
 
-  /** Ends the catch-up phase, when this node starts to serve clients. */
+  /**
+   * Logs the duration of the catch-up phase of a failover. Call this method when this node, the new
+   * leader, starts to serve clients.
+   */
   public void serves() {
     tell("failover-catch-up");
   }

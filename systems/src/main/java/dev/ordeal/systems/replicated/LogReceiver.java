@@ -22,9 +22,10 @@ public final class LogReceiver {
   private Map<String, @Nullable Object> receiving = Map.of();
 
   /**
-   * Creates the receiver of a node.
+   * Creates the component with which a follower receives the leader's log.
    *
-   * @param answer sends a response to the leader; it must wait until all earlier writes are durable
+   * @param answer sends a response to the leader; this function must delay the response until all
+   *     earlier writes are durable
    */
   public LogReceiver(
       ReplicatedLog log,

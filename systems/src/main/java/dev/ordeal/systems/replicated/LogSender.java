@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Entries appended in one pass of the event loop are written, synced and sent as a batch, and
  * batches are pipelined (Ongaro 2014, section 10.2). A follower detects a lost message when the
- * next one does not fit its log. The messages of one pass form a round.
+ * entries in the next message do not continue its log. The messages that are sent in one pass of
+ * the event loop are called a round.
  *
  * <p>A follower that rejects entries is probed with empty messages at decreasing indexes until the
  * logs match (section 10.2.1). Otherwise each wrong guess would resend the rest of the log.
@@ -44,7 +45,8 @@ public final class LogSender {
   private boolean over;
 
   /**
-   * Creates the sender for a node that has just become the leader.
+   * Creates the component that replicates the log to the followers, on a node that has just become
+   * the leader.
    *
    * @param send sends a message to another node
    * @param progressed called whenever a node has made progress or responded
@@ -69,7 +71,7 @@ public final class LogSender {
     }
   }
 
-  /** Stops sending, because this node is no longer the leader. */
+  /** Stops replicating the log, because this node is no longer the leader. */
   public void end() {
     over = true;
   }
@@ -81,7 +83,11 @@ public final class LogSender {
     return index;
   }
 
-  /** Schedules a message to all other nodes, and returns the number of its round. */
+  /**
+   * Schedules a replication message to all other nodes, even if there are no new entries. Messages
+   * are sent in numbered rounds, and this method returns the number of the round that will include
+   * this message.
+   */
   public long ping() {
     toAll = true;
     flushLater();
@@ -112,7 +118,7 @@ public final class LogSender {
     }
   }
 
-  /** Sends each node the entries that it lacks, or else an empty heartbeat. */
+  /** Sends each node the log entries that it lacks, or an empty heartbeat if it lacks none. */
   public void heartbeat() {
     broadcast(true);
   }
@@ -164,7 +170,8 @@ public final class LogSender {
   }
 
   /**
-   * Handles a node's response that it accepted entries or a complete snapshot, or rejected entries.
+   * Handles a follower's response to log replication. The response reports that the follower
+   * accepted entries, installed a complete snapshot, or rejected entries.
    */
   public void appended(String node, Map<String, @Nullable Object> answer) {
     Progress progress = heard(node, answer);
@@ -215,19 +222,22 @@ public final class LogSender {
     return isSelf(node) ? durable : other(node).match;
   }
 
-  /** Returns the last round that a node has responded to. */
+  /**
+   * Returns the number of the latest round of replication messages to which the given node has
+   * responded. The leader numbers each round of messages that it sends to its followers.
+   */
   public long answered(String node) {
     return isSelf(node) ? round : other(node).answered;
   }
 
-  /** Returns when a node last responded, by {@link Host#now}. */
+  /** Returns when the given node last responded to this leader, as a value of {@link Host#now}. */
   public long heardAt(String node) {
     return isSelf(node) ? host.now() : other(node).heardAt;
   }
 
   /**
-   * Forgets a node's progress and counts only its future responses, because it may have lost its
-   * disk.
+   * Forgets how much of the log the given node has stored, because the node may have lost its disk.
+   * Only its future responses count as replication progress.
    */
   public void distrust(String node) {
     if (!isSelf(node)) {

@@ -21,7 +21,8 @@ public final class Majority {
   }
 
   /**
-   * Returns the greatest value that a majority of the nodes has reached.
+   * Returns the greatest value, such as a log index, that a majority of the nodes has reached or
+   * exceeded.
    *
    * @param reached the progress of each node in the group
    */

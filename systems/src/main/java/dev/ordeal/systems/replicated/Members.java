@@ -5,13 +5,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The cluster's membership configurations, by the log index that introduced each. A node uses the
- * latest configuration in its log, whether or not it is committed (Ongaro 2014, section 4.1).
+ * The cluster's membership configurations, each stored under the index of the log entry that
+ * introduced it. A node uses the latest configuration in its log, whether or not it is committed
+ * (Ongaro 2014, section 4.1).
  */
 public final class Members {
   private final TreeMap<Long, List<String>> byEntry = new TreeMap<>();
 
-  /** Creates the membership of a log that contains no configuration entry. */
+  /**
+   * Creates the cluster membership with only its initial members, for a log that contains no
+   * membership change yet.
+   */
   public Members(List<String> initial) {
     byEntry.put(0L, initial);
   }
@@ -42,7 +46,10 @@ public final class Members {
     return byEntry.lastKey();
   }
 
-  /** Returns the latest configuration at or before the given index, together with its own index. */
+  /**
+   * Returns the membership configuration that is in effect at the given log index, together with
+   * the index of the entry that introduced it.
+   */
   public Map.Entry<Long, List<String>> upTo(long entry) {
     Map.Entry<Long, List<String>> known = byEntry.floorEntry(entry);
     return known == null ? byEntry.firstEntry() : known;

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * section 5.3).
  *
  * <p>An entry has a {@code term}, and optionally a {@code command} or {@code members}. A snapshot
- * is {@code {last, term, version, members, items}}: the index and term of the last entry that it
- * covers, the index and contents of the membership configuration, and the state as a list of small
- * items.
+ * has five fields. {@code last} and {@code term} are the index and term of the last entry that it
+ * covers. {@code members} is the membership configuration, and {@code version} is the log index of
+ * that configuration. {@code items} is the state of the state machine, as a list of small items.
  */
 public final class ReplicatedLog {
   /** The maximum number of entries in one message. */
@@ -72,8 +72,8 @@ public final class ReplicatedLog {
   }
 
   /**
-   * Returns whether the term at an index is known: the entry is retained, or is the last one of the
-   * snapshot.
+   * Returns whether the term of the log entry at the given index is known. It is known if the log
+   * still contains the entry, or if the entry is the last one that the snapshot covers.
    */
   public boolean knows(long index) {
     return index == snapshotLast || (entries.first() <= index && index <= last());

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * 2014, section 6.3). Sessions are part of the replicated state, so they are the same on all
  * replicas.
  *
- * <p>Each incarnation of a node has one session, and its first command closes the previous
- * incarnation's session. Incarnations have random IDs, because a node may have lost its disk. A
- * client must open its session explicitly. The {@value #CLIENTS} most recently used client sessions
- * are kept.
+ * <p>Each incarnation (process lifetime) of a node has one session for the requests that it
+ * forwards. Its first command closes the previous incarnation's session. Incarnations have random
+ * IDs, because a node may have lost its disk. A client must open its session explicitly. The
+ * {@value #CLIENTS} most recently used client sessions are kept.
  */
 public final class Sessions {
   private static final int CLIENTS = 1_000;
@@ -54,7 +54,10 @@ public final class Sessions {
     }
   }
 
-  /** Opens a client session. If there are too many, the least recently used one is closed. */
+  /**
+   * Opens a client session. If the limit on client sessions is exceeded, the least recently used
+   * one is closed.
+   */
   public void open(String session) {
     clients.putIfAbsent(session, new Session(0, List.of()));
     if (clients.size() > CLIENTS) {

@@ -17,7 +17,8 @@ public final class Silence {
   private long patience;
 
   /**
-   * Creates a timer that counts from now. It does not fire until {@link #watch} has been called.
+   * Creates an election timer that counts from now. It does not fire until {@link #watch} has been
+   * called.
    *
    * @param least the minimum timeout
    * @param noticed called at each timeout with the time of the last reset; the timer then restarts
@@ -29,18 +30,21 @@ public final class Silence {
     heard();
   }
 
-  /** Resets the timer, after a message from a leader or a promising candidate. */
+  /**
+   * Resets the election timer, after a message from a leader or from a candidate that this node
+   * supports.
+   */
   public void heard() {
     heardAt = host.now();
     patience = least + host.random().nextLong(least);
   }
 
-  /** Returns the time of the last reset, by {@link Host#now}. */
+  /** Returns when the election timer was last reset, as a value of {@link Host#now}. */
   public long heardAt() {
     return heardAt;
   }
 
-  /** Starts to watch for timeouts. Call this method once. */
+  /** Starts the election timer, so that it can fire. Call this method once. */
   public void watch() {
     long left = heardAt + patience - host.now();
     if (left <= 0) {

@@ -70,7 +70,10 @@ public final class StateMachine {
     return values.size();
   }
 
-  /** Returns the whole state as a list of small items: one per session, and one write per key. */
+  /**
+   * Returns the whole state as a list of small items: one item for each session, and for each key a
+   * write request that restores its value.
+   */
   public List<Map<String, @Nullable Object>> save() {
     var saved = new ArrayList<Map<String, @Nullable Object>>(sessions.save());
     values.all().forEach((key, value) -> saved.add(KeyValues.write(key, value)));

@@ -26,12 +26,12 @@ public abstract class StoreNode extends ServiceNode implements Agent.Leadership 
     this.patience = patience;
   }
 
-  /** Creates the protocol's components and loads their stored state. */
+  /** Creates the components of the replication protocol and loads their stored state. */
   protected abstract void assemble();
 
   /**
-   * Serves a forwarded {@code {read}} or {@code {command}}, or returns false if this node is not
-   * the leader.
+   * Serves a client request that a node has forwarded to this one, or returns false if this node is
+   * not the leader. The body has either a {@code read} field or a {@code command} field.
    */
   protected abstract boolean take(Ask ask, Map<String, @Nullable Object> body);
 
@@ -58,7 +58,8 @@ public abstract class StoreNode extends ServiceNode implements Agent.Leadership 
   }
 
   /**
-   * Serves a protocol-specific client request.
+   * Serves a client request that only this replication protocol supports, such as a membership
+   * change.
    *
    * @return false if the request type is not supported, which is the default
    */
@@ -71,7 +72,10 @@ public abstract class StoreNode extends ServiceNode implements Agent.Leadership 
     started(agent).execute(request, operation(request));
   }
 
-  /** Submits a protocol-specific request with the given content to the leader. */
+  /**
+   * Forwards to the leader a client request that only this replication protocol supports, such as a
+   * membership change. The leader receives the given content.
+   */
   protected final void submit(Request request, Map<String, @Nullable Object> content) {
     started(agent).submit(request, content);
   }

@@ -8,11 +8,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the size of plain data as JSON. An entry that is too large for a message would block
- * all later entries permanently, so it must be kept out of the log.
+ * Estimates how many bytes a value takes when it is encoded as JSON. A log entry that is too large
+ * for a message could not be replicated and would block all later entries permanently, so it must
+ * be kept out of the replicated log.
  */
 public final class Weight {
-  /** The maximum size of a command, in bytes: half the maximum length of a message line. */
+  /**
+   * The maximum size of a command in the replicated log, in bytes. It is half the maximum length of
+   * a message, which is sent as one line of JSON.
+   */
   public static final int MOST = 1 << 19;
 
   /** The maximum nesting depth of a command. Messages add a few more levels around it. */
@@ -24,8 +28,8 @@ public final class Weight {
   private Weight() {}
 
   /**
-   * Returns an upper bound for the size of the data as JSON, in bytes. The bound is loose because
-   * it is computed for every message.
+   * Returns an upper bound for the size of the data as JSON, in bytes. This method runs for every
+   * message, so it uses a cheap estimate that may be far too high.
    */
   public static long atMost(@Nullable Object data) {
     if (data instanceof String text) {
@@ -49,8 +53,8 @@ public final class Weight {
   }
 
   /**
-   * Validates a request that is to become a command, and returns an upper bound for its size as
-   * JSON, in bytes.
+   * Validates a client request before it is put into the replicated log, and returns an upper bound
+   * for its size as JSON, in bytes.
    *
    * @throws MalformedBodyException if the request is larger than {@link #MOST} or nested too deeply
    */

@@ -4,7 +4,10 @@ import dev.ordeal.systems.port.Bodies;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A state that an acceptor has accepted, and the ballot in which it did so. */
+/**
+ * The state of a key that a CASPaxos acceptor has accepted, and the ballot in which the acceptor
+ * did so.
+ */
 record Accepted(long ballot, KeyState state) {
   /** The value for a key for which nothing has been accepted. */
   static final Accepted NONE = new Accepted(ViewBallot.NONE, KeyState.NONE);

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Anti-entropy, which repairs replicas that have diverged (Dynamo, section 4.7). Periodically, a
- * node compares the {@link MerkleTree} of each of its ranges with that of another replica. The two
- * nodes descend into subtrees that differ, and exchange the entries of differing leaves.
+ * node compares the {@link MerkleTree} of each of its key ranges with that of another replica. The
+ * two nodes descend into subtrees that differ, and exchange the entries of differing leaves.
  *
- * <p>A range consists of all arcs of the ring that have the same set of replicas, and is named
+ * <p>A range consists of all arcs of the hash ring that have the same set of replicas, and is named
  * after that set. Dynamo has one tree per virtual node instead, but arcs with the same replicas
- * need not be distinguished. Messages carry the view's version, and a node with a different view
- * drops them.
+ * need not be distinguished. Each message carries the version of the sender's membership view, and
+ * a node with a different view drops the message.
  */
 final class AntiEntropy {
   private static final int MOST_ENTRIES = 500;

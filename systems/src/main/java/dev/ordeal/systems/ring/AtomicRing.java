@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
  * compare-and-set. ABD writes alone cannot implement compare-and-set, and two protocols on one key
  * would have to be fenced off from each other.
  *
- * <p><b>Membership changes.</b> View v is followed by a transitional view v + 1 that has both the
- * old and the new members. In it, each key is served by {@link Quorums joint quorums}: a majority
- * of its old replicas and a majority of its new ones. A {@link Mover} seals the old replicas and
- * reads each of their keys through joint quorums. The view register then moves to v + 2, in which
- * the new replicas serve alone. No acknowledged write is lost, for these reasons:
+ * <p><b>Membership changes.</b> A view is a numbered list of the ring's members. View v is followed
+ * by a transitional view v + 1 that has both the old and the new members. In it, each key is served
+ * by {@link Quorums joint quorums}: a majority of its old replicas and a majority of its new ones.
+ * A {@link Mover} brings the old replicas into the transitional view, and reads each of their keys
+ * through joint quorums, which copies the key to its new replicas. The replicated register that
+ * stores the current view then moves to v + 2, in which the new replicas serve alone. No
+ * acknowledged write is lost, for these reasons:
  *
  * <ol>
  *   <li>Each message carries its view, and an acceptor responds only in its current view, which is

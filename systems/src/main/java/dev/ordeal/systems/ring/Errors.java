@@ -4,7 +4,7 @@ import dev.ordeal.systems.port.ErrorCode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Builds error responses for clients. */
+/** Builds error responses for the clients of the hash-ring stores. */
 final class Errors {
 
   private Errors() {}

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Hands off the keys that this node no longer replicates after a view change. Each key is sent to
- * all of its new replicas, and deleted here once all of them have it.
+ * Hands off the keys that this node no longer replicates after the membership of the hash ring has
+ * changed. Each key is sent to all of its new replicas, and deleted here once all of them have it.
  *
  * <p>Requests do not wait for the handoff: the new replicas serve the key immediately with whatever
  * they have.

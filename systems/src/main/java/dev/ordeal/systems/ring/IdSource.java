@@ -1,8 +1,8 @@
 package dev.ordeal.systems.ring;
 
 /**
- * Generates IDs that are unique across nodes and incarnations. An ID has 10 bits for the node, 16
- * for its incarnation and 37 for a counter.
+ * Generates IDs that are unique across nodes and restarts. An ID consists of a 10-bit node number,
+ * the node's 16-bit incarnation number, which increases with each restart, and a 37-bit counter.
  */
 final class IdSource {
   private static final int COUNT_BITS = 37;

@@ -30,15 +30,16 @@ import org.jspecify.annotations.Nullable;
  * reject it. In that case another change is in progress. The read retries, and eventually runs a
  * full round of its own.
  *
- * <p><b>A change that meets a conflict after it was proposed</b> may survive at one acceptor, and
- * must not be applied twice. Each state therefore carries the IDs of its last eight changes. The
- * next prepare phase learns a state from which every state that can still be chosen descends. If
- * that state includes the change, the change is done. If it does not, and its history reaches back
- * far enough, the change is permanently excluded once the new proposal is chosen, even if that
- * proposal is just the learned state. If the history is too short, the outcome is indeterminate.
+ * <p><b>A change that meets a conflict after it was proposed</b> may still have been accepted by
+ * one acceptor, and must not be applied twice. Each state therefore carries the IDs of its last
+ * eight changes. The next prepare phase learns a state from which every state that can still be
+ * chosen descends. If that state includes the change, the change is done. If the state does not
+ * include the change, and its list of IDs reaches back far enough to prove this, the first attempt
+ * can never take effect once the new proposal is chosen. That holds even if the new proposal is
+ * just the learned state. If the list of IDs is too short, the outcome is indeterminate.
  *
- * <p><b>A view change</b> restarts every operation, because responses from different views do not
- * form a quorum.
+ * <p><b>A change of the ring's membership view</b> restarts every operation, because responses from
+ * different views do not form a quorum.
  */
 final class KeyCoordinator {
   private static final int LOOKS = 3;

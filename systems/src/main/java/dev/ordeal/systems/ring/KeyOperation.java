@@ -8,7 +8,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read or change of a key in flight: its current phase, and the responses received in that phase.
+ * The coordinator's state for one read or update of a key in the linearizable hash-ring store,
+ * while that operation is in flight: the current protocol phase, and the replicas' responses in
+ * that phase.
  */
 final class KeyOperation {
   /** The protocol phase of an operation. */

@@ -2,7 +2,7 @@ package dev.ordeal.systems.ring;
 
 import org.jspecify.annotations.Nullable;
 
-/** The outcome of a client's operation on a key. */
+/** The outcome of a client's operation on a key of the linearizable hash-ring store. */
 sealed interface KeyOutcome {
 
   /** The key was changed as requested. */

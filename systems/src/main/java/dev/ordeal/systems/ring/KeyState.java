@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the number of changes so far
  * @param value the value, or null if the key was never changed
- * @param changes the IDs of the last eight changes at most, newest first; they show a coordinator
- *     whether its change is included, even if another node completed it
+ * @param changes the IDs of up to eight of the latest changes, newest first; a node that
+ *     coordinates a change uses them to find out whether that change has been applied, even if
+ *     another node completed it
  */
 record KeyState(long version, @Nullable Object value, List<Long> changes) {
   private static final int REMEMBERED = 8;

@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key-value store whose keys can be listed after a restart. It uses one storage record per key,
- * and an index of 256 records, one of which changes for each new key.
+ * A hash-ring node's local key-value store, whose keys can be listed after a restart. Each key has
+ * its own storage record. An index lists all keys, and is split into 256 records so that adding a
+ * key rewrites only one of them.
  *
  * <p>A crash before the sync may keep a record but lose its index entry. The key is then unknown,
  * which is correct because the write was never acknowledged.

@@ -15,13 +15,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves keys from their old replicas to their new ones during a transitional view. {@link
- * AtomicRing} explains why this is correct.
+ * Moves keys from their old replicas to their new ones while the membership of the hash ring
+ * changes. During that time the ring is in a transitional view, which has both the old and the new
+ * members. {@link AtomicRing} explains why this is correct.
  *
  * <p>There are three steps. <b>Seal</b>: bring the old replicas into this view, and list their keys
- * in the arcs that move. <b>Move</b>: read each of these keys through joint quorums. <b>Settle</b>:
- * write the final view to the register. Any node may do this, and several may do it concurrently,
- * but a node waits while it receives heartbeats from another mover.
+ * in the arcs that move. <b>Move</b>: read each of these keys from a majority of its old replicas
+ * and a majority of its new ones, which also copies it to the new replicas. <b>Settle</b>: write
+ * the final view, which has only the new members, to the replicated register that stores the views.
+ * Any node may do this, and several may do it concurrently, but a node waits while it receives
+ * heartbeats from another mover.
  */
 final class Mover {
   private static final int AT_ONCE = 32;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The quorum system of one key in one view. A quorum is a majority of the key's replicas. While the
- * replicas change, it is a joint quorum: a majority of the old replicas and a majority of the new
- * ones.
+ * The quorum system of one key in one membership view of the hash ring. A quorum is a majority of
+ * the key's replicas. While the replicas change, it is a joint quorum: a majority of the old
+ * replicas and a majority of the new ones.
  *
  * @param groups the current replicas, and also the old ones if they differ
  */

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a ring node's status responses: its view, the key placement and its stored entries. */
+/**
+ * Builds the responses in which a node of a hash-ring store reports its status: its membership
+ * view, the placement of keys on nodes, and the entries that it stores.
+ */
 final class Reports {
   private static final int MOST_ENTRIES = 10_000;
   private static final int MOST_SAMPLES = 100_000;

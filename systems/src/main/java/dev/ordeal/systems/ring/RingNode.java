@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of all hash-ring variants. It dispatches client requests, maintains, changes and
- * gossips the membership view, and repairs replicas that have diverged. Any node can coordinate any
- * request, whether or not it is a member of the ring.
+ * The base class of all hash-ring variants. It dispatches client requests and repairs replicas that
+ * have diverged. It also keeps the ring's membership view, changes that view and spreads it by
+ * gossip. Any node can coordinate any request, whether or not it is a member of the ring.
  */
 abstract class RingNode extends ServiceNode {
   private static final String LIFE = "life";

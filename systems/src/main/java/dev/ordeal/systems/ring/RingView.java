@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A membership view of the ring. Every view after the first is chosen in a register replicated on
- * all nodes, so each version identifies one view.
+ * A membership view of the hash ring. Every view after the first is chosen in a register replicated
+ * on all nodes, so each version identifies one view.
  *
  * @param version increases by one with each change
  * @param members the members, in name order

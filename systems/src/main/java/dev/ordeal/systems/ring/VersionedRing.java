@@ -7,8 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of ring variants whose replicas keep the highest version that they have received.
- * Such a register is monotonic, so duplicated or reordered writes do not affect its final value.
+ * The base class of the hash-ring stores in which each replica keeps, for each key, the value with
+ * the highest version that it has received. The version never decreases, so duplicated or reordered
+ * writes do not affect the final value.
  */
 abstract class VersionedRing extends RingNode {
   private static final Map<String, @Nullable Object> STORED = Bodies.of("stored", true);

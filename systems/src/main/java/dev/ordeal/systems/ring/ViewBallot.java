@@ -1,9 +1,11 @@
 package dev.ordeal.systems.ring;
 
 /**
- * Ballot numbers, packed into a {@code long} that is ordered by view version (13 bits), counter
- * (28), node (6) and incarnation (16). A restarted node therefore never reuses a ballot, although
- * it does not store its ballots.
+ * The CASPaxos ballot numbers of the linearizable hash-ring store, each packed into a {@code long}.
+ * From most to least significant, the fields are the version of the ring's membership view (13
+ * bits), a counter (28 bits), the node (6 bits) and the node's incarnation number (16 bits). The
+ * incarnation number increases with each restart. A restarted node therefore never reuses a ballot,
+ * although it does not store its ballots.
  *
  * <p>Ordering by view first makes it safe for a node to rejoin. A value that it accepted before it
  * left cannot appear newer than a value that was chosen while it was away.

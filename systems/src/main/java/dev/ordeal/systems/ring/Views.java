@@ -13,9 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's current ring view, and the register in which all views are chosen. That is one
- * CASPaxos register on all nodes, including non-members. A view is changed in the register and then
- * spread by {@link Gossip}.
+ * Holds this node's current membership view of the hash ring, and the register in which the nodes
+ * agree on each new view. The register is replicated by CASPaxos on all nodes, including those that
+ * are not members of the ring. A view is changed in the register and then spread by {@link Gossip}.
  *
  * <p>A node stores a view before it sends any message in that view, and never returns to an older
  * view, even after a restart.

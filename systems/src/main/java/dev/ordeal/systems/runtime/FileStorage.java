@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Storage in a log file, with a dedicated writer thread. All syncs that queue up while the disk is
- * busy share the next fsync (group commit).
+ * A node's persistent storage, kept in an append-only log file with a dedicated writer thread. All
+ * syncs that queue up while the disk is busy share the next fsync (group commit).
  */
 final class FileStorage implements Storage, AutoCloseable {
   private final RecordLog log;

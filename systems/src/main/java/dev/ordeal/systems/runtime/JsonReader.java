@@ -11,8 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A strict RFC 8259 JSON parser that produces plain data. Integers that fit become Long, and all
- * other numbers Double. If a field name is repeated, the last value wins.
+ * A strict RFC 8259 JSON parser that produces nested maps, lists and scalars. An integer that fits
+ * into 64 bits becomes a Long, and every other number becomes a Double. If a field name is
+ * repeated, the last value wins.
  */
 final class JsonReader {
   /** The maximum number of fields for which a linear scan is faster than hashing. */

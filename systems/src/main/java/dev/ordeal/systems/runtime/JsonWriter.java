@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes plain data as JSON directly into a byte array. Every message and storage record passes
- * through this class, so it is a node's hot path.
+ * Writes nested maps, lists and scalars as JSON directly into a byte array. Every message and
+ * storage record passes through this class, so it is a node's hot path.
  */
 final class JsonWriter {
   private static final String HEXADECIMAL = "0123456789abcdef";

@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outgoing connection to one peer, on which this node only sends.
  *
- * <p>It is opened for the first line. After it is lost, the next line reopens it, with a backoff of
- * 100 ms to 1 s. While it is down, the latest {@link LineSocket#MOST_QUEUED} lines are queued and
- * older ones are dropped. A line may be lost with the connection, but is never sent twice.
+ * <p>Each message is one line of text. The connection is opened when the first line is sent. If the
+ * connection is lost, sending the next line reopens it, with a backoff of 100 ms to 1 s. While the
+ * connection is down, the latest {@link LineSocket#MOST_QUEUED} lines are queued and older ones are
+ * dropped. A line may be lost with the connection, but is never sent twice.
  */
 final class PeerLink implements EventLoop.Handler {
   private static final long FIRST_BACKOFF = TimeUnit.MILLISECONDS.toNanos(100);

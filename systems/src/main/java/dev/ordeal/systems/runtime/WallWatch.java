@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 
 /**
  * Compares a node's wall clock with its monotonic clock, and logs clock jumps and rate changes. A
- * rate change is reported only when two consecutive samples agree on it. Until then it looks like a
- * jump.
+ * rate change is reported only when two consecutive samples agree on it. After only one sample, a
+ * rate change looks like a jump.
  */
 final class WallWatch {
   /** The sampling interval. */

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * outcome is indeterminate.
  *
  * <p>A restarted node does not remember which calls it has executed. A call is therefore addressed
- * to one incarnation of a node, and no other incarnation executes it, however late the network
- * delivers a duplicate.
+ * to one incarnation (process lifetime) of a node, and no other incarnation executes it, however
+ * late the network delivers a duplicate.
  */
 public final class Calls {
-  /** The handler that executes calls on a node. */
+  /** The handler that executes the remote calls that a node receives. */
   public interface Service {
-    /** Executes a call and passes the response to {@code answer}, immediately or later. */
+    /** Executes a remote call and passes the response to {@code answer}, immediately or later. */
     void serve(Map<String, @Nullable Object> call, Consumer<Map<String, @Nullable Object>> answer);
   }
 
@@ -52,7 +52,8 @@ public final class Calls {
       Runnable cancelTimeout) {}
 
   /**
-   * Creates this node's endpoint, and announces its incarnation to all other nodes.
+   * Creates this node's endpoint for remote calls. It announces the ID of this incarnation (process
+   * lifetime) to all other nodes, so that they can address calls to it.
    *
    * @param service executes the calls that this node receives
    * @param timeout how long a caller waits for the response
@@ -102,7 +103,10 @@ public final class Calls {
     }
   }
 
-  /** Handles a message of the call protocol from another node. */
+  /**
+   * Handles a message that another node's {@code Calls} endpoint sent, such as a remote call or the
+   * response to one.
+   */
   public void receive(String src, Map<String, @Nullable Object> body) {
     long id = Bodies.number(body, "id");
     String caller = Bodies.text(body, "session");

@@ -11,7 +11,8 @@ public interface Family {
   List<String> names();
 
   /**
-   * Returns a factory that creates a new program for the given system each time a node starts.
+   * Returns a factory that creates the {@code NodeProgram} of the named example system. Each call
+   * of the factory returns a new instance, for one start of a node.
    *
    * @param name one of {@link #names}
    * @param options all given options, from which the family reads those that it supports

@@ -24,7 +24,7 @@ public final class FirstNode {
     this.here = first.equals(host.name());
   }
 
-  /** Returns whether this is the first node. */
+  /** Returns whether this is the first node of the cluster, which hosts the shared state. */
   public boolean isHere() {
     return here;
   }
@@ -35,7 +35,10 @@ public final class FirstNode {
     calls.call(first, call, answer);
   }
 
-  /** Handles a message of the call protocol from another node. */
+  /**
+   * Handles a message that another node's {@code Calls} endpoint sent, such as a remote call to the
+   * first node or the response to one.
+   */
   public void receive(String src, Map<String, @Nullable Object> body) {
     calls.receive(src, body);
   }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects responses from several nodes until enough have arrived or a timeout expires. Exactly one
- * of the two callbacks is called.
+ * Collects responses from several nodes until enough have arrived or a timeout expires. It then
+ * calls exactly one of two callbacks: one for success and one for the timeout.
  */
 public final class Gather {
   private final PeerCalls calls;
@@ -26,7 +26,8 @@ public final class Gather {
   private boolean done;
 
   /**
-   * Starts the timeout. No request is sent until {@link #ask} is called.
+   * Creates a collector of responses from several nodes, and starts its timeout. No request is sent
+   * until {@link #ask} is called.
    *
    * @param needed the number of responses to wait for
    * @param patience the timeout
@@ -78,7 +79,10 @@ public final class Gather {
     return silent;
   }
 
-  /** Returns whether one of the two callbacks has been called. */
+  /**
+   * Returns whether the collection of responses has ended, because enough of them arrived or the
+   * timeout expired. In either case, the corresponding callback has been called.
+   */
   public boolean isDone() {
     return done;
   }

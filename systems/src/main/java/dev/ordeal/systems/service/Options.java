@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The options that were given to a system, by name. Reading an option consumes it, so read each
- * only once.
+ * The options that were given to an example system, by name. Reading an option consumes it, so read
+ * each only once.
  */
 public final class Options {
   private final Map<String, String> left;

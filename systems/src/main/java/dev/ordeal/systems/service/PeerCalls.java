@@ -30,8 +30,8 @@ public final class PeerCalls {
   private boolean ticking;
 
   /**
-   * Receives the responses to a call, at most one per node unless {@link Call#again} requests
-   * another.
+   * Receives the responses to a request that was sent to several nodes. At most one response per
+   * node is passed on, unless {@link Call#again} requests another.
    */
   public interface Answer {
     /** Called when a node has responded. */
@@ -39,13 +39,14 @@ public final class PeerCalls {
   }
 
   /**
-   * Creates the call table for one incarnation of a node.
+   * Creates the object that tracks a node's outstanding requests to its peers. A node creates a new
+   * one each time it starts.
    *
    * @param send sends a message to any node, including this one
    * @param silent called with each node that has not responded in time
    * @param retry how long to wait for a response before the request is first resent
-   * @param firstId the base of the call IDs; no other incarnation of this node may have used it or
-   *     a greater one
+   * @param firstId the base of the call IDs; this node must not have used this ID or a greater one
+   *     before its last restart
    */
   public PeerCalls(
       Host host,
@@ -127,13 +128,19 @@ public final class PeerCalls {
     return call;
   }
 
-  /** Returns the message that carries the response to a call's request. */
+  /**
+   * Returns the message that carries the given response back to the peer that sent the given
+   * request.
+   */
   public static Map<String, @Nullable Object> answerTo(
       Map<String, @Nullable Object> request, Map<String, @Nullable Object> answer) {
     return Bodies.of("type", "answer", "call", request.get("call"), "answer", answer);
   }
 
-  /** Handles a response, unless the call is closed or that node has already responded. */
+  /**
+   * Passes a peer's response to the callback of the request that it belongs to. The response is
+   * ignored if that request has been closed or the peer has already responded to it.
+   */
   public void receive(String src, Map<String, @Nullable Object> body) {
     Call call = open.get(Bodies.number(body, "call"));
     if (call != null && call.waiting.remove(src)) {

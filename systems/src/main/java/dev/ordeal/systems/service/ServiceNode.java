@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of the nodes of all example systems. It separates client requests from peer
- * messages, drops duplicate requests, rejects malformed ones, and serves {@code role} and {@code
- * ping}.
+ * messages, drops duplicate requests, rejects malformed ones, and responds to the {@code role} and
+ * {@code ping} requests itself.
  */
 public abstract class ServiceNode implements NodeProgram {
   private @Nullable Host host;
@@ -37,8 +37,8 @@ public abstract class ServiceNode implements NodeProgram {
   protected abstract void begin();
 
   /**
-   * Logs the time since the start as the {@code recovery-resume} phase. Call this once, when the
-   * node has recovered.
+   * Logs how long this node took to recover after it started, as the duration of the {@code
+   * recovery-resume} phase. Call this once, when the node has recovered.
    */
   protected final void resumed() {
     host().phase("recovery-resume", Duration.ofNanos(host().now() - began));
@@ -96,7 +96,8 @@ public abstract class ServiceNode implements NodeProgram {
   }
 
   /**
-   * Returns a component that is created when the node starts.
+   * Returns its argument after checking that it is not null. Use this method to read a field that
+   * is set only when the node starts.
    *
    * @throws IllegalStateException if the component is null because the node has not been started
    */

@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The checksummed blocks on one disk. The disk has {@value #REGIONS} regions, each with a list of
- * its blocks. A region is complete ("whole") if its list is present and intact. A replacement disk,
- * or one that crashed during a rebuild, therefore knows which regions it lacks.
+ * The checksummed blocks on one disk of a disk array. The blocks are divided among {@value
+ * #REGIONS} regions, and the disk stores a list of the blocks in each region. A region is complete
+ * ("whole") if its list is present and intact. A replacement disk, or one that crashed during a
+ * rebuild, therefore knows which regions it lacks.
  */
 final class Blocks {
   static final int REGIONS = 64;

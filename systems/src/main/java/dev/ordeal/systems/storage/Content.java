@@ -4,8 +4,9 @@ import dev.ordeal.systems.port.MalformedBodyException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a block's value to and from the text on disk: an integer, or a string prefixed with a
- * quote.
+ * Converts the value of a block in a disk array to and from the text that is stored on disk. An
+ * integer is stored as its decimal digits. A string is stored with a leading quotation mark, to
+ * distinguish it from an integer.
  */
 final class Content {
   private static final char QUOTE = '"';

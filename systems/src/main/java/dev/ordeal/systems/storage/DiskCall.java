@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to several disks, which ends when enough have responded or a timeout expires. If one
- * response shows that another disk has lost data since it responded, that disk is queried again.
- * The responses that count therefore form a crash-consistent quorum (Michael et al. 2017; see
- * {@link Label}).
+ * A request to several disks of a disk array, which ends when enough disks have responded or a
+ * timeout expires. A response from disk A may reveal that disk B has lost data since B responded.
+ * B's response is then discarded, and B is queried again. The responses that count therefore form a
+ * crash-consistent quorum (Michael et al. 2017; see {@link Label}).
  */
 final class DiskCall {
   private final Host host;

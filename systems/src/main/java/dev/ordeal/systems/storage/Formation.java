@@ -11,7 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets an empty disk find out whether the whole array is new, or whether it is a replacement disk.
+ * Lets an empty disk in a disk array find out why it is empty: either the whole array is new, or
+ * the disk replaces one that was lost.
  *
  * <p>The array is formed once, when all disks are new. The first node records their IDs, and the
  * others poll until they learn that list. A disk whose ID is on the list has missed nothing,

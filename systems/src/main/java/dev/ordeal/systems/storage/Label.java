@@ -11,8 +11,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The array metadata that is stored on each disk: the disk's own random ID, the IDs of the array's
- * original disks, and the known number of data losses of each node. The lists are in node order.
+ * The metadata that each disk of a disk array stores: the disk's own random ID, the IDs of the
+ * array's original disks, and how many times each node is known to have lost data. The lists are in
+ * node order.
  *
  * <p>The loss counts are the crash vector of Michael, Ports, Sharma and Szekeres, Recovering Shared
  * Objects Without Stable Storage, 2017.

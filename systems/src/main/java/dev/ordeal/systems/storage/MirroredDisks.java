@@ -9,13 +9,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mirrored array, in which every disk stores every block as an atomic register. A write queries a
- * majority for the newest version, and stores the next version on a majority. A read writes its
- * value back to a majority before it responds, unless a majority already has it. This is ABD
- * (Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, 1995), in the
+ * A mirrored disk array, in which every disk stores every block as an atomic register. A write
+ * queries a majority for the newest version, and stores the next version on a majority. A read
+ * writes its value back to a majority before it responds, unless a majority already has it. This is
+ * ABD (Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, 1995), in the
  * multi-writer form of Lynch and Shvartsman, 1997.
  *
- * <p>On disk, a block is a list of the two components of its version and its text.
+ * <p>On disk, a block is a list of three items: its version number, the version's tie-breaker, and
+ * its content as text.
  */
 final class MirroredDisks extends RedundantDisks {
   private static final Map<String, @Nullable Object> STORED = Bodies.of("stored", true);

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An erasure-coded array. Each block is encoded into one fragment ("part") per disk, and any
+ * An erasure-coded disk array. Each block is encoded into one fragment ("part") per disk, and any
  * {@value #NEEDED} fragments reconstruct it. This is coded atomic storage with garbage collection
  * (Cadambe, Lynch, Médard and Musial, A Coded Shared Atomic Memory Algorithm for Message Passing
  * Architectures, 2014).

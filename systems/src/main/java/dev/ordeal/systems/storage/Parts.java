@@ -9,7 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One disk's fragments ("parts") of a block, for the versions that may still be read, oldest first.
+ * The erasure-coded fragments ("parts") of one block that one disk stores. There is a fragment for
+ * each version of the block that may still be read, oldest first.
  */
 record Parts(List<Part> all) {
 

@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
  *       DiskCall}). The writer sends the request to d again, and d responds once it has the write.
  * </ol>
  *
- * <p>The same argument applies to a single corrupt block. A node's loss count is on its disk and
- * may be lost too, but a quorum of other disks knows it ({@link Formation}). The argument requires
- * a quorum of intact disks. With five disks, mirroring tolerates the loss of two at once, and
- * 3-of-5 erasure coding the loss of one. If more are lost, the array remains unavailable forever,
- * but never returns wrong data.
+ * <p>The same argument applies to a single corrupt block. Each node counts how many times it has
+ * lost data. That count is on the node's disk and may be lost too, but a quorum of other disks
+ * knows it ({@link Formation}). The argument requires a quorum of intact disks. With five disks,
+ * mirroring tolerates the loss of two at once, and 3-of-5 erasure coding tolerates the loss of one.
+ * If more are lost, the array remains unavailable forever, but never returns wrong data.
  */
 abstract class RedundantDisks extends ServiceNode {
   private final Timings timings;

@@ -10,11 +10,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores a disk's lost data, either all of it or a single block, from the other disks. It uses
- * ordinary reads, and clients are served in the meantime.
+ * Restores the data that one disk of a disk array has lost, either all of it or a single block,
+ * from the other disks. The repair uses ordinary reads, and clients are served in the meantime.
  *
- * <p>Before it reads, it durably increments this node's loss count. Every disk that responds learns
- * and spreads the new count, which invalidates this disk's earlier responses.
+ * <p>Each node counts how many times it has lost data. Before the repair reads anything, it durably
+ * increments this node's count. Every disk that responds learns and spreads the new count, which
+ * invalidates the responses that this disk sent before the loss.
  */
 final class Repairer {
   /** The number of regions that are rebuilt concurrently, so that they share an fsync. */

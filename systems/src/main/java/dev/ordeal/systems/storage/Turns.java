@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Serialises the operations on each block, in order of arrival. */
+/** Runs the operations on each block of a disk array one at a time, in order of arrival. */
 final class Turns {
   private final Map<String, Deque<Work>> waiting = new HashMap<>();
 

@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The version of a block's content. No two writes have the same version.
+ * The version of a block's content in a disk array. No two writes have the same version.
  *
  * @param number one more than the number of the previous version
  * @param by a random tie-breaker chosen by the writer; a counter would restart on a replacement

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Execution {
 
   /**
-   * The operations succeeded.
+   * The result of a transaction whose operations all succeeded.
    *
    * @param values the value that each operation read, or null for a write
    * @param writes the new values by key
@@ -20,7 +20,10 @@ public sealed interface Execution {
   record Done(List<@Nullable Object> values, Map<Object, @Nullable Object> writes)
       implements Execution {}
 
-  /** The operations were rejected, for example because the current values do not allow them. */
+  /**
+   * The result of a transaction whose operations were rejected, for example because the current
+   * values do not allow them.
+   */
   record Refused(ErrorCode code, String why) implements Execution {}
 
   /** The state from which a transaction reads. */

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of stores that run on the first node only. That node executes all transactions,
- * and the other nodes forward to it.
+ * The base class of transactional stores that run only on the first node of the cluster. That node
+ * executes all transactions, and the other nodes forward their clients' requests to it.
  */
 public abstract class HostedStore extends ServiceNode {
   private final Duration timeout;

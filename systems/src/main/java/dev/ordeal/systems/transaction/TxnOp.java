@@ -68,7 +68,10 @@ public record TxnOp(String f, Object key, @Nullable Object value) {
     return f.equals("r");
   }
 
-  /** Returns this operation as the list {@code [f, key, shown]}. */
+  /**
+   * Returns this operation in the form that messages use: the list {@code [f, key, shown]}, in
+   * which the argument {@code shown} takes the place of the operation's value.
+   */
   public List<@Nullable Object> plain(@Nullable Object shown) {
     return Collections.unmodifiableList(Arrays.asList(f, key, shown));
   }
