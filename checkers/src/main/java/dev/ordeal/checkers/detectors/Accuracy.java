@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks eventual strong accuracy with a time bound: after the final heal, live nodes must no
- * longer be suspected.
+ * Checks a failure detector for eventual strong accuracy with a time bound: after the final heal,
+ * live nodes must no longer be suspected.
  *
  * <p>A brief false suspicion after the bound is only counted in the metrics. It is a violation if
  * one node suspects another in every response until the end, although the other node still

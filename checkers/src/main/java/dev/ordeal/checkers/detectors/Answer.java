@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A node's report of the nodes that it suspects. It was true at some instant between the request
- * and the response.
+ * The output of one node's failure detector: the nodes that it suspects to have failed. The report
+ * was current at some instant between the request and the response.
  *
  * @param node the responding node
  * @param suspects the nodes that it suspects to have failed

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Checks strong completeness with a time bound: every crashed node must be suspected by all other
- * nodes.
+ * Checks a failure detector for strong completeness with a time bound: every crashed node must be
+ * suspected by all other nodes.
  *
  * @param within the time bound in nanoseconds
  */

@@ -14,7 +14,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The suspicions that the nodes reported, and the faults that affected the nodes.
+ * The input of the failure detector checks: which nodes each node suspected to have failed, and
+ * which faults were actually injected.
  *
  * @param history the whole history
  * @param answers the responses of each node, in order

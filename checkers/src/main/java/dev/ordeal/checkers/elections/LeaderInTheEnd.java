@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  * Checks that the nodes agree on one leader within a time bound after the final heal.
  *
  * <p>The nodes agree when, according to their latest responses, one node leads and no node reports
- * a different leader. This must be observed before every node has responded to a request sent after
- * the deadline. A node that reports no leader does not disagree, because some systems notify only
- * the leader.
+ * a different leader. Agreement comes too late once every node has responded to a request sent
+ * after the deadline. A node that reports no leader does not disagree, because some systems notify
+ * only the leader.
  *
  * @param within the time bound in nanoseconds
  */

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks that some fault hit a leader. Otherwise no election was needed, and the run did not test
- * the guarantee.
+ * Checks that at least one fault in a leader election test affected a node while it was the leader.
+ * Otherwise no new election was needed, and the run did not test the guarantee.
  */
 final class LeadersMet {
   private static final String GAP =

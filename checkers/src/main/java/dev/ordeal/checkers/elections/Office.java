@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * An uninterrupted period of leadership: from the first to the last response in which a node
  * reports itself as leader.
  *
- * <p>The node also counts as leader between two such responses if it reported nothing else in
- * between, and either both have the same term, or they are too close together for two elections to
- * fit between them.
+ * <p>The node also counts as leader between two consecutive responses of this kind in two cases:
+ * both responses have the same term, or they are too close together for the node to have lost and
+ * regained leadership in two elections.
  *
  * @param first the first such response
  * @param last the last such response; equal to {@code first} if there is only one

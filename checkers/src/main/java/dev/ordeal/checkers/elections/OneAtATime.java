@@ -12,10 +12,11 @@ import java.util.stream.Stream;
 /**
  * Checks that no two nodes ever led at the same time.
  *
- * <p>A response was true at an unknown instant of its operation. One response from each of two
- * nodes therefore proves nothing, because the first may have stepped down before the second took
- * over. Two nodes definitely led at once if one reports itself as leader both before and after the
- * other does, within one {@link Office}.
+ * <p>A node's claim to be leader was true at some unknown instant between the request and the
+ * response. One response from each of two nodes therefore proves nothing, because the first may
+ * have stepped down before the second took over. Two nodes definitely led at once if one reports
+ * itself as leader both before and after the other does, within one uninterrupted period of
+ * leadership ({@link Office}).
  */
 final class OneAtATime {
 

@@ -7,8 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A counter is checked by its reads. The number that an update returns may be the new count, the
- * old count or a status, so it is not checked, and a valid verdict says so if that may matter.
+ * Adds a note to a counter's valid verdict if some results of updates went unchecked.
+ *
+ * <p>The linearizability checker checks only what reads of a counter return. It ignores the number
+ * that an update returns, because that may be the new count, the old count or a status. The note is
+ * added if updates returned numbers and no successful read followed them.
  */
 final class CounterResults {
   private CounterResults() {}

@@ -107,8 +107,8 @@ public final class Linearizable<S> implements Checker {
 
   /**
    * Returns a copy of this checker that reports a violation without explaining it. The verdict
-   * lists the offending operations as they were found, with no minimal witness and no argument.
-   * This saves time when you check thousands of histories and inspect only a few. Because no
+   * lists the offending operations as they were found, with no minimal witness and no written
+   * proof. This saves time when you check thousands of histories and inspect only a few. Because no
    * witness is replayed against the model, the structure that the model declares is trusted without
    * verification.
    */

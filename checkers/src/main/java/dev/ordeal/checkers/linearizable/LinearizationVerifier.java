@@ -32,10 +32,18 @@ public final class LinearizationVerifier<S> {
   }
 
   /**
-   * Returns why the given order is not a linearization, or an empty optional if it is one. The
-   * order lists operations by the history index of their invocations. It is a linearization if it
-   * contains each {@code ok} operation that the model supports exactly once, contains no failed
-   * operation, places no operation after one that it precedes, and the model allows every step.
+   * Verifies that the given order of operations is a linearization of the history. Returns the
+   * reason if it is not, or an empty optional if it is.
+   *
+   * <p>The order identifies each operation by the history index of its invocation. It is a
+   * linearization if all of the following hold:
+   *
+   * <ul>
+   *   <li>It contains each {@code ok} operation that the model supports exactly once.
+   *   <li>It contains no failed operation.
+   *   <li>If one operation precedes another in real time, it also does so in the order.
+   *   <li>The model allows every step.
+   * </ul>
    */
   public static <S> Optional<String> verify(History history, Model<S> model, List<Integer> order) {
     int[] indices = order.stream().mapToInt(Integer::intValue).toArray();
@@ -43,9 +51,11 @@ public final class LinearizationVerifier<S> {
   }
 
   /**
-   * Returns why the given orders do not form a linearization, or an empty optional if they do.
-   * There is one order for each independent object (see {@link Model#key}), and each lists
-   * operations by the history index of their invocations. If there is only one order, keys are
+   * Verifies that the given orders of operations together form a linearization of the history.
+   * Returns the reason if they do not, or an empty optional if they do.
+   *
+   * <p>There is one order for each independent key (see {@link Model#key}). An order identifies
+   * each operation by the history index of its invocation. If there is only one order, keys are
    * ignored.
    */
   public static <S> Optional<String> verify(History history, Model<S> model, int[][] orders) {

@@ -8,11 +8,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decision for one object, and the algorithm that made it.
+ * The result of the linearizability check for one key, and the algorithm that produced it.
  *
- * @param problem rebuilds the problem on demand, so that the problems of many keys need not stay in
- *     memory
- * @param decision the decision; an order consists of history positions
+ * @param problem rebuilds the input of the check on demand, so that the inputs for many keys need
+ *     not stay in memory
+ * @param decision the result; if it holds a linearization, that identifies each operation by the
+ *     history index of its invocation
  */
 record ObjectDecision(
     @Nullable Object key, Supplier<Problem> problem, String algorithm, Decision decision) {

@@ -17,9 +17,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies a share of the per-key orders. Each order is replayed from start to end, but all of them
- * advance together through one window of the history at a time, for memory locality. An instance is
- * used once, by one thread.
+ * Verifies the linearizations of some of a history's keys by replaying them; other threads verify
+ * the remaining keys. Each key's linearization is replayed from start to end. For memory locality,
+ * the history is processed in windows, and all linearizations advance through one window before the
+ * next begins. An instance is used once, by one thread.
  */
 final class Replay<S> {
   static final String PRECEDES = " is placed after an operation that it precedes";

@@ -16,17 +16,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects a lock in which the release of an old token frees the lock of a newer token.
+ * Detects a bug in a lock with fencing tokens: a <em>stale release</em>, which carries an old
+ * token, frees the lock although it is now held under a newer token.
  *
- * <p>A <em>takeover</em> is a grant before the previous holder began to release. One takeover
- * proves nothing, because a lease may expire. All of these conditions must therefore hold:
+ * <p>The symptom is a <em>takeover</em>: the lock is granted before the previous holder has begun
+ * to release it. One takeover proves nothing, because the holder's lease may have expired. The bug
+ * is therefore reported only if all of these conditions hold:
  *
  * <ul>
  *   <li>At least three takeovers directly follow a successful stale release.
- *   <li>There are at least three times as many of them as stale releases that left the lock held.
- *       This rules out faults that happen to coincide with a release.
- *   <li>Grants that were twice as old still excluded other clients, far more often than a takeover
- *       happened without a stale release. This rules out a short lease.
+ *   <li>Such takeovers are at least three times as frequent as stale releases that left the lock
+ *       held. This rules out faults that happen to coincide with a release.
+ *   <li>Other clients were rejected while a holder had kept the lock for twice as long as in those
+ *       takeovers. Such rejections must be far more frequent than takeovers without a stale
+ *       release. This rules out a short lease.
  * </ul>
  */
 final class FreedByStaleRelease {

@@ -37,8 +37,8 @@ public final class LockCheckers {
   /**
    * Returns {@code lock-exclusive}, which checks that no two processes hold the lock at once
    * ({@link OwnerAwareMutex}), and that every process can acquire it after the final heal. Only
-   * acquire and release operations are checked. A lack of progress is inconclusive if a retired
-   * process may still hold the lock.
+   * acquire and release operations are checked. A lack of progress is inconclusive if the lock may
+   * still be held by a process that stopped after an indeterminate operation.
    */
   public static Checker exclusive() {
     return exclusive("lock-exclusive", new OrphanedLock(PROGRESS));

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds successful releases by processes that did not hold the lock. An idempotent release succeeds
- * for any caller, so the checkers treat such releases as failed. If one did free the lock, the next
- * grant reveals it.
+ * Finds successful lock releases by processes that did not hold the lock. Where release is
+ * idempotent, it reports success to any caller, so the lock checkers treat such releases as failed.
+ * If such a release did free the lock, the next grant reveals the violation.
  */
 final class NonHolderReleases {
   private NonHolderReleases() {}

@@ -12,11 +12,11 @@ import dev.ordeal.history.Op.Type;
 import java.util.Optional;
 
 /**
- * Checks the liveness of a lock that may have no lease. A process that was retired after an
- * indeterminate operation may hold such a lock forever. The lock is then right to reject all other
- * processes, so their lack of progress is inconclusive.
+ * Checks the liveness of a lock that may have no lease. A process makes no further requests after
+ * an indeterminate operation, so it may hold such a lock forever. The lock is then right to reject
+ * all other processes, so their lack of progress is inconclusive.
  *
- * @param progress the checker for a lock that must always become free again
+ * @param progress the liveness checker for a lock that must always become free again
  */
 record OrphanedLock(Checker progress) implements Checker {
   /** This many rejections of a free lock in a row are not transient. */

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Adds to a witness the releases that help to explain it, although the checker treated them as
- * having no effect.
+ * Adds relevant lock releases to the witness of a lock anomaly: a failed release by the holder, or
+ * a release by a process that did not hold the lock. The checker treats these releases as having no
+ * effect, so they are not part of its proof, but they help the reader to understand the anomaly.
  */
 final class ReleaseWitness {
   private ReleaseWitness() {}

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds violations of a fenced lock that two or three operations prove: tokens must increase from
- * grant to grant, and after a write with one token, no write with an older token may be accepted or
- * read.
+ * Checks two invariants of a lock with fencing tokens, whose violation can be proved by just two or
+ * three operations. First, tokens must increase from grant to grant. Second, after a write with one
+ * token, no write with an older token may be accepted or read.
  *
  * <p>Every such violation also violates {@link dev.ordeal.checkers.models.FencedLock}, but the
  * converse does not hold. This class does not decide the verdict; it only gives a violation a

@@ -36,8 +36,8 @@ public final class AppendLog extends GrowingModel<Chain> {
   }
 
   /**
-   * Returns whether the call is a read that can never become legal, given that the log never
-   * shrinks and its entries never move.
+   * Returns whether the call is a read whose result the log can never return, now or after further
+   * appends. This can be decided early because the log never shrinks and its entries never move.
    */
   @Override
   public boolean isHopeless(Chain entries, Call call) {

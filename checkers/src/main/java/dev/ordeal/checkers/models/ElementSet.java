@@ -41,8 +41,9 @@ public final class ElementSet extends StandardModel<Set<Object>> {
   }
 
   /**
-   * Returns the call's element as its key. Null and the string {@code "null"} share a key, but
-   * remain distinct elements.
+   * Returns the set element that the call operates on, as the key by which the history is split for
+   * independent checking. Null and the string {@code "null"} share a key, but remain distinct
+   * elements.
    */
   @Override
   public Optional<Object> key(Call call) {

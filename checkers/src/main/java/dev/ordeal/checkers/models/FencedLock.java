@@ -85,8 +85,9 @@ public final class FencedLock extends StandardModel<State> {
   }
 
   /**
-   * Returns whether an indeterminate call can be omitted. Tokens only increase, so a write or
-   * release whose token is stale now can never take effect.
+   * Returns whether the linearizability search may ignore an indeterminate call on the lock.
+   * Fencing tokens only increase, so a write or release whose token is stale now can never take
+   * effect.
    */
   @Override
   public boolean isNeedless(State state, Call call) {

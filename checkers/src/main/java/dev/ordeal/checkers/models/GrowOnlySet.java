@@ -35,8 +35,8 @@ public final class GrowOnlySet extends GrowingModel<HashTrieSet> {
   }
 
   /**
-   * Returns whether the call is a read that can never become legal, given that the set never
-   * shrinks.
+   * Returns whether the call is a read whose result the set can never return, now or after further
+   * adds. This can be decided early because the set never shrinks.
    */
   @Override
   public boolean isHopeless(HashTrieSet set, Call call) {

@@ -9,9 +9,9 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable list that results from appending to another list. It is compared repeatedly with the
- * results of reads, so it remembers the last list that was equal and compares only the items
- * appended since.
+ * An immutable list that is created by appending an item to another list. The checker compares such
+ * lists repeatedly with the results of reads. To make that cheap, each instance remembers the last
+ * list that it was found equal to, and compares only the items appended since.
  */
 final class GrownList extends AbstractList<@Nullable Object> implements RandomAccess {
 

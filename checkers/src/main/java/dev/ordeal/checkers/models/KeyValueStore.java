@@ -55,8 +55,9 @@ public final class KeyValueStore extends StandardModel<Map<Object, Text>> {
   }
 
   /**
-   * Returns whether the call is a get that can become legal only after a put. Without a put, the
-   * current value remains a prefix of all later values.
+   * Returns whether the call is a {@code get} whose result the store can return only after a
+   * further {@code put}. Appends alone cannot produce a result that does not start with the key's
+   * current value.
    */
   @Override
   public boolean isHopelessWithoutOverwrite(Map<Object, Text> state, Call call) {

@@ -3,7 +3,10 @@ package dev.ordeal.checkers.models;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Helpers for states that map keys to values and omit the keys that hold their initial value. */
+/**
+ * Helpers for models whose state is a map from keys to values. Such a map has no entry for a key
+ * that holds its initial value.
+ */
 final class Keyed {
   private Keyed() {}
 

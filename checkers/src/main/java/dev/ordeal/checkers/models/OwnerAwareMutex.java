@@ -39,10 +39,10 @@ public final class OwnerAwareMutex extends StandardModel<Integer> {
   }
 
   /**
-   * Returns whether an indeterminate call can be omitted. A process makes no further calls after an
-   * indeterminate one. An indeterminate acquire therefore never helps, because only its process
-   * could release the lock again. An indeterminate release matters only if its process holds the
-   * lock now.
+   * Returns whether the linearizability search may ignore an indeterminate call on the lock. A
+   * process makes no further calls after an indeterminate one. An indeterminate acquire therefore
+   * never helps to linearize a history, because only its process could release the lock again. An
+   * indeterminate release matters only if its process holds the lock now.
    */
   @Override
   public boolean isNeedless(Integer owner, Call call) {

@@ -50,7 +50,8 @@ public final class Register extends StandardModel<Optional<Object>> {
   }
 
   /**
-   * Returns whether the call is a read of another value, which can become legal only after a write.
+   * Returns whether the call is a read that returned something other than the register's current
+   * value. Such a read can become legal only after a write.
    */
   @Override
   public boolean isHopelessWithoutOverwrite(Optional<Object> value, Call call) {

@@ -6,8 +6,8 @@ package dev.ordeal.checkers.models;
  * sum of each value's hash times its <em>weight</em>, which is {@link #BASE} raised to the number
  * of values after it.
  *
- * <p>The caller stores the hash together with the weight that a value in front of the head would
- * have. Both are plain ints, so that a model step does not have to allocate an object for them.
+ * <p>The caller stores two numbers: the hash, and {@code BASE} raised to the length of the
+ * sequence. Both are plain ints, so that a model step does not have to allocate an object for them.
  */
 final class RollingHash {
   /** The hash of the empty sequence. */

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base class for the built-in models. It derives a model's name and its supported operations from a
- * {@link Vocabulary}.
+ * Base class for the built-in models of the linearizability checker. Each subclass supplies a
+ * {@link Vocabulary}, which defines the model's name and the operations that it supports.
  */
 abstract class StandardModel<S> implements Model<S> {
   private final Vocabulary words;
@@ -43,8 +43,8 @@ abstract class StandardModel<S> implements Model<S> {
   }
 
   /**
-   * Returns true: by default, the calling process does not matter. Locks that track their owner
-   * override this method.
+   * Returns true, which declares that the model's behaviour does not depend on which process makes
+   * a call. Models of locks that track their owner override this method.
    */
   @Override
   public boolean isAnonymous() {

@@ -26,8 +26,9 @@ public final class TransactionShapes {
   }
 
   /**
-   * Returns the definition of a {@code txn} operation whose steps are of the given kinds. The kind
-   * {@code r} denotes a read.
+   * Returns the definition of the {@code txn} operation, which executes a transaction given as a
+   * list of steps {@code [f key value]}. The arguments are the names that are accepted for {@code
+   * f}. The name {@code r} denotes a read.
    */
   public static Word word(String... kinds) {
     var shapes = new TransactionShapes(List.of(kinds));

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One attempt of a node to reach another node.
+ * One attempt by a node to reach another node through the network under test, as recorded for the
+ * routing checker.
  *
  * @param from the source node
  * @param to the destination node

@@ -14,12 +14,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A period in which no link or node changed state, so that the connectivity is known.
+ * A period of a routing test in which no link or node changed state, so that the checker knows
+ * which nodes were connected.
  *
  * <p>A fault with a partial effect counts as a change for its whole duration: a slow link may be
- * used or avoided, and a node with a failing disk may or may not forward. Nothing is required
- * during such a fault. An unconfirmed fault still counts as breaking its links, which only weakens
- * the requirement.
+ * used or avoided, and a node with a failing disk may or may not forward. The checker does not
+ * require reachability during such a fault. A fault whose effect was not confirmed is still assumed
+ * to break its links, which can only make the check more lenient.
  *
  * @param begin when the previous change ended, in nanoseconds since the trial began
  * @param end when the next change began

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** All attempts of one node to reach another node, successful or not. */
+/**
+ * All attempts, successful or not, by one node to reach one other node through the network under
+ * test.
+ */
 final class Tries {
   /**
    * For the start time of each successful attempt, the latest completion of a success until then.

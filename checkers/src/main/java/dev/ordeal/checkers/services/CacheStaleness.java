@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /**
  * Checks that a cache returns no value that is older than its staleness bound.
  *
- * <p>A value counts as overwritten once another write is acknowledged that began after the value
- * was definitely stored. A read that begins more than the bound after that must not return the
- * value.
+ * <p>Suppose that a second write begins after a value was definitely stored. The value counts as
+ * overwritten from the moment at which that second write is acknowledged. Once the staleness bound
+ * has elapsed from that moment, no new read may return the value.
  *
  * @param most the staleness bound in nanoseconds
  */

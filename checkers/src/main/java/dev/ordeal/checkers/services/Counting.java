@@ -19,12 +19,14 @@ import java.util.stream.Stream;
 /**
  * Checks the reads of counters against the sums of their updates.
  *
- * <p>An update that was acknowledged before a read began counts in it. One that failed, or began
- * after the read ended, does not. Any other may count. This gives each read a lower and an upper
- * bound, and a read outside its bounds has a short witness. Reads within their bounds can still
- * contradict each other, so an exact counter must also be linearizable.
+ * <p>A read must include every update that was acknowledged before the read began. It must not
+ * include an update that failed, or that began after the read ended. It may include any other
+ * update. This gives each read a lower and an upper bound, and a read outside its bounds has a
+ * short witness. Reads within their bounds can still contradict each other, so an exact counter
+ * must also be linearizable.
  *
- * @param isOfTheEnd whether only the deciding reads count, so that replicas may lag until then
+ * @param isOfTheEnd whether to check only the reads that represent each node's state at the end of
+ *     the run, so that replicas may lag until then
  */
 record Counting(boolean isOfTheEnd) {
   private static final Counter MODEL = new Counter();

@@ -12,10 +12,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one object at the end of a run, as its successful reads show it.
+ * The state of one object, such as a counter or a set, at the end of a run, as its successful reads
+ * show it.
  *
- * @param all the final reads
- * @param selected the {@linkplain FinalReads#deciding deciding} ones among them
+ * @param all the successful reads of the final phase
+ * @param selected the reads among them that {@linkplain FinalReads#deciding decide the verdict},
+ *     normally the last one on each node
  */
 record FinalState(
     FinalReads finals, List<ClientOperation> all, Deciding<ClientOperation> selected) {

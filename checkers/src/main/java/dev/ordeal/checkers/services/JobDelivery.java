@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * forbids it, and {@linkplain LostJobs no job is lost}.
  *
  * @param again the time in nanoseconds after which an unacknowledged job is redelivered; empty if
- *     one delivery is enough
+ *     the queue need not redeliver jobs
  * @param isOnce whether no job may be delivered twice
  */
 record JobDelivery(OptionalLong again, boolean isOnce) {

@@ -18,12 +18,12 @@ import java.util.stream.Stream;
  * Checks a collection that only grows: every acknowledged element is {@linkplain LostElements
  * present} at the end, no element is duplicated, and every element that is read was added.
  *
- * @param add the function that adds an element
- * @param read the function that returns all elements
+ * @param add the name of the operation that adds an element
+ * @param read the name of the operation that returns all elements
  * @param lost the anomaly name for a missing element
  * @param repeated the anomaly name for a duplicated element
- * @param isOrdered whether each read must extend every shorter read, and elements must appear in
- *     the real-time order of their additions
+ * @param isOrdered whether each read must have every shorter read as a prefix, and elements must
+ *     appear in the real-time order of their additions
  * @param isFresh whether each read must contain all elements acknowledged before it began
  */
 record KeptElements(

@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.services;
 
 /**
- * Computes the lower bound of a counter for a read: all additions acknowledged before the read
- * began, minus all subtractions that may have taken effect before it ended. With the sign reversed,
- * it computes the upper bound.
+ * Computes the lowest value that a read of a counter may return: the sum of all additions
+ * acknowledged before the read began, minus all subtractions that may have taken effect before the
+ * read ended. With the signs of all updates reversed, the same computation gives the highest value.
  */
 final class LeastCount {
   private final int sign;

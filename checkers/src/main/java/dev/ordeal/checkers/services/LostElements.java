@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the final state of a collection that only grows. An acknowledged element is lost if no
- * deciding read returns it. If only some do, the replicas diverge.
+ * Checks that a grow-only set or log still contains every acknowledged element at the end of a run.
+ * Each node's final state is represented by one read, normally its last. An element is lost if none
+ * of these reads returns it. If only some of them return it, the replicas have diverged.
  */
 final class LostElements {
   private static final String DIVERGENT = "divergent-replicas";

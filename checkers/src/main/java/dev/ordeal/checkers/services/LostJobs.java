@@ -16,11 +16,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the jobs that are outstanding at the end of a run are lost.
+ * Decides whether a job queue has lost the jobs that are still outstanding at the end of a run.
  *
- * <p>They are lost only if the queue is <em>drained</em>: the last empty dequeue of the final phase
- * began at least a stability period after the last new job. A job may be waiting on any {@linkplain
- * ActiveNodes active} node, so each of them must be drained too.
+ * <p>The jobs count as lost only if the queue is <em>drained</em>, meaning that dequeues have
+ * stopped returning new jobs. Precisely, the last empty dequeue of the final phase must have begun
+ * at least one stability period after the last new job. (The stability period is how long the final
+ * phase requires a state to persist.) A job may be waiting on any node that {@linkplain ActiveNodes
+ * serves clients alongside other nodes}, so each such node must be drained too.
  *
  * <p>An indeterminate dequeue may have taken one job. A queue with redelivery must deliver that job
  * again within the recovery time. In any other queue the job is gone, and no client can distinguish

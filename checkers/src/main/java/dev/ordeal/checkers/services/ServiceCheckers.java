@@ -124,9 +124,10 @@ public final class ServiceCheckers {
   }
 
   /**
-   * Returns {@code idempotent}, which checks that {@code request key} has exactly one effect and
-   * always returns the same response, however often it is sent. The {@code effects} operation
-   * returns the key of each effect.
+   * Returns the checker named {@code idempotent}. It checks that the operation {@code request key}
+   * has exactly one effect and always returns the same response, however often it is sent with the
+   * same idempotency key. To count the effects, it uses the {@code effects} operation, which
+   * returns the key of each request that took effect, once per effect.
    */
   public static Checker idempotent() {
     return Checker.reading(
@@ -137,9 +138,9 @@ public final class ServiceCheckers {
   }
 
   /**
-   * Returns {@code decisions}, which checks that all clients learn the same value for a slot, and
-   * that this value was proposed for the slot. The operation is {@code decide [slot proposal]},
-   * which returns {@code [slot decision]}.
+   * Returns the consensus checker named {@code decisions}, which checks that all clients learn the
+   * same value for a slot, and that this value was proposed for the slot. The operation is {@code
+   * decide [slot proposal]}, which returns {@code [slot decision]}.
    */
   public static Checker decisions() {
     return Checker.reading(

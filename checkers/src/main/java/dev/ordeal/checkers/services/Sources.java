@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An index of operations by the value that they wrote. */
+/**
+ * An index from each value to the client operations that wrote it, such as the enqueues of a job.
+ * Checkers use it to find out where a value that was read came from.
+ */
 final class Sources {
   private final Map<Object, List<ClientOperation>> byValue = new LinkedHashMap<>();
 

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Timestamped amounts, with prefix sums by time. */
+/**
+ * A list of timestamped amounts, such as the updates of a counter. It uses prefix sums to return
+ * the total of all amounts up to a given time.
+ */
 final class Totals {
   private record Entry(long time, long amount) {}
 

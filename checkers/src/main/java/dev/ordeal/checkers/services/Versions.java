@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The writes and reads of one key, and when each of its values was overwritten. */
+/**
+ * The writes and reads of one key of a cache, and the time at which each of the key's values was
+ * overwritten.
+ */
 final class Versions {
   private final List<ClientOperation> writes = new ArrayList<>();
   private final List<ClientOperation> reads = new ArrayList<>();

@@ -7,10 +7,10 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Finds the minimal subsets of a bit set of guarantees that cannot hold together. Every superset of
- * a violated subset is violated too. The search tests each member alone and then all remaining
- * members together, which needs the fewest tests in the common case that a single member is
- * violated.
+ * Finds the minimal combinations of session guarantees that a history violates. Combinations are
+ * represented as bit sets. If a combination is violated, so is every superset of it. The search
+ * tests each guarantee alone, and then all remaining guarantees together. This needs the fewest
+ * tests in the common case that a single guarantee is violated.
  */
 final class Conflicts {
   private final int all;

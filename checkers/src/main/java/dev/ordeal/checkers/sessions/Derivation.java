@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Collects the operations that a cycle in a {@link Saturation} depends on: those on a short cycle,
- * and those from which its derived edges were derived.
+ * Collects the operations that prove a violation of sequential consistency, after {@link
+ * Saturation} has found a cycle of ordering constraints. These are the operations on a short cycle,
+ * and the operations from which the cycle's inferred edges were derived.
  *
- * <p>Each derived edge follows from a path of earlier edges, so a path of lower-numbered edges is
- * searched for each. The numbers strictly decrease, which guarantees termination.
+ * <p>Edges are numbered in the order in which they were added. Each inferred edge follows from a
+ * path of earlier edges, so this class searches for a path of lower-numbered edges to justify it.
+ * The numbers strictly decrease, which guarantees termination.
  */
 final class Derivation {
   private static final int STARTS = 8;

@@ -33,17 +33,26 @@ public enum Guarantee {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the verb for the first of the two operations that this guarantee relates. */
+  /**
+   * Returns "read" or "wrote": what the session did in the earlier of the two operations that this
+   * guarantee relates.
+   */
   String first() {
     return first;
   }
 
-  /** Returns the verb for the second of the two operations that this guarantee relates. */
+  /**
+   * Returns "read" or "wrote": what the session did in the later of the two operations that this
+   * guarantee relates.
+   */
   String second() {
     return second;
   }
 
-  /** Returns whether the second version must be strictly newer than the first. */
+  /**
+   * Returns whether this guarantee requires a session's later operation to have a strictly newer
+   * version than its earlier one. If not, the two versions may also be equal.
+   */
   boolean isStrict() {
     return second.equals("wrote");
   }

@@ -2,7 +2,10 @@ package dev.ordeal.checkers.sessions;
 
 import java.util.Arrays;
 
-/** An index of the writes to each key, grouped by session and in session order. */
+/**
+ * An index of the register writes to each key, for checking sequential consistency. The writes are
+ * grouped by client session, and listed in the order in which that session issued them.
+ */
 final class KeyWriters {
   private final Program program;
 

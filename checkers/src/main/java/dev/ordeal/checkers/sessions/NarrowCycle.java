@@ -6,13 +6,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reduces a large strongly connected component to the versions on one short cycle, so that the
- * graph to be explained has at most a few dozen vertices.
+ * Shortens the explanation of a violated session guarantee. The violation is a strongly connected
+ * component in the graph of ordering constraints between a key's versions. This class reduces a
+ * large component to the versions on one short cycle, which leaves at most a few dozen vertices to
+ * explain.
  *
- * <p>A breadth-first search runs from a version back to itself through another version. Edges to
- * versions count towards the length, and edges among a session's vertices do not. A component with
- * few versions is left unchanged. For a large one, several start versions are tried and the
- * shortest cycle is kept.
+ * <p>A breadth-first search runs from a version back to itself through another version. Only edges
+ * that lead to a version count towards the cycle's length; edges between the auxiliary vertices
+ * that track a session do not. A component with few versions is left unchanged. For a large one,
+ * several start versions are tried and the shortest cycle is kept.
  */
 final class NarrowCycle {
   private static final int FEW = 64;

@@ -4,12 +4,11 @@ import dev.ordeal.checkers.internal.Digraph;
 import java.util.Arrays;
 
 /**
- * The operations that a sequentially consistent order must contain, indexed by session and by
- * version.
+ * The register reads and writes that the sequential consistency checker must put into one order,
+ * indexed by session and by the version that they read or wrote.
  *
- * <p>These are all observed operations except the indeterminate writes that were never read.
- * Omitting such a write from an order invalidates no read, so an order with it exists only if an
- * order without it does.
+ * <p>These are all observed operations except the indeterminate writes that were never read. Such a
+ * write can safely be left out, because removing it from a valid order invalidates no read.
  */
 final class Program {
   static final int SESSION = 0;

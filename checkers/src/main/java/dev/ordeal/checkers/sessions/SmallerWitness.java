@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Shrinks a witness by delta debugging: it omits halves, quarters and finally single units of
- * operations as long as the rest is still a violation. A unit is first a write together with its
- * reads, and then a single read.
+ * Shrinks the witness of a consistency violation on registers by delta debugging. It omits halves,
+ * quarters and finally single groups of operations, as long as the rest is still a violation. In
+ * the first pass, a group is a write together with the reads of its value. In the second pass, a
+ * group is a single read.
  *
  * @see <a href="https://doi.org/10.1109/32.988498">Zeller and Hildebrandt, Simplifying and
  *     isolating failure-inducing input, 2002</a>

@@ -19,8 +19,9 @@ import org.jgrapht.graph.DirectedPseudograph;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shortest chain of constraints that orders a version of a key before itself. It is found in a
- * graph of a few dozen versions, and can be rendered as an anomaly.
+ * The proof that session guarantees are violated: the shortest cycle of ordering constraints, by
+ * which a version of a key would have to be older than itself. The cycle is found in a graph of a
+ * few dozen versions, and can be rendered as an anomaly.
  *
  * @param hops the constraints, each starting where the previous one ends
  */

@@ -21,13 +21,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the replicas of each key converge, which tests eventual consistency and anti-entropy.
- * It uses each node's last response to {@code holds} after the final heal.
+ * It uses each node's last response after the final heal to the {@code holds} operation, which
+ * reports the data that the node stores.
  *
- * <p>A response is {@code {node, version, members, entries, roots}}: the node's view of the ring,
- * the version and value of each key for which the node is responsible, and the Merkle root of each
- * key range. All nodes must have the same view; otherwise the anomaly is {@code divergent-ring}.
- * All replicas of a key must be equal, all keys must have the same number of replicas, and all
- * trees of a range must have the same root; otherwise it is {@code divergent-replicas}.
+ * <p>A response is {@code {node, version, members, entries, roots}}: the node's view of the
+ * consistent-hash ring, the version and value of each key for which the node is responsible, and
+ * the Merkle root of each key range. All nodes must have the same view; otherwise the anomaly is
+ * {@code divergent-ring}. All replicas of a key must be equal, all keys must have the same number
+ * of replicas, and all trees of a range must have the same root; otherwise it is {@code
+ * divergent-replicas}.
  */
 public final class Convergence implements Checker {
 
@@ -49,7 +51,10 @@ public final class Convergence implements Checker {
     }
   }
 
-  /** Returns whether these responses to {@code holds} show no disagreement between the nodes. */
+  /**
+   * Returns whether the replicas have converged, according to the given responses to the {@code
+   * holds} operation, in which each node reports the data that it stores.
+   */
   public static boolean isReached(Collection<Op> answers) {
     var holdings = answers.stream().flatMap(op -> Holding.of(op).stream()).toList();
     return disagreement(holdings, true).isEmpty();

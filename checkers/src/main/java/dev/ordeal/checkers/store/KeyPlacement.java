@@ -23,12 +23,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks two properties of consistent hashing (Karger et al., "Consistent hashing and random
- * trees", STOC 1997), using the responses to {@code placement}.
+ * trees", STOC 1997), using the responses to the {@code placement} operation, in which a node
+ * reports its view of the hash ring.
  *
- * <p><b>Minimal movement.</b> Between two views of one node, the fraction of keys whose primary
- * node changed is at most 1.25 times the necessary fraction, which is {@code left / members before
- * + joined / members after}. If m keys of the sample must move, m + 5 sqrt(m) are also tolerated as
- * sampling error. A violation is {@code keys-moved}.
+ * <p><b>Minimal movement.</b> When the membership changes between two views of one node, some keys
+ * must move to a new primary node. The necessary fraction is {@code left / members before + joined
+ * / members after}, where {@code left} and {@code joined} count nodes. At most 1.25 times that
+ * fraction may move. The fraction is measured on a sample of keys, so sampling error is tolerated
+ * too: if m keys of the sample must move, up to m + 5 sqrt(m) may. A violation is {@code
+ * keys-moved}.
  *
  * <p><b>Balance.</b> With n nodes of V virtual nodes each, a node's share is the sum of V of the nV
  * distances between adjacent random points. It has the distribution Beta(V, (n-1)V), with mean 1/n

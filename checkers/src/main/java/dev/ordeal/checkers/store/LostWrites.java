@@ -28,9 +28,10 @@ import java.util.stream.Stream;
  * consistent store can guarantee this.
  *
  * <p>A read <em>misses</em> a write that was acknowledged before the read began if it returns
- * neither that write nor one that may have followed it. If every {@linkplain FinalReads deciding
- * read} of a key misses a write, the write is lost: {@code lost-write} if the key has no value, and
- * {@code lost-update} if it has an older one. If only some reads miss it, the replicas diverge.
+ * neither that write nor one that may have followed it. Each node's final value of a key is taken
+ * from {@linkplain FinalReads one read}, normally its last. If all these reads miss a write, the
+ * write is lost: {@code lost-write} if the key has no value, and {@code lost-update} if it has an
+ * older one. If only some reads miss it, the replicas diverge.
  *
  * <p>In a history without a final heal, the final reads of a key are those that began after its
  * last acknowledged write. Replicas may not have had time to catch up, so only a key without a

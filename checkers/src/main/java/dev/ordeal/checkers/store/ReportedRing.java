@@ -10,13 +10,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's view of the ring, from a response to {@code placement}.
+ * One node's view of a consistent-hash ring, as it reported it in response to the {@code placement}
+ * operation.
  *
  * @param node the responding node
  * @param version the version of the view
  * @param members the nodes that own keys
  * @param virtualNodes the number of virtual nodes per member; 0 if there is no ring
- * @param owners the primary node of each key in a sample, which is the same for all views
+ * @param owners the primary node of each key in a sample of keys; all views use the same sample
  * @param owned each node's share of the key space
  * @param op the response
  */

@@ -25,10 +25,17 @@ import org.jspecify.annotations.Nullable;
  * Checks that no transaction remains in doubt after the final heal. The {@code doubts} operation
  * returns {@code {txns [id ...]}}: the transactions whose outcome a node does not know.
  *
- * <p>A transaction is a violation if, from some time after the heal, every response of a node lists
- * it, for at least one second and at least half of the time between the heal and the end of the
- * history. It is also a violation if it stays in doubt for the stability period and until the
- * recovery time is over. Any other remaining doubt makes the verdict inconclusive.
+ * <p>If a node's last response still lists a transaction, the checker measures for how long after
+ * the heal that node has listed it without interruption. It reports a violation in two cases:
+ *
+ * <ul>
+ *   <li>That duration is at least one second, and also at least half of the time between the heal
+ *       and the end of the history.
+ *   <li>The recovery time is over, and that duration is at least the stability period, which is how
+ *       long the final phase requires a state to persist.
+ * </ul>
+ *
+ * <p>Any other transaction that is still in doubt makes the verdict inconclusive.
  */
 final class DecidedTransactions implements Checker {
   private static final String DOUBTS = "doubts";

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Adds a durability check to an isolation checker. Most levels allow a read to be arbitrarily
- * stale, so by themselves they accept a database that loses committed transactions.
+ * Adds a durability check to an isolation checker. Most isolation levels allow a read to be
+ * arbitrarily stale, so by themselves they accept a database that loses committed transactions.
  */
 final class Durability {
   private static final String PART = "durable";

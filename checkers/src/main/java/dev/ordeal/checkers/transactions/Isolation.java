@@ -129,9 +129,9 @@ public enum Isolation {
   }
 
   /**
-   * Returns the level that has the SQL standard's name for an isolation constant of {@code
-   * java.sql.Connection}. Many products give different guarantees under these names; use {@link
-   * #named} to look those up.
+   * Converts a {@code TRANSACTION_*} constant of {@code java.sql.Connection} to the isolation level
+   * of the same name in the SQL standard. Many database products give different guarantees under
+   * these names; use {@link #named} to look up what a product's level really guarantees.
    *
    * @throws IllegalArgumentException if {@code level} is {@code TRANSACTION_NONE} or is not an
    *     isolation constant

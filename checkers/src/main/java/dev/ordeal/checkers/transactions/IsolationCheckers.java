@@ -22,19 +22,26 @@ public final class IsolationCheckers {
 
   private IsolationCheckers() {}
 
-  /** Returns a checker for list-append transactions that checks the given level and durability. */
+  /**
+   * Returns a checker for list-append transactions that checks the given isolation level and
+   * durability.
+   */
   public static Checker appends(Isolation level) {
     return Durability.ofKeys(isolatedAppends(level), level);
   }
 
-  /** Returns a checker for register transactions that checks the given level and durability. */
+  /**
+   * Returns a checker for register transactions that checks the given isolation level and
+   * durability.
+   */
   public static Checker registers(Isolation level) {
     return Durability.ofKeys(isolatedRegisters(level), level);
   }
 
   /**
-   * Returns a checker for a bank that checks the given level and durability. Every read of all
-   * accounts must return the initial total and no negative balance.
+   * Returns a checker for transfers between bank accounts, which checks the given isolation level
+   * and durability. Every read of all accounts must return the initial total and no negative
+   * balance.
    *
    * @throws IllegalArgumentException if the level allows lost updates, which change the total
    */
@@ -77,8 +84,9 @@ public final class IsolationCheckers {
   }
 
   /**
-   * Returns a checker for only the given level, for transactions on lists, registers or both. If
-   * the last reads miss committed writes and the level allows that, the verdict has a note.
+   * Returns a checker that checks the given isolation level but not durability, for transactions on
+   * lists, registers or both. If the last reads miss committed writes and the level allows that,
+   * the checker only adds a note to the verdict.
    */
   public static Checker any(Isolation level) {
     var words = words("r", "w", APPEND);
@@ -102,15 +110,16 @@ public final class IsolationCheckers {
   }
 
   /**
-   * Returns the name under which a run stores a checker with a level, such as {@code
-   * list-append-read-committed}. Strict serializability adds no suffix.
+   * Returns the name that identifies a checker and its isolation level in a stored run, such as
+   * {@code list-append-read-committed}. The level is appended to the checker's name, unless it is
+   * strict serializability.
    */
   public static String name(String checker, Isolation level) {
     return level == Isolation.STRICT_SERIALIZABLE ? checker : checker + "-" + level.word();
   }
 
   /**
-   * Returns the name of a checker that checks a level but not durability, such as {@code
+   * Returns the name of a checker that checks an isolation level but not durability, such as {@code
    * list-append-read-committed-without-durability}.
    */
   public static String nameWithoutDurability(String checker, Isolation level) {
@@ -118,8 +127,9 @@ public final class IsolationCheckers {
   }
 
   /**
-   * Returns the checker for a {@link #name} or a {@link #nameWithoutDurability}; {@code
-   * isolation-LEVEL} names {@link #any}.
+   * Returns the isolation checker with the given name, or empty if there is none. It accepts the
+   * names that {@link #name} and {@link #nameWithoutDurability} produce. A name of the form {@code
+   * isolation-LEVEL} selects the checker that {@link #any} returns for that level.
    */
   public static Optional<Checker> named(String name) {
     if (name.endsWith(WITHOUT_DURABILITY)) {

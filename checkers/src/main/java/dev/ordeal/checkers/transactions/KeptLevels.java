@@ -31,8 +31,9 @@ public record KeptLevels(List<String> strongest, List<String> weakest) {
   }
 
   /**
-   * Returns the levels recorded in a verdict or in the first of its parts that has any, or empty if
-   * there are none.
+   * Returns the satisfied and violated isolation levels that a verdict records. If the verdict
+   * itself records none, they are taken from the first of its sub-verdicts that does. The result is
+   * empty if none of them does.
    */
   public static Optional<KeptLevels> in(Verdict verdict) {
     if (verdict.stats().get(KEEPS) instanceof List<?> keeps

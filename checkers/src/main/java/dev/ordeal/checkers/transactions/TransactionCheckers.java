@@ -51,8 +51,9 @@ public final class TransactionCheckers {
   private TransactionCheckers() {}
 
   /**
-   * Returns {@code bank}, which checks accounts that are opened once, transfers between them, and
-   * reads of all accounts ({@link Bank}).
+   * Returns the checker named {@code bank}, which checks a bank for strict serializability. The
+   * history must open the accounts once, and then consist of transfers between them and reads of
+   * all accounts ({@link Bank}).
    */
   public static Checker bank() {
     return Durability.ofBank(strictBank());

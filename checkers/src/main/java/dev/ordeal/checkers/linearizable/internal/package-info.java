@@ -8,7 +8,8 @@
  *   <li>{@code algorithm}: the interface that all algorithms implement;
  *   <li>{@code registers}, {@code collections}, {@code locks}, {@code counters}, {@code growonly}:
  *       the specialised algorithms, one class each;
- *   <li>{@code search}: the general search, for histories that these leave undecided;
+ *   <li>{@code search}: the general search, for histories that the specialised algorithms leave
+ *       undecided;
  *   <li>{@code witness}: minimal sets of operations that are not linearizable;
  *   <li>{@code explanation}: the text that explains a witness.
  * </ol>

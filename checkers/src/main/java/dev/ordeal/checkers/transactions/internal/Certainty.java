@@ -15,13 +15,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rewritten history in which indeterminate operations are resolved: some are omitted, and the
- * others complete before the read that observed them.
+ * A copy of a transaction history in which the indeterminate operations are resolved. Those whose
+ * effect was observed complete before the read that observed them, and the others are omitted.
  *
- * <p>This speeds up the search, which would otherwise have to try each indeterminate operation at
- * every later point. An operation whose effect was observed had taken effect when that reader
- * completed. An operation whose effect was never observed need not have happened. The rewritten
- * history has a valid order if and only if the original has one.
+ * <p>This speeds up the search for a serial order, which would otherwise have to try each
+ * indeterminate operation at every later point. An operation whose effect was observed had taken
+ * effect when that reader completed. An operation whose effect was never observed need not have
+ * happened. The rewritten history has a valid order if and only if the original has one.
  */
 public final class Certainty {
   private final History original;

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The faults of a history in which a node lost its memory or its disk. */
+/**
+ * The node crashes in a history: the injected faults by which a node lost the contents of its
+ * memory or its disk.
+ */
 public final class Crashes {
   /** The crashes, in the order in which they were injected. */
   private final List<AppliedFault> faults;

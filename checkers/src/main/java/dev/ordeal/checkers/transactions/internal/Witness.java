@@ -12,7 +12,11 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Builds anomalies whose witness includes the faults around its first operation. */
+/**
+ * Builds the anomalies that the transaction checkers report. Besides the offending operations, each
+ * witness shows up to two faults that overlapped the first of those operations or, if there were
+ * none, the last fault before it.
+ */
 public final class Witness {
   private static final int SHOWN_FAULTS = 2;
 

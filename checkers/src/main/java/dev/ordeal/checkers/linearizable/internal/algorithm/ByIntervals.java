@@ -7,15 +7,19 @@ import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 
 /**
- * Applies an algorithm for interval orders to a problem whose precedence is almost an interval
- * order.
+ * Adapts a linearizability algorithm that requires real-time precedence to be an interval order, so
+ * that it also handles histories in which equal timestamps break that requirement.
  *
- * <p>Operations whose endpoints have the same timestamp are concurrent, except within one process.
- * Where that exception applies, precedence need not be an interval order: two processes that each
- * complete and invoke an operation at the same instant form a 2+2, which no interval order contains
- * (Fishburn, 1970). Two interval orders bound the true order. The weaker one ignores the exception,
- * and the stronger one follows the line order of the history. If there is no linearization under
- * the weaker order, there is none at all; a linearization under the stronger order is a true one.
+ * <p>If one operation completes at the timestamp at which another is invoked, the two count as
+ * concurrent, unless they belong to the same process. Because of that exception, precedence need
+ * not be an interval order. Two processes that each complete one operation and invoke the next at
+ * the same instant form two unrelated chains of two operations. No interval order contains this
+ * "2+2" pattern (Fishburn, 1970).
+ *
+ * <p>The true precedence lies between two interval orders. The weaker one ignores the exception,
+ * and the stronger one follows the order in which the history lists the events. If there is no
+ * linearization under the weaker order, there is none at all. A linearization under the stronger
+ * order is also one under the true precedence.
  */
 public final class ByIntervals {
 

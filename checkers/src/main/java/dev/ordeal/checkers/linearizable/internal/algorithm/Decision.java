@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.linearizable.internal.algorithm;
 
-/** The result of running a linearizability algorithm on a problem. */
+/** The result of running a linearizability algorithm on a set of operations. */
 public sealed interface Decision {
 
   /** Returns the number of steps spent, as the algorithm counts them. */

@@ -4,12 +4,14 @@ import dev.ordeal.checkers.linearizable.internal.problem.Intervals;
 import java.util.Optional;
 
 /**
- * Checks whether a sequence of operations respects an interval order.
+ * Checks whether a candidate linearization respects the real-time order of its operations, which
+ * must be an interval order.
  *
- * <p>Let each operation take effect as early as possible: at its own invocation or together with
- * its predecessor, whichever is later. That point is the latest invocation so far. The sequence
- * respects the order if and only if no operation completed before its point. Otherwise, an
- * operation that was invoked after that completion is placed before it.
+ * <p>Give each operation the earliest possible linearization point: its own invocation or the point
+ * of the previous operation in the sequence, whichever is later. That point is the latest
+ * invocation so far. The sequence respects real time if and only if no operation completed before
+ * its point. If one did, the sequence places it after an operation that was invoked only after it
+ * had completed.
  */
 public final class EarliestPoints {
 

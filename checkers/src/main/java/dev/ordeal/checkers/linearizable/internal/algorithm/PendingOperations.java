@@ -4,8 +4,9 @@ import dev.ordeal.checkers.linearizable.internal.problem.Intervals;
 import java.util.Arrays;
 
 /**
- * A priority queue of interchangeable operations that have been invoked but have not yet taken
- * effect, ordered by completion. Indeterminate operations come last, in invocation order.
+ * A priority queue from which a linearizability algorithm picks the next operation to take effect.
+ * It holds interchangeable operations that have been invoked but have not yet taken effect,
+ * earliest completion first. Indeterminate operations come last, in invocation order.
  */
 public final class PendingOperations {
   /** No operation. */

@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.linearizable.internal.algorithm;
 
 /**
- * A set of ranks with a fast minimum query, implemented as a hierarchical bitset. Each level has
- * one bit per non-empty word of the level below. An operation touches one word per level, and a
- * million ranks need four levels.
+ * A set of ranks (positions in the sequence of invocations and completions) that finds its minimum
+ * quickly. It is implemented as a hierarchical bitset. Each level has one bit per non-empty word of
+ * the level below. An operation touches one word per level, and a million ranks need four levels.
  */
 public final class RankSet {
   /** The value that {@link #first} returns for an empty set. */

@@ -3,8 +3,10 @@ package dev.ordeal.checkers.linearizable.internal.collections;
 import java.util.Arrays;
 
 /**
- * A segment tree over the items of a stack, sorted by {@code c} (see {@link Items}). It finds an
- * item that can lie below all others in a range, and supports removing items one at a time.
+ * A segment tree used in checking the linearizability of a stack. It holds the pushed values,
+ * sorted by the earliest time at which each can be popped ({@code c} in {@link Items}). Within a
+ * range of these values, it finds one that can lie at the bottom of the stack, below all the
+ * others. Values can be removed from the tree one at a time.
  */
 final class BottomItems {
   private static final int NONE = -1;

@@ -17,8 +17,13 @@ import java.util.stream.IntStream;
  * proofs", CONCUR 2013). Bouajjani, Emmi, Enea and Hamza showed that there are no others ("On
  * reducing linearizability to state reachability", ICALP 2015).
  *
- * <p>In the notation of {@link Items}, a history is not linearizable if and only if a value is
- * taken twice or before it is put, or
+ * <p>This description uses the notation of {@link Items}. An <i>item</i> is a value, which is put
+ * (inserted) during {@code [a, b)} and taken (removed) during {@code [c, d)}. Its <i>zone</i>
+ * {@code [b, c)} is the time in which it is certainly present. A <i>cut</i> is a moment between two
+ * consecutive events of the history.
+ *
+ * <p>In these terms, a history is not linearizable if and only if a value is taken twice or before
+ * it is put, or
  *
  * <ul>
  *   <li>some {@code x} is put before {@code y} and {@code y} is taken before {@code x}: {@code b_x

@@ -14,8 +14,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extracts the {@link Items} of a problem, and detects the violations that involve a single value:
- * a value that is taken twice, or before it is put.
+ * Determines when each value of a queue, stack or priority queue was inserted and removed, and
+ * stores the result as {@link Items} for the linearizability check. It also detects the violations
+ * that involve a single value: a value that is removed twice, or before it is inserted.
  */
 final class ItemReader {
   private final Problem problem;

@@ -12,14 +12,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that passed through a collection, with bounds on when each was put (inserted) and
- * taken (removed). Each value is put at most once.
+ * The input of the linearizability algorithms for queues, stacks and priority queues: the values
+ * that passed through the collection, called <i>items</i>, with bounds on when each was put
+ * (inserted) and taken (removed). Each value is put at most once.
  *
- * <p>A <i>cut</i> {@code r} is the moment between rank {@code r} and the next rank. An operation
- * takes effect at a cut from its begin (inclusive) to its end (exclusive). An item is thus put at a
- * cut in {@code [a, b)} and taken at a cut in {@code [c, d)}, where {@code c >= a} and {@code b <=
- * d} because nothing is taken before it is put. The item is certainly present throughout {@code [b,
- * c)}. This interval, which may be empty, is its <i>zone</i>.
+ * <p>Invocations and completions are numbered in time order. The <i>cut</i> {@code r} is the moment
+ * between event {@code r} and the next event. An operation takes effect at a cut from its begin
+ * (inclusive) to its end (exclusive). An item is thus put at a cut in {@code [a, b)} and taken at a
+ * cut in {@code [c, d)}, where {@code c >= a} and {@code b <= d} because nothing is taken before it
+ * is put. The item is certainly present throughout {@code [b, c)}. This interval, which may be
+ * empty, is its <i>zone</i>.
  *
  * <p>An item that was never taken has {@code c = never} and {@code d = never + 1}, which are after
  * all cuts. An indeterminate put whose value was never observed is omitted: in any collection, such

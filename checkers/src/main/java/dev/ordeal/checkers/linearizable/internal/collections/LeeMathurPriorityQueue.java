@@ -19,12 +19,17 @@ import org.jspecify.annotations.Nullable;
  * linearizability monitoring", OOPSLA 2025). The worst value affects none of the others, so it can
  * be checked last and on its own.
  *
- * <p>In the notation of {@link Items}, an item can be taken only at a cut that no zone of a
- * strictly better item covers, and a take can find the queue empty only at a cut that no zone
- * covers. These conditions are also sufficient. Let {@code u} be the first such cut in {@code [c,
- * d)}. The item is taken there, and is put as late as possible, at cut {@code min(b - 1, u)}.
- * Within one cut, takes come first, best item first, each directly preceded by its put if that is
- * at the same cut. The empty takes follow, and then the remaining puts.
+ * <p>This description uses the notation of {@link Items}. An <i>item</i> is a value, which is put
+ * (inserted) during {@code [a, b)} and taken (removed) during {@code [c, d)}. Its <i>zone</i>
+ * {@code [b, c)} is the time in which it is certainly present. A <i>cut</i> is a moment between two
+ * consecutive events of the history.
+ *
+ * <p>In these terms, an item can be taken only at a cut that no zone of a strictly better item
+ * covers, and a take can find the queue empty only at a cut that no zone covers. These conditions
+ * are also sufficient. Let {@code u} be the first such cut in {@code [c, d)}. The item is taken
+ * there, and is put as late as possible, at cut {@code min(b - 1, u)}. Within one cut, takes come
+ * first, best item first, each directly preceded by its put if that is at the same cut. The empty
+ * takes follow, and then the remaining puts.
  *
  * <p>Proof: an item {@code y} is then in the queue from its {@code b} until {@code u_y}. Zones of
  * better items cover the cuts {@code [c_y, u_y)}, so every item that is present at a cut covers it

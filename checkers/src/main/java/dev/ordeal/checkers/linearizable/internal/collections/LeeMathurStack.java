@@ -18,7 +18,12 @@ import java.util.stream.IntStream;
  * Mathur, "Efficient decrease-and-conquer linearizability monitoring" (OOPSLA 2025), and Abdulla,
  * Grahn, Jonsson, Krishna and Mishra, "Efficient linearizability monitoring" (2025).
  *
- * <p>In the notation of {@link Items}, consider the items that remain to be placed.
+ * <p>This description uses the notation of {@link Items}. An <i>item</i> is a value, which is put
+ * (inserted) during {@code [a, b)} and taken (removed) during {@code [c, d)}. Its <i>zone</i>
+ * {@code [b, c)} is the time in which it is certainly present. A <i>cut</i> is a moment between two
+ * consecutive events of the history.
+ *
+ * <p>In these terms, consider the items that remain to be placed.
  *
  * <p><b>Splitting.</b> If no zone covers a cut {@code t}, the items with {@code c <= t} can be put
  * and taken before the others, with an empty stack in between. To see this, consider any

@@ -8,28 +8,29 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Guesses which items were removed by indeterminate takes.
+ * Guesses which values were removed from a collection by indeterminate removals, such as a pop that
+ * timed out, so that linearizability can be decided without a search.
  *
- * <p>Such a take either did nothing or, at any time after its invocation, removed a <i>leftover</i>
- * item: one that no completed take returned. Three tests bound the result:
+ * <p>An indeterminate removal either did nothing or, at any time after its invocation, removed a
+ * <i>leftover</i> value: one that no completed removal returned. Three tests can decide the result:
  *
  * <ul>
- *   <li>Some leftover items must be gone before a certain cut, because a completed take returns an
- *       item behind them. If, up to some cut, there are more such items than indeterminate takes
- *       have been invoked, there is no linearization (Hall, 1935).
- *   <li>If there is no linearization even when every leftover item may be taken at any time after
- *       the first indeterminate take begins, however few such takes there are, then there is none
- *       at all.
- *   <li>If there is a linearization even when each indeterminate take is restricted to one
- *       particular item, then it is a true one. The first guess assigns the takes, in invocation
- *       order, to the items, in order of the cut by which they must be gone. A refuted guess names
- *       a few conflicting items, and the next guess assigns the leftover ones among them to earlier
- *       takes.
+ *   <li>A leftover value has a deadline for its removal if a completed removal returns a value that
+ *       lies behind it. If, at some time, more such deadlines have passed than indeterminate
+ *       removals have been invoked, there is no linearization (Hall, 1935).
+ *   <li>Optimistically, let every leftover value be removable at any time after the first
+ *       indeterminate removal begins, however few such removals there are. If there is no
+ *       linearization even then, there is none at all.
+ *   <li>Pessimistically, restrict each indeterminate removal to one guessed value. A linearization
+ *       under this restriction is a true one. The first guess pairs the removals in invocation
+ *       order with the values in deadline order. If a guess is refuted, the refutation names a few
+ *       conflicting values, and the next guess assigns the leftover ones among them to earlier
+ *       removals.
  * </ul>
  *
- * <p>Allowing an item to be taken from some time on is never more restrictive than assuming that it
- * is not taken, because it may still stay until the end. If no guess succeeds, the result is
- * undecided.
+ * <p>Allowing a value to be removed from some time on is never more restrictive than assuming that
+ * it is not removed, because the value may still stay until the end. If no guess succeeds, the
+ * result is undecided.
  */
 final class UnseenTakes {
   private static final int NOTHING = -1;

@@ -1,8 +1,10 @@
 package dev.ordeal.checkers.linearizable.internal.collections;
 
 /**
- * A segment tree that counts how many zones (see {@link Items}) cover each cut. Adding a zone,
- * removing a zone and finding the first uncovered cut in a range each take logarithmic time.
+ * A segment tree that counts, for each moment of a history, how many values are certainly present
+ * in a collection. Each value contributes the interval in which it must be present, called its zone
+ * (see {@link Items}). Adding a zone, removing a zone, and finding the first moment in a range that
+ * no zone covers each take logarithmic time.
  */
 final class ZoneCoverage {
   private final int leaves;

@@ -15,10 +15,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The amounts that operations add to named sums, and the sums that they read.
+ * The operations of a counter or bank history in numeric form: the amounts that each update adds to
+ * the counter or to account balances, and the values that each read returned.
  *
- * <p>Several sums form a vector, as do the amounts added to them. {@link Weights} encodes each
- * vector as a single number.
+ * <p>The balances of several accounts form a vector, and so do the amounts that one operation adds
+ * to them. {@link Weights} hashes each vector to a single number.
  */
 final class Amounts {
   /** The name of the only sum of a counter. */

@@ -23,13 +23,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds a linearization for operations that add amounts to sums and read them, even if many are
- * indeterminate.
+ * Finds a linearization of a counter or bank history by solving subset sum problems, even if many
+ * updates are indeterminate.
  *
  * <p>A search would have to try every set of operations that may have taken effect before a read.
  * But the read reveals the sum of that set, and {@link Subsets} finds the few addends that produce
- * it. An operation is placed when it completes, or earlier if a read needs it. The order therefore
- * respects precedence, and each step is validated by the model.
+ * it. An operation is appended to the linearization when it completes, or earlier if a read needs
+ * it. The order therefore respects real time, and each step is validated by the model.
  *
  * <p>This is a heuristic, because it picks one set where several may fit. If it fails, the result
  * is undecided, unless a read shows that transfers changed the total balance.

@@ -10,8 +10,8 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Names the operations of a witness in an explanation, and tracks which of them have been
- * mentioned.
+ * Provides the names by which the explanation of a linearizability violation refers to the
+ * operations of the witness. It also tracks which operations the text has already mentioned.
  */
 final class OperationNames {
   private static final int VALUE_WIDTH = 30;

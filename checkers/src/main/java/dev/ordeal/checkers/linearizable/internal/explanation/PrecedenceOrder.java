@@ -10,11 +10,12 @@ import org.jgrapht.graph.DefaultEdge;
 import org.jgrapht.graph.SimpleDirectedGraph;
 
 /**
- * The precedence order of a few dozen operations, as a graph that is small enough to display. Its
- * vertices are operations of the problem.
+ * The real-time precedence order of a few dozen operations, as a graph that is small enough to
+ * display in the explanation of a linearizability violation. Each vertex is one operation of the
+ * {@code Problem} that was checked.
  *
- * <p>The search itself works on the arrays of a {@link Problem}, because a graph of a whole history
- * would be too slow.
+ * <p>The linearizability search does not use this class. It works on the arrays of a {@link
+ * Problem}, because a graph of a whole history would be too slow.
  */
 public final class PrecedenceOrder {
   private final Graph<Integer, DefaultEdge> precedes = new SimpleDirectedGraph<>(DefaultEdge.class);

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides linearizability of grow-only sets from the chain that their reads form.
+ * Decides linearizability of grow-only sets by ordering the results of their reads by inclusion.
  *
  * <p>Of any two reads, one must contain the other, so reads are ordered by size, with equal reads
  * adjacent. Some add of an element comes before the first read that contains it, and every add of
@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * to take effect first: in any linearization it can be moved directly before the add that does,
  * because it began earlier. This leaves a single candidate order, with the unobserved adds last. It
  * is unique up to the order of adds between the same two reads and the order of equal reads, where
- * invocation order is as good as any. {@code EarliestPoints} then applies.
+ * invocation order is as good as any. {@code EarliestPoints} then checks whether the candidate
+ * respects real time.
  *
  * <p>A repeated add of an element may take effect at any point after the first add. It is placed as
  * early as its invocation allows, before the first operation that begins later, where it delays

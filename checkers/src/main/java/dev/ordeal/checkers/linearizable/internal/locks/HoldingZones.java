@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 
 /**
  * Decides linearizability of locks that only their holder may release, from the intervals in which
- * they were certainly held. These are the zones of Gibbons and Korach ("Testing shared memories",
- * 1997), with sessions as the clusters.
+ * they were certainly held. Such an interval is called a <i>zone</i>, after Gibbons and Korach
+ * ("Testing shared memories", 1997), whose method for registers is applied here to lock sessions.
  *
  * <p>A session is an acquire and the next release by the same process. No other operation can end
  * it, so the process cannot acquire again until then, and a release without an acquire is a

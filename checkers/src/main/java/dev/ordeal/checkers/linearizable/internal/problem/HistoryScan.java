@@ -10,8 +10,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Builds a {@link Problem} by reading a history's operations and the order of their endpoints in
- * one pass. An instance is used once.
+ * Converts a history into a {@link Problem}, the array-based input of the linearizability
+ * algorithms. A single pass reads the operations and the order of their invocations and
+ * completions. An instance is used once.
  */
 final class HistoryScan {
   /**

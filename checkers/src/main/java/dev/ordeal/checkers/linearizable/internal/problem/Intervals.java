@@ -3,12 +3,13 @@ package dev.ordeal.checkers.linearizable.internal.problem;
 import java.util.Arrays;
 
 /**
- * The invocation and completion of each operation, as closed intervals of ranks. A rank is a
- * position in the sequence of these events. Ranks are unique and less than twice the number of
+ * The time interval of each operation in a linearizability check. Times are given as <i>ranks</i>:
+ * all invocations and completions are sorted by time, and an event's rank is its position in that
+ * sequence. An interval includes both its ends. Ranks are unique and less than twice the number of
  * operations.
  *
- * @param begin the rank at which each operation began
- * @param end the rank at which each operation ended, or {@link #NEVER} if it is indeterminate
+ * @param begin the rank of each operation's invocation
+ * @param end the rank of each operation's completion, or {@link #NEVER} if it is indeterminate
  */
 public record Intervals(int[] begin, int[] end) {
   /** A rank after all others. */

@@ -5,8 +5,9 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.History.Pair;
 
 /**
- * Decodes register operations in the {@link Words#KEYED} format without allocating objects,
- * provided that keys and values are longs. Operations that it cannot decode are left to the model.
+ * A fast path for decoding register reads and writes whose value is a pair {@code [key value]} (the
+ * {@link Words#KEYED} format). It allocates no objects, but requires keys and values to be longs.
+ * Other operations are decoded by the model.
  */
 final class KeyedLongReader {
   private final Problem problem;

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Partitions the operations of a problem by the independent object (key) that they access. A
- * history is linearizable if and only if the subhistory of each object is (Herlihy and Wing, 1990,
- * theorem 1).
+ * Splits the input of a linearizability check by key, so that each independent object can be
+ * checked on its own. A history is linearizable if and only if the subhistory of each object is
+ * (Herlihy and Wing, 1990, theorem 1).
  *
- * <p>Each subproblem is built on demand, because holding all of them would double the memory use.
+ * <p>The input for each key is built on demand, because holding all of them would double the memory
+ * use.
  */
 public final class Keys {
   private final Problem whole;

@@ -7,7 +7,7 @@ import dev.ordeal.history.Notation;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
-/** Formats the operations of a problem for messages. */
+/** Formats operations as text for the messages of the linearizability checker. */
 public final class Phrases {
   private final Problem problem;
   private final LongFunction<String> clock;

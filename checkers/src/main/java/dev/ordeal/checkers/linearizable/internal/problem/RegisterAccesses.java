@@ -5,8 +5,9 @@ import dev.ordeal.checkers.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of a problem, decoded as register reads and writes and stored in arrays. Long
- * values are not boxed. Different operations may be set concurrently, each at most once.
+ * The operations of a linearizability check, decoded as register reads and writes and stored in
+ * arrays. Long values are not boxed. Several threads may fill in the entries of different
+ * operations concurrently, but each entry may be set at most once.
  */
 public final class RegisterAccesses {
   /**

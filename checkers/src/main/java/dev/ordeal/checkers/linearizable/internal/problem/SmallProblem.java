@@ -6,8 +6,9 @@ import dev.ordeal.checkers.Model.Step;
 import java.util.stream.IntStream;
 
 /**
- * A subproblem of at most {@value #MOST} operations, renumbered from 0. Sets of operations and the
- * precedence relation are stored as bit masks.
+ * A small part of the input of a linearizability check: at most {@value #MOST} operations,
+ * renumbered from 0. Sets of operations and the real-time precedence relation are stored as bit
+ * masks.
  */
 public final class SmallProblem<S> {
   public static final int MOST = 63;

@@ -10,7 +10,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * Builds a small witness and a message for each kind of violation that {@link GibbonsKorach} finds.
+ * Builds a small witness and a message for each kind of linearizability violation that the register
+ * algorithm {@link GibbonsKorach} finds.
  */
 final class ZoneConflicts {
   private static final int NOBODY = -1;

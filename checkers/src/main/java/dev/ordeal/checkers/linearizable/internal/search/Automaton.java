@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * A model compiled lazily into a transition table. States and kinds of calls are numbered as they
- * are encountered, and each step is computed once and cached. Two calls are of the same kind if the
- * model cannot distinguish them.
+ * A model compiled lazily into a state transition table, to speed up the linearizability search.
+ * States and kinds of calls are numbered as they are encountered, and each step is computed once
+ * and cached. Two calls are of the same kind if the model cannot distinguish them.
  *
  * @param <S> the type of the model's state
  */

@@ -3,8 +3,9 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import java.util.Arrays;
 
 /**
- * Limits the search to the most promising configurations when there are too many (beam search). For
- * each state, it keeps the configurations with the least {@code burden}. A linearization found this
+ * Turns the linearizability search into a beam search: when there are too many candidate partial
+ * linearizations (configurations), only the most promising are kept. For each state of the model,
+ * these are the ones with the lowest cost as computed by {@code burden}. A linearization found this
  * way is valid, but failing to find one proves nothing.
  */
 final class Beam {

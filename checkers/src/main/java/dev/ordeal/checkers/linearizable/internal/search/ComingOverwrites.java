@@ -4,11 +4,13 @@ import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
 
 /**
- * Determines whether a remaining overwrite could make a result legal that a configuration's current
- * state can no longer produce.
+ * Helps the linearizability search to detect dead ends. When an operation's result can no longer be
+ * reached from the model's current state, this class determines whether an overwrite that is not
+ * yet linearized could still lead to that result.
  *
- * <p>An overwrite leads to the same state regardless of the previous one, so whether a result can
- * follow it does not depend on the configuration.
+ * <p>An overwrite is a call, such as a register write, that leads to the same state regardless of
+ * the previous one. Whether a result can follow an overwrite therefore does not depend on the order
+ * chosen so far.
  */
 final class ComingOverwrites {
   private static final int UNKNOWN = -2;

@@ -3,8 +3,11 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import java.util.Arrays;
 
 /**
- * A mutable working copy of one search configuration: the model's state, and which of the open
- * operations are placed or absorbable. See {@link LoweJustInTime} for these terms.
+ * A mutable working copy of one configuration (partial linearization) of the linearizability
+ * search. It holds the model's state and two flags for each operation in flight. An operation is
+ * <i>placed</i> if it is already linearized. It is <i>absorbable</i> if it could have taken effect
+ * unobserved, just before a write that hid its effect. See {@link LoweJustInTime} for the
+ * algorithm.
  */
 final class Configuration {
   /**

@@ -3,12 +3,13 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import java.util.Arrays;
 
 /**
- * An insertion-ordered set of search configurations, packed into one long array and indexed by an
- * open-addressing hash table.
+ * An insertion-ordered set of the configurations (partial linearizations) of the linearizability
+ * search. They are packed into one long array and indexed by an open-addressing hash table.
  *
- * <p>A configuration consists of the model's state and, for each open operation, whether it is
- * placed and whether it is absorbable. It takes {@code 1 + 2 * width} words. Its {@link Lineage}
- * node is stored alongside.
+ * <p>A configuration consists of the model's state and two bit sets over the operations in flight;
+ * see {@code Configuration}. It takes {@code 1 + 2 * width} longs, where {@code width} is the
+ * number of longs in one bit set. Its {@link Lineage} node, which records the order that led to it,
+ * is stored alongside.
  */
 final class ConfigurationSet {
   private static final int INITIAL_CAPACITY = 8;

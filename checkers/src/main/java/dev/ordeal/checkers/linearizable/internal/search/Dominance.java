@@ -3,9 +3,11 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import java.util.Arrays;
 
 /**
- * Prunes dominated configurations. A configuration is dominated if another with the same state
- * allows every continuation that it allows, because the other has placed fewer optional operations
- * or can absorb more.
+ * Prunes redundant configurations (partial linearizations) from the linearizability search.
+ * Configuration A dominates configuration B if both have the same model state and every way to
+ * continue B also continues A; B is then dropped. This is the case if A has used up fewer
+ * indeterminate operations, or can treat more of the operations in flight as having been
+ * overwritten unobserved.
  */
 final class Dominance {
   /** Each configuration is compared with at most this many others with the same state. */

@@ -5,10 +5,11 @@ import java.util.BitSet;
 import java.util.function.IntPredicate;
 
 /**
- * Records the partial linearizations that led to the current configurations, as a forest in which
- * each node appends one operation to its parent's order. Unreachable nodes are discarded
- * periodically. Little remains, because the current configurations usually share all but their last
- * few steps.
+ * Records the order of operations that led to each current candidate (configuration) of the
+ * linearizability search. The orders are stored as a forest, in which each node appends one
+ * operation to its parent's order. Nodes that no current candidate descends from are discarded
+ * periodically. Few nodes remain, because the candidates usually share all but their last few
+ * steps.
  */
 final class Lineage {
   /** The parent of the first operation of an order. */

@@ -4,12 +4,14 @@ import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
 
 /**
- * Prunes the search by looking at upcoming results. A configuration whose state can no longer lead
- * to the next observed result is discarded at once, instead of when that result arrives.
+ * Prunes the linearizability search by looking at the results of upcoming reads. If the model state
+ * of a partial linearization can no longer lead to the next observed result, that candidate is
+ * discarded at once, instead of when the result arrives.
  *
- * <p>Only pure calls are considered: the first one, in completion order, that the configuration has
- * not placed. If only an overwrite could still lead to its result, there must be a suitable
- * unplaced overwrite that begins before the call ends.
+ * <p>Only one call is examined: of the read-only calls that the candidate has not yet linearized,
+ * the one that completes first. If only an overwrite, such as a register write, could still lead to
+ * that call's result, then a suitable overwrite must remain to be linearized and must begin before
+ * the call ends.
  */
 final class Lookahead {
   /** The maximum number of upcoming calls that are examined. */

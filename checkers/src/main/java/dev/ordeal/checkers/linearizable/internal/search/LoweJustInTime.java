@@ -16,22 +16,23 @@ import org.jspecify.annotations.Nullable;
  * Decides linearizability for any model by just-in-time linearization (Lowe, "Testing for
  * linearizability", 2017, section 4), advancing all configurations together from event to event.
  *
- * <p>A <i>configuration</i> records which of the currently open operations have already been placed
- * in the order, and the state that this order leads to. Operations are placed only when some
- * operation ends. The search then tries all sequences of open operations that place the ending one.
- * A configuration with no such sequence is discarded, and if none remains, the history is not
- * linearizable. The size of a configuration depends only on the number of open operations, and only
- * the current configurations are kept. The model's declarations reduce their number without
- * affecting the result:
+ * <p>A <i>configuration</i> records which of the <i>open</i> operations (those in flight) have
+ * already been placed in the order, and the state that this order leads to. Operations are placed
+ * only when some operation ends. The search then tries all sequences of open operations that place
+ * the ending one. A configuration with no such sequence is discarded, and if none remains, the
+ * history is not linearizable. The size of a configuration depends only on the number of open
+ * operations, and only the current configurations are kept. Hints that the model declares reduce
+ * the number of configurations without affecting the result:
  *
  * <ul>
- *   <li><b>Pure calls</b> are placed as soon as they are legal. They do not change the state, so
- *       any order that continues from here can have them here.
- *   <li><b>Blind calls</b> (overwrites and appends) that are open when an overwrite is placed
- *       become <i>absorbable</i>: each could be placed just before the overwrite with no observable
- *       effect, so it may count as placed or as unplaced, whichever is needed. No sequence
- *       therefore has an overwrite directly after an unobserved blind call, because the overwrite
- *       alone can absorb that call. The same holds after an unobserved optional operation.
+ *   <li><b>Pure (read-only) calls</b> are placed as soon as they are legal. They do not change the
+ *       state, so any order that continues from here can have them here.
+ *   <li><b>Blind calls</b> are legal in every state, like overwrites and appends. Those that are
+ *       open when an overwrite is placed become <i>absorbable</i>: each could be placed just before
+ *       the overwrite with no observable effect, so it may count as placed or as unplaced,
+ *       whichever is needed. No sequence therefore has an overwrite directly after an unobserved
+ *       blind call, because the overwrite alone can absorb that call. The same holds after an
+ *       unobserved optional operation.
  *   <li><b>States that can no longer be observed</b> are merged into one; see {@link
  *       UnobservedStates}. An operation that leads to such a state is delayed until it ends. If an
  *       overwrite comes first, it absorbs the operation; otherwise the operation's position is
@@ -39,9 +40,9 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Calls of the same kind</b> are interchangeable, so the one that ends first is placed
  *       first. If a linearization has them the other way round, swapping them yields another
  *       linearization.
- *   <li><b>Optional operations</b> need not be placed. Of two otherwise equal configurations, the
- *       one that has placed fewer of them dominates the other. Needless ones ({@link
- *       Model#isNeedless}) count as finished.
+ *   <li><b>Optional (indeterminate) operations</b> need not be placed. Of two otherwise equal
+ *       configurations, the one that has placed fewer of them dominates the other. Those that the
+ *       model declares irrelevant ({@link Model#isNeedless}) count as finished.
  * </ul>
  *
  * <p>{@link Lookahead} discards configurations that cannot produce an upcoming result.

@@ -8,9 +8,10 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The operations that have begun but not ended, each assigned to a slot. A set of them is a bit set
- * of a few words, whose size depends on the number of concurrent operations rather than on the
- * length of the history.
+ * The operations that are in flight at the current point of the linearizability search. Each is
+ * assigned a slot, which is its index in the search's bit sets. Such a bit set takes only a few
+ * longs, because its size depends on the number of concurrent operations rather than on the length
+ * of the history.
  */
 final class OpenOperations {
   private static final int NONE = -1;

@@ -3,7 +3,7 @@ package dev.ordeal.checkers.linearizable.internal.search;
 import dev.ordeal.checkers.Deadline;
 
 /**
- * The remainder of a budget that several searches share.
+ * The remaining work budget that several linearizability searches share.
  *
  * <p>The budget measures work rather than time, so that results are deterministic unless the caller
  * sets a deadline. One unit is roughly one search step, and other costs are converted to that unit.

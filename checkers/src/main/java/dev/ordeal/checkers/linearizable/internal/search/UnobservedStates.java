@@ -5,16 +5,19 @@ import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.Arrays;
 
 /**
- * Identifies the states that can no longer be observed: no unplaced pure call can be legal in such
- * a state, or in any state that follows it before an overwrite is placed.
+ * Lets the linearizability search merge model states that no later read can tell apart. A state is
+ * <i>unobservable</i> if no remaining read-only call can be legal in it, or in any state that
+ * follows it before the next overwrite. An overwrite is a call, such as a register write, that
+ * replaces the whole state.
  *
- * <p>If all other calls are always legal, such states are equivalent and one represents them all.
- * For example, the order of appends that are never read does not matter. An operation that leads to
- * such a state is delayed until it ends; if an overwrite is placed by then, the operation can go
- * just before it.
+ * <p>If all other calls are always legal, unobservable states are equivalent and one represents
+ * them all. For example, the order of appends that are never read does not matter. An operation
+ * that leads to such a state is not linearized until it completes. If an overwrite has been
+ * linearized by then, the operation can go just before that overwrite.
  *
- * <p>Only calls that begin before the <i>horizon</i> are considered. The horizon is the first end
- * of an overwrite that has not begun yet, because any later call sees that overwrite's effect.
+ * <p>Only calls that begin before the <i>horizon</i> are considered. The horizon is the earliest
+ * completion among the overwrites that have not begun yet, because any later call sees that
+ * overwrite's effect.
  */
 final class UnobservedStates {
   private static final int UNKNOWN = -1;

@@ -5,19 +5,19 @@ import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries every order of a few operations, and records which operation blocked the attempts that got
- * furthest.
+ * Searches exhaustively for a linearization of a few operations, as part of minimising a witness.
+ * It records which operation blocked the attempts that got furthest.
  *
  * <p>This is Wing and Gong's search (1993) with Lowe's memoisation (2017), on bit masks and without
- * the hints that apply only to indeterminate operations. Each operation is either <i>timed</i> (it
- * keeps its interval), <i>timeless</i> (it must take effect, but at any time) or <i>relaxed</i> (it
- * may take effect at any time, or never).
+ * the model's hints that apply only to indeterminate operations. Each operation is either
+ * <i>timed</i> (it must take effect between its invocation and its completion), <i>timeless</i> (it
+ * must take effect, but at any time) or <i>relaxed</i> (it may take effect at any time, or never).
  *
  * <ul>
  *   <li>An operation that is legal now and changes nothing is placed immediately, because it can be
  *       moved here in any linearization.
- *   <li>Of two calls of the same kind, the one that precedes more operations goes first. Swapping
- *       them in a linearization yields another linearization.
+ *   <li>Of two calls of the same kind, the one that precedes more operations in real time goes
+ *       first. Swapping them in a linearization yields another linearization.
  *   <li>Optional operations are tried last. Of two otherwise equal attempts, the one that has
  *       placed fewer of them dominates the other; see {@link Visited}.
  * </ul>

@@ -5,8 +5,9 @@ import dev.ordeal.checkers.linearizable.internal.witness.AllOrders.Blocked;
 import dev.ordeal.checkers.linearizable.internal.witness.AllOrders.Outcome;
 
 /**
- * Shrinks a small witness by dropping operations for as long as the rest remains a witness with the
- * dropped ones relaxed. See {@link MinimalWitness} for the terms.
+ * Shrinks a small witness of a linearizability violation by dropping operations. A dropped
+ * operation is <i>relaxed</i>: it may take effect at any time, or never. Operations are dropped for
+ * as long as the rest still has no linearization. See {@link MinimalWitness} for the reasoning.
  *
  * <p>This is delta debugging (Zeller and Hildebrandt, 2002) with {@link AllOrders} as the oracle.
  * It drops chunks first, and then single operations until none can be dropped. Relaxing more

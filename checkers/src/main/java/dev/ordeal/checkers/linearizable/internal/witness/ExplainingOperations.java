@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Searches the operations outside a witness for one that would explain it, meaning that a
- * linearization exists if that operation is added and relaxed.
+ * Checks whether the witness of a linearizability violation lacks a relevant operation. It searches
+ * the other operations for one that makes the witness linearizable when it is added and allowed to
+ * take effect at any time.
  *
- * <p>If a linearization also exists when the operation keeps its interval, the witness proves
- * nothing without it. If one exists only at another time, the operation may make the witness more
- * informative: a read of 1 on its own shows less than a read of 1 that precedes the write of 1.
+ * <p>If that also works when the operation must take effect between its invocation and its
+ * completion, the witness proves nothing without the operation. If it works only at another time,
+ * adding the operation may make the witness more informative: a read of 1 on its own shows less
+ * than a read of 1 that precedes the write of 1.
  */
 final class ExplainingOperations<S> {
   /** The number of operations to examine before and after a witness. */

@@ -12,14 +12,22 @@ import java.util.stream.Stream;
 
 /**
  * Finds a suffix of a long non-linearizable history that is not linearizable on its own, so that
- * the whole history need not be searched repeatedly.
+ * the whole history need not be searched repeatedly while a witness is minimised.
  *
- * <p>The prefix up to the last invocation is usually linearizable. The suffix consists of three
- * parts: the end of that linearization, doubled in length on each attempt and without the steps
- * that are illegal in isolation; all operations that were open at that point, one of which causes
- * the violation; and, for each of those, the operation that last made it legal, however long ago.
- * An open operation that was legal somewhere in the linearization must also be legal somewhere in
- * the suffix.
+ * <p>The history is usually linearizable up to its last invocation. The suffix is assembled from
+ * three parts:
+ *
+ * <ul>
+ *   <li>The last steps of that linearization, except those that are illegal without the earlier
+ *       steps. Each attempt takes twice as many steps as the previous one.
+ *   <li>All operations that were in flight at the last invocation. One of them causes the
+ *       violation.
+ *   <li>For each operation in flight, the operation that last made its result legal, however long
+ *       ago.
+ * </ul>
+ *
+ * <p>If an operation in flight was legal somewhere in the linearization, it must also be legal
+ * somewhere in the suffix.
  */
 final class ImpossibleSuffix<S> {
   private static final int SMALLEST = 16;

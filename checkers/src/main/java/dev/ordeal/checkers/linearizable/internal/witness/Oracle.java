@@ -8,7 +8,10 @@ import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.GeneralSearch;
 import dev.ordeal.checkers.linearizable.internal.search.SharedWork;
 
-/** Runs the general search repeatedly on parts of a problem, within one shared budget. */
+/**
+ * Tests whether subsets of a history's operations are linearizable, for use in minimising a
+ * witness. Each test runs the general linearizability search, and all tests share one work budget.
+ */
 final class Oracle<S> {
   /** The cost of setting up a search, in steps per operation. */
   private static final int SETUP = 4;

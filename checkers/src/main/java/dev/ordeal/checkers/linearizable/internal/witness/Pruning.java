@@ -4,14 +4,17 @@ import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
 import dev.ordeal.checkers.linearizable.internal.witness.Transitions.Outlook;
 
 /**
- * Uses the model's hints to prune the search of {@link AllOrders}.
+ * Uses hints that the model declares to prune {@link AllOrders}, the exhaustive search for a
+ * linearization of a few operations. Below, an overwrite is a call, such as a register write, that
+ * replaces the whole state.
  *
  * <ul>
- *   <li>An attempt is abandoned if a required operation is illegal and can never become legal, or
- *       can become legal only after an overwrite and no overwrite can come before it.
- *   <li>If all calls that are not pure are blind, and no pure call can be legal before an
- *       overwrite, the state is unobservable. One state represents all such states, as in the
- *       general search.
+ *   <li>A partial linearization is abandoned if an operation that must take effect is illegal now
+ *       and can never become legal. It is also abandoned if that operation needs an overwrite to
+ *       become legal, and no overwrite can come before it.
+ *   <li>Suppose that every call is either read-only or legal in every state. If no read-only call
+ *       can be legal before the next overwrite, then nothing can observe the current state. All
+ *       such states are merged into one, as in the general search.
  * </ul>
  */
 final class Pruning<S> {

@@ -11,12 +11,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A cached transition table of a model. Calls and states are numbered as they are encountered, and
- * each step is computed once, however often parts of a witness are searched.
+ * A cached state transition table of a model, used in minimising the witness of a linearizability
+ * violation. Calls and states are numbered as they are encountered. Each step is computed only
+ * once, however often parts of the witness are searched.
  *
- * <p>The plain search uses no hint of the model except {@link Model#isPure}, and that only where
- * the state stays the same. Callers can also query which calls are blind, which overwrite, and
- * which results have become impossible.
+ * <p>Without pruning, the search uses only one of the model's hints, {@link Model#isPure}, and only
+ * for steps that do leave the state unchanged. Callers can also query the other hints: which calls
+ * are legal in every state, which replace the whole state, and which results have become
+ * impossible.
  */
 final class Transitions<S> {
   /** The number of the initial state. */

@@ -3,9 +3,9 @@ package dev.ordeal.checkers.linearizable.internal.witness;
 import java.util.Arrays;
 
 /**
- * The configurations that a search of a few operations has visited, omitting dominated ones. A
- * configuration is dominated by another with the same state and the same placed required operations
- * that has placed only a subset of its optional operations.
+ * Memoises the partial linearizations that the exhaustive search of a few operations has visited.
+ * Dominated entries are omitted. Entry A dominates entry B if both have the same model state and
+ * contain the same required operations, and A's optional operations are a subset of B's.
  */
 final class Visited {
   private static final int INITIAL_CAPACITY = 1 << 7;

@@ -12,8 +12,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes, compare-and-sets and successful reads of one key of a store. The checker and the
- * final phase both use it, so the phase cannot end early on a value that the checker reports.
+ * The writes, compare-and-sets and successful reads of one key of a key-value store. The durability
+ * checker and the final phase of a run both use this class to decide whether a read misses an
+ * acknowledged write. The final phase therefore cannot stop polling early on a value that the
+ * checker would report.
  */
 public final class KeyUpdates {
   /** A write or compare-and-set, and the value that it stores. */

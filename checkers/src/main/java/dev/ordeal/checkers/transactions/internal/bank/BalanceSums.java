@@ -5,8 +5,9 @@ import dev.ordeal.checkers.transactions.internal.bank.Ledger.Transfer;
 import java.util.Map;
 
 /**
- * Hashes the balances of all accounts, and the effect of a transfer, to a weighted sum; see {@link
- * Weights}. Equal sums alone never cause a violation to be reported.
+ * Hashes the balances of all bank accounts to a single number, their weighted sum; see {@link
+ * Weights}. A transfer is hashed to the amount by which it changes that sum. Hashes can collide, so
+ * the bank checker never reports a violation merely because two sums are equal.
  */
 final class BalanceSums {
 

@@ -4,7 +4,10 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.history.History;
 import java.util.Optional;
 
-/** Identifies the transfer that caused impossible balances, whichever algorithm detected them. */
+/**
+ * Explains a bank history whose account balances are impossible, by identifying the transfer that
+ * caused them. It works regardless of which algorithm detected the violation.
+ */
 public final class BankCauses {
 
   private BankCauses() {}

@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Durability of a bank: on each node, the last final read shows the opening balances, changed by
- * every acknowledged transfer and by some of the indeterminate ones.
+ * Checks that a bank loses no transfers. On each node, the last read of the final phase must show
+ * the opening balances, changed by every acknowledged transfer and by some subset of the
+ * indeterminate ones.
  */
 public final class BankDurability {
   private static final String QUESTION = "whether a transfer is lost";

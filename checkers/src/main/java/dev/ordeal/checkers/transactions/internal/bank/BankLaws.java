@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks the bank invariants that one or two reads can violate: the total never changes, no balance
- * is negative, and the transfers explain the final balances.
+ * Checks the invariants of bank accounts whose violation can be proved by just one or two reads:
+ * the total never changes, no balance is negative, and the transfers explain the final balances.
  */
 public final class BankLaws {
   private final History history;

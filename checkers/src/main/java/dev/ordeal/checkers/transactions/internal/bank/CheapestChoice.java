@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Chooses one option per item so that the options add up to a given sum. It finds the cheapest such
- * choice, and whether that choice is unique.
+ * Solves a variant of subset sum, by which the bank checker infers which transfers a read includes.
+ * Each item has several options, and each option has an amount and a cost. The solver picks one
+ * option per item so that the amounts add up to a given sum. It finds the cheapest such selection,
+ * and determines whether that selection is unique.
  *
  * <p>It uses meet in the middle (Horowitz and Sahni, 1974): the sums of one half of the items are
  * stored, and the remainder for each sum of the other half is looked up among them.

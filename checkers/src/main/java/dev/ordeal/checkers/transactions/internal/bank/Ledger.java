@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The opens, transfers and reads of a bank history. */
+/**
+ * The operations of a bank history: those that open the accounts, the transfers between accounts,
+ * and the reads of balances.
+ */
 public final class Ledger {
   private final List<Operation> opens = new ArrayList<>();
   private final List<Transfer> transfers = new ArrayList<>();

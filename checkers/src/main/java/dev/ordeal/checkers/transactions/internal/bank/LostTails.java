@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Identifies lost transfers, assuming that each crash lost the last transfers acknowledged before
- * it. Balances alone cannot identify arbitrary lost transfers. The result is only a hypothesis,
- * which the caller checks against the final balances.
+ * Guesses which bank transfers were lost, assuming that each crash lost the last transfers
+ * acknowledged before it. Balances alone cannot identify arbitrary lost transfers. The result is
+ * only a hypothesis, which the caller checks against the final balances.
  */
 final class LostTails {
   /** How many reads after a crash are tried; a stale one has no such explanation. */

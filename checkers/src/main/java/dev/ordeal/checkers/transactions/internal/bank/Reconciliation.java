@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reconciles the final balances with the transfers: all acknowledged transfers took effect, no
- * failed one did, and any subset of the indeterminate ones may have. Balances are compared as
- * {@link BalanceSums}.
+ * Checks that the final balances of a bank's accounts match the transfers in the history. Every
+ * acknowledged transfer must have taken effect, and no failed transfer may have. Any subset of the
+ * indeterminate transfers may have taken effect. Balances are compared by their hashes; see {@link
+ * BalanceSums}.
  */
 public final class Reconciliation {
   private static final long MOST_TRIES = 20_000_000;

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Infers from each read of all accounts which transfers had taken effect.
+ * Infers, from each read of all account balances in a bank history, which transfers had taken
+ * effect at that point.
  *
  * <p>A read must include all transfers that were acknowledged before it began, and none that failed
  * or began after it ended. Only concurrent and indeterminate transfers are undetermined. There are

@@ -19,10 +19,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of transactions on lists and registers, and the subset of them that a read must show.
+ * An index of the writes of transactions on lists and registers, for the durability check. It
+ * determines which writes are committed and must therefore be visible to a read.
  *
- * <p>A transaction is committed if it was acknowledged. At levels above read uncommitted, an
- * indeterminate transaction also counts as committed if a successful transaction read one of its
+ * <p>A transaction is committed if it was acknowledged. At isolation levels above read uncommitted,
+ * an indeterminate transaction also counts as committed if a successful transaction read one of its
  * writes.
  */
 public final class CommittedWrites {

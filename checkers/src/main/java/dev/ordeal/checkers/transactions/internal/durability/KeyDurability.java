@@ -17,9 +17,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Durability of transactions on lists and registers: the last final read of each key on each node
- * shows every committed write. A list contains every committed element. A register holds a value
- * that no committed write has replaced.
+ * Checks that transactions on lists and registers are durable. On each node, the last read of each
+ * key in the final phase must reflect every committed write. A list must contain every committed
+ * element. A register must hold a value that no committed write has replaced.
  */
 public final class KeyDurability {
   private final History history;

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Names and counts lost writes, and builds one witness of each kind. */
+/**
+ * Turns the writes that the durability check found to be lost into a verdict. It classifies the
+ * losses by anomaly name, counts them, and builds one witness for each kind.
+ */
 final class LossReport {
   private final History history;
   private final CommittedWrites committed;

@@ -12,7 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The committed writes that the deciding reads do not show. */
+/**
+ * The writes of committed transactions that are missing at the end of a run. They are found by
+ * comparing the committed writes with the read of each key that represents each node's final state,
+ * which is normally the node's last read.
+ */
 final class Losses {
   /** A committed write, and a read that proves it missing. */
   record Loss(Write write, KeyRead read) {}

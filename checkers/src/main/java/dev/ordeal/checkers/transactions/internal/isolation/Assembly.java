@@ -7,9 +7,10 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * Builds the committed {@link Transactions} from the {@link Steps} of a history. A transaction is
- * committed if it completed with ok, or if it is indeterminate and one of its writes was read.
- * Other indeterminate transactions have no observable effect, so they are treated like failed ones.
+ * Selects the committed transactions of a history for the isolation check, and converts their reads
+ * and writes ({@link Steps}) into {@link Transactions}. A transaction is committed if it completed
+ * with ok, or if it is indeterminate and one of its writes was read. Other indeterminate
+ * transactions have no observable effect, so they are treated like failed ones.
  */
 final class Assembly {
   private static final int NONE = -2;

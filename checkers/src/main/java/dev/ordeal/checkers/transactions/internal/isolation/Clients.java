@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Groups transactions by client, in session order. If the level ignores sessions, each transaction
- * forms its own group.
+ * Groups transactions by client, in session order. If the isolation level does not require session
+ * order, each transaction forms its own group.
  */
 final class Clients {
   private Clients() {}

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The result of deciding whether transactions satisfy an isolation rule.
+ * The result of deciding whether transactions satisfy the visibility rule of an isolation level.
  *
- * @param result whether they do
- * @param proofs for a violation, sets of transactions that each violate the rule on their own, in
+ * @param result whether the rule is satisfied
+ * @param proofs if the rule is violated, sets of transactions that each violate it on their own, in
  *     ascending order
  * @param cycles the dependency cycles that prove a violation, if available; a cycle that depends on
  *     a guessed version order rules out only that guess

@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Renders a {@link Finding} as an anomaly, with an explanation and the operations that show it. */
+/**
+ * Converts an isolation violation ({@link Finding}) into the anomaly that is reported to the user,
+ * with a written explanation and the operations that prove it.
+ */
 final class Explanation {
   private static final int MOST_TOLD = 20;
   private static final int TOLD_AT_ONCE = 4;

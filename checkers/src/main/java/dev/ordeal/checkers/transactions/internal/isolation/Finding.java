@@ -8,10 +8,11 @@ import java.util.stream.IntStream;
  * An isolation anomaly with a minimal set of transactions that shows it.
  *
  * @param name the name of the anomaly
- * @param order the weakest order under which the transactions are a violation
+ * @param order the weakest ordering requirement (none, session order or real-time order) under
+ *     which the transactions are a violation
  * @param txns the transactions that show the anomaly
- * @param cycles why they cannot be ordered; if there are several, each rules out some version
- *     orders and together they rule out all
+ * @param cycles the dependency cycles that prove the violation; if there are several, each rules
+ *     out some version orders, and together they rule out all of them
  */
 record Finding(String name, Order order, Transactions txns, List<DependencyCycle> cycles) {
   /** Minimises and classifies transactions that are known to violate a rule. */

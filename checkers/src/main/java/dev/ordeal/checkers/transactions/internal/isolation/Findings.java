@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Collects the anomalies that violate a rule, keeping the smallest example of each kind. The
- * transactions of each anomaly are removed before the search continues, so that one anomaly does
- * not hide another.
+ * Collects the anomalies that violate an isolation level, keeping the smallest example of each
+ * kind. The transactions involved in each anomaly are removed before the search continues, so that
+ * one anomaly does not hide another.
  */
 final class Findings {
   private static final int MOST_ROUNDS = 8;

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the {@link Flaw}s of a history, keeping the first of each name. */
+/**
+ * Collects the isolation anomalies of a history that need no dependency cycle as proof (see {@link
+ * Flaw}). Only the first occurrence of each kind of anomaly is kept.
+ */
 final class Flaws {
   private final History history;
   private final Map<String, Flaw> found = new LinkedHashMap<>();

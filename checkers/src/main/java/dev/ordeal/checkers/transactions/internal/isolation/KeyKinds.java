@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which keys of a history are lists and which are registers, by how transactions write them. */
+/**
+ * Classifies each key of a transaction history as a list or a register, according to whether
+ * transactions append to it or overwrite it.
+ */
 final class KeyKinds {
   private final Set<Object> lists = new LinkedHashSet<>();
   private final Set<Object> registers = new HashSet<>();

@@ -1,9 +1,15 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
 /**
- * Guesses the commit order of transactions, so that the version orders guessed for different keys
- * agree. As far as is known, a writer comes before its readers, a transaction before those that
- * began after it ended, and a reader of a version before the transaction that overwrote it.
+ * Guesses the order in which transactions committed. The isolation checker derives its initial
+ * guess of each key's version order from this one order, so that the guesses for different keys
+ * agree. The guess follows these constraints where they are known:
+ *
+ * <ul>
+ *   <li>A writer comes before the transactions that read its writes.
+ *   <li>A transaction comes before those that began after it ended.
+ *   <li>A reader of a version comes before the transaction that overwrote that version.
+ * </ul>
  */
 final class LikelyCommits {
   /** If a key has more unread versions than this, they are not ordered against its readers. */

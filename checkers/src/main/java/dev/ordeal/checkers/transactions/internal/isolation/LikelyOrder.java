@@ -6,14 +6,14 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Guesses the order in which versions were written. The guess affects only how long the search
- * takes, not its result.
+ * Guesses the order in which the versions of a key were written, as the starting point of the
+ * isolation checker's search. The guess affects only how long the search takes, not its result.
  *
- * <p>A version existed once its writer or any of its readers had ended, and was still current when
- * the last of them began. One version therefore came before another if it existed before the other
- * was last needed. If that holds in only one direction, the sums of the two times are in the same
- * order. A transaction that read a version and overwrote it is assumed to have written the next
- * version.
+ * <p>Each version has two times. It certainly existed by the first completion among its writer and
+ * its readers. It was still current at the last invocation among them. Version A therefore came
+ * before version B if A's first time is earlier than B's second time. If that holds in only one
+ * direction, sorting the versions by the sum of their two times gives the same order. A transaction
+ * that read a version and overwrote it is assumed to have written the next version.
  */
 final class LikelyOrder {
   private static final int NONE = VersionOrder.NONE;

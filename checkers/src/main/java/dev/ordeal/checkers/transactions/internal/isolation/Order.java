@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
 /**
- * The order of transactions that an isolation level respects in addition to their read and write
- * dependencies.
+ * The ordering that an isolation level requires of transactions in addition to their read and write
+ * dependencies: none, session order or real-time order.
  */
 public enum Order {
   /** No additional order. */

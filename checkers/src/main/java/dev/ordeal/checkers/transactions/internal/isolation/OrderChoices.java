@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Encodes the unobserved parts of the version order as SAT variables. Each variable (a
- * <i>choice</i>) states which of two versions came first. Contradictory combinations are added to
- * the {@link SatSolver} as they are found.
+ * Encodes, for the isolation checker, the unknown order of writes to each key as SAT variables.
+ * Each variable (a <i>choice</i>) states which of two versions came first. Contradictory
+ * combinations are added to the {@link SatSolver} as they are found.
  */
 final class OrderChoices {
 

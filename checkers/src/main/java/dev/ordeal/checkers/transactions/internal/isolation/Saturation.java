@@ -7,9 +7,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides the isolation rules that depend only on visibility. If a transaction has seen one writer
- * of a key but reads another writer's version, the version that it read must be the later one. The
- * rule holds if and only if these inferred edges, the read dependencies and session order are
+ * Checks the isolation levels that constrain only which writes a transaction sees, such as read
+ * atomic and causal consistency. If a transaction has seen one writer of a key but reads another
+ * writer's version, the version that it read must be the later one. The level is satisfied if and
+ * only if the ordering edges inferred in this way, the read dependencies and session order are
  * acyclic (Biswas and Enea 2019; Møldrup and Pavlogiannis, <i>AWDIT</i>, 2025).
  */
 final class Saturation implements Visibility.Teller {

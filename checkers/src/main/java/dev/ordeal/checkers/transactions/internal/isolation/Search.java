@@ -11,8 +11,10 @@ import java.util.stream.IntStream;
 import org.jgrapht.alg.util.UnionFind;
 
 /**
- * Decides whether some version order satisfies an isolation rule. The search guesses an order,
- * looks for dependency cycles, and changes only the choices that those cycles depend on.
+ * Decides whether the versions of each key can be ordered so that the transactions satisfy the rule
+ * of an isolation level. A version order consists of <i>choices</i>, each of which states which of
+ * two versions came first. The search guesses an order, looks for dependency cycles, and changes
+ * only the choices that those cycles depend on.
  *
  * <p>Each cycle rules out a combination of choices. A cycle that depends on no choice proves a
  * violation, as does a set of cycles that no combination of choices avoids. An order without a

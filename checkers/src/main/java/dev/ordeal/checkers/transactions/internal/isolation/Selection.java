@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Extracts a subset of transactions, renumbering the transactions, versions and keys. */
+/**
+ * Extracts a subset of a history's transactions so that its isolation can be checked on its own.
+ * The selected transactions, and the keys and versions that they use, are renumbered.
+ */
 final class Selection {
   private static final int LEFT_OUT = -2;
 

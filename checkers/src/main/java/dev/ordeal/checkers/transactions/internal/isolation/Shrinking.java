@@ -4,9 +4,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Shrinks a set of transactions that violates a rule by delta debugging: it omits chunks as long as
- * the violation remains, and then single transactions (Zeller and Hildebrandt, <i>Simplifying and
- * Isolating Failure-Inducing Input</i>, 2002).
+ * Uses delta debugging to shrink a set of transactions that violates an isolation level. It omits
+ * chunks as long as the violation remains, and then single transactions (Zeller and Hildebrandt,
+ * <i>Simplifying and Isolating Failure-Inducing Input</i>, 2002).
  */
 final class Shrinking {
   private static final long MOST_LOOKS = 100_000;

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * A topological sort of versions that keeps their previous order wherever the constraints allow.
+ * A stable topological sort of the versions of a key, used by the isolation checker. Versions keep
+ * their previous relative order wherever the ordering constraints allow.
  */
 final class StableSort {
   private final Map<Integer, List<Integer>> after = new HashMap<>();

@@ -3,7 +3,10 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** A candidate order of the versions of each key. */
+/**
+ * A candidate version order for the isolation check: for each key, the order in which its values
+ * are assumed to have been written.
+ */
 final class VersionOrder {
   /** No version. */
   static final int NONE = -1;

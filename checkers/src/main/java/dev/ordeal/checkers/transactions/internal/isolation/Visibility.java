@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Finds, for each read, the writers of its key that are visible to the reading transaction under a
- * rule. Only the last such writer of each client is reported, because session order implies the
- * earlier ones.
+ * Finds, for each read in a transaction, the other transactions that wrote the same key and are
+ * visible to the reader under an isolation level's visibility rule. Of the visible writers from one
+ * client, only the last is reported, because session order implies the earlier ones.
  */
 final class Visibility {
   private static final int NOBODY = -1;

@@ -21,15 +21,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the invariants of list-append transactions that a few transactions can violate, following
- * Kingsbury and Alvaro, <i>Elle</i> (2020). A read of a list reveals the order of all earlier
- * appends, so comparing reads shows which appends were lost, partially applied or undone.
+ * Checks the invariants of list-append transactions whose violation can be proved by just a few
+ * transactions, following Kingsbury and Alvaro, <i>Elle</i> (2020). A read of a list reveals the
+ * order of all earlier appends, so comparing reads shows which appends were lost, partially applied
+ * or undone.
  *
  * <p>Each invariant holds in every strictly serializable history, whatever the outcomes of
  * indeterminate transactions. A list never loses an element, so an element that was read must
  * appear in all later reads. A transaction that sees one append of another transaction must see all
- * of them. A history that satisfies these invariants may still have no serial order; the search
- * decides that.
+ * of them. A history that satisfies these invariants may still have no serial order; a separate
+ * search decides that.
  */
 public final class AppendLaws {
   private final History history;

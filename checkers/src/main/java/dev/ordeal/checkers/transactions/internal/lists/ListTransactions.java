@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** An index of the appends and reads of lists. Each element is appended to a key at most once. */
+/**
+ * An index of the appends and reads in a history of list-append transactions. It assumes that no
+ * element is appended to the same key twice.
+ */
 public final class ListTransactions {
 
   /**

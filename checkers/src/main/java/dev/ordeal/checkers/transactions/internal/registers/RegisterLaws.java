@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the invariants of register transactions that a few transactions can violate. Anomalies are
- * named as in Adya's thesis (1999). Each invariant holds in every strictly serializable history in
- * which no value is written to a key twice. A history that satisfies them all may still have no
- * serial order; the search decides that.
+ * Checks the invariants of register transactions whose violation can be proved by just a few
+ * transactions. Anomalies are named as in Adya's thesis (1999). Each invariant holds in every
+ * strictly serializable history in which no value is written to a key twice. A history that
+ * satisfies them all may still have no serial order; a separate search decides that.
  */
 public final class RegisterLaws {
   private static final String READ_SKEW = "read-skew";

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An index of the writes and reads of registers. Each value is written to a key at most once. */
+/**
+ * An index of the writes and reads in a history of register transactions. It assumes that no value
+ * is written to the same key twice.
+ */
 public final class RegisterTransactions {
 
   /** The value that a transaction read from a register before it wrote that register itself. */

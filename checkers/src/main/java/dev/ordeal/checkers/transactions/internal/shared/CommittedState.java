@@ -11,8 +11,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The completeness tests of the durability checks for transactions. The final phase polls until
- * they hold, so it cannot end early on a state that the checker would report.
+ * Provides predicates that test whether a value read from the database reflects all committed
+ * transactions. The durability checkers use the same tests. The final phase of a run polls until
+ * the predicates hold, so it cannot end early on a state that a checker would report as data loss.
  */
 public final class CommittedState {
   private CommittedState() {}
