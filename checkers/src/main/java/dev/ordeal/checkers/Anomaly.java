@@ -20,7 +20,8 @@ public record Anomaly(
   /**
    * Creates an anomaly.
    *
-   * @throws IllegalArgumentException if the witness does not contain {@code breaks}
+   * @throws IllegalArgumentException if the witness does not contain {@code breaks}, the op at
+   *     which the guarantee is violated
    */
   public Anomaly {
     witness = List.copyOf(witness);

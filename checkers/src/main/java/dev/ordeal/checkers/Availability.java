@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The results of client operations while faults were active.
+ * How many client operations were attempted, and how many succeeded, while each fault was active.
  *
- * <p>A fault is certainly active from the report of its injection until its heal begins. An
- * unsuccessful operation counts only if it had more time within that period than 99 % of the
- * successful fault-free operations take, so a shorter fault is never reported as an outage. A
- * success within that much time after the injection does not count if its request was sent before
- * the injection, because the response may already have been in flight.
+ * <p>Only the period in which a fault was certainly active is measured: from the completion of its
+ * injection until its heal begins. Two rules use the <em>normal latency</em>, which is the 99th
+ * percentile of the latency of successful fault-free operations.
+ *
+ * <p>First, an unsuccessful operation counts only if the fault remained active for longer than the
+ * normal latency while the operation could run. A fault that is shorter than that is therefore
+ * never reported as an outage. Second, a success does not count if its request was sent before the
+ * injection and its response arrived within the normal latency after the injection. Such a response
+ * may already have been in flight.
  *
  * @param spells one entry per applied fault, in order
  */
@@ -43,12 +47,17 @@ public record Availability(List<Spell> spells) {
       String error,
       Sequel sequel) {
 
-    /** Creates an instance with a copy of the map that keeps its order. */
+    /**
+     * Creates an instance with a copy of {@code functions}. The order of the entries is preserved.
+     */
     public Spell {
       functions = Collections.unmodifiableMap(new LinkedHashMap<>(functions));
     }
 
-    /** Returns the sum of the attempts of the given functions, or of all if none is given. */
+    /**
+     * Returns the total numbers of attempted and of successful operations during this fault, summed
+     * over the given functions. An empty collection selects all functions.
+     */
     public Tries of(Collection<String> some) {
       return functions.entrySet().stream()
           .filter(tries -> some.isEmpty() || some.contains(tries.getKey()))

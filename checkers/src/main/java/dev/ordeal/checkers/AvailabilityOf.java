@@ -18,7 +18,10 @@ public final class AvailabilityOf {
     return history(history, faultKinds, Expectations.standard());
   }
 
-  /** Returns the availability during each fault. Exempt functions count only if they succeed. */
+  /**
+   * Returns how many client operations were attempted and succeeded during each fault. If {@code
+   * expected} does not require a function to succeed, only its successful operations are counted.
+   */
   public static Availability history(
       History history, Map<String, String> faultKinds, Expectations expected) {
     return AvailabilityMeter.measure(FaultTimeline.of(history, faultKinds), expected.exempt());

@@ -16,22 +16,27 @@ public interface Checker {
   /** Checks a history and returns the verdict. The same history always gets the same verdict. */
   Verdict check(History history);
 
-  /** Returns the functions and values that this checker can interpret. The default is all. */
+  /**
+   * Returns the operations that this checker supports: their function names, and the expected
+   * formats of their inputs and results. By default, every operation is supported.
+   */
   default Vocabulary vocabulary() {
     return Vocabulary.ofEverything();
   }
 
   /**
-   * Checks a history that was already interpreted with this checker's {@link #vocabulary}, or with
-   * a larger one. Operations outside this checker's vocabulary are left to other checkers.
+   * Checks a history whose operations were already validated and converted to the format that this
+   * checker expects. The conversion may have used this checker's {@link #vocabulary}, or one that
+   * declares more functions. Operations that this checker does not support are left to other
+   * checkers.
    */
   default Verdict judge(Reading reading) {
     return check(reading.plain());
   }
 
   /**
-   * Returns a checker that treats the function {@code from} of a history as the function {@code to}
-   * of this checker.
+   * Returns a checker like this one for histories that use a different function name. Operations
+   * that are named {@code from} in the history are checked as if they were named {@code to}.
    */
   default Checker renaming(String from, String to) {
     return new ReadingChecker(vocabulary().renaming(from, to), this::judge);
@@ -43,8 +48,10 @@ public interface Checker {
   }
 
   /**
-   * Returns a checker that interprets a history with the given vocabulary and then applies {@code
-   * judge}. The verdict is unknown if an operation cannot be interpreted.
+   * Returns a checker that works in two steps. It first validates a history's operations against
+   * the formats that {@code vocabulary} declares, and converts them to canonical form. It then
+   * passes the result to {@code judge}. The verdict is unknown if an operation does not match the
+   * declared formats.
    */
   static Checker reading(Vocabulary vocabulary, Function<Reading, Verdict> judge) {
     return new ReadingChecker(vocabulary, judge);

@@ -7,8 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Runs several checkers on one history. Each may know functions that the others do not, so the
- * history is interpreted once, with the union of their vocabularies.
+ * A checker that runs several checkers on one history. Each of them may support functions that the
+ * others do not. The history's operations are therefore validated and converted only once, against
+ * the combined declarations of all the checkers.
  */
 final class Composed implements Checker {
   private final Map<String, Checker> parts;

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  */
 public record Cycle(List<Step> steps) {
   /**
-   * The key of a verdict's statistics that holds its cycles, as a list of {@link #plain} results.
+   * The key under which a verdict's statistics store the transaction dependency cycles. The value
+   * is a list with one entry per cycle, in the format of {@link #plain}.
    */
   public static final String STAT = "cycles";
 
@@ -45,7 +46,10 @@ public record Cycle(List<Step> steps) {
    */
   public record Step(int transaction, Reason reason, String because) {}
 
-  /** Returns this cycle as plain data for the statistics of a verdict. */
+  /**
+   * Returns this dependency cycle as JSON-like lists and maps, so that it can be stored in the
+   * statistics of a verdict.
+   */
   public List<Map<String, Object>> plain() {
     return steps.stream()
         .map(
@@ -60,7 +64,10 @@ public record Cycle(List<Step> steps) {
         .toList();
   }
 
-  /** Returns the cycles of a verdict and of its parts. Malformed entries are skipped. */
+  /**
+   * Returns the transaction dependency cycles that are stored in a verdict, or in the verdicts that
+   * it is composed of. Malformed entries are skipped.
+   */
   public static List<Cycle> in(Verdict verdict) {
     var cycles = new ArrayList<Cycle>();
     if (verdict.stats().get(STAT) instanceof List<?> all) {

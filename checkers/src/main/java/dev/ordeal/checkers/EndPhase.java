@@ -13,13 +13,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Locates the final phase of a history, which follows the heal of all faults. Some guarantees, such
- * as liveness, can only be checked in that phase.
+ * Locates the final phase of a history, which begins when all faults have been healed. Some
+ * guarantees, such as liveness, can only be checked in that phase.
  *
- * <p>A trial marks the beginning of the phase with the nemesis op {@code heal}. Histories of other
- * tools and of killed trials have no such mark. If no fault was injected or every fault was healed,
- * such a history needs no recovery. Otherwise it does not show whether the system would have
- * recovered.
+ * <p>A trial marks the beginning of the phase with the nemesis op {@code heal}. That op is missing
+ * from histories of other tools, and from histories of trials that were killed. If such a history
+ * has no faults, or all its faults were healed, no final phase is needed. Otherwise the history
+ * does not show whether the system would have recovered.
  */
 public final class EndPhase {
   private static final String BREAKS_OFF = "break-off";
@@ -31,7 +31,8 @@ public final class EndPhase {
   private EndPhase() {}
 
   /**
-   * Returns the position of the final heal's completion; empty if there is none, or if a fault
+   * Returns the position in the history at which the final phase begins: the completion of the
+   * nemesis op that heals all faults. Returns empty if there is no such op, or if another fault
    * follows it.
    */
   public static OptionalInt begin(History history) {
@@ -50,8 +51,8 @@ public final class EndPhase {
   }
 
   /**
-   * Returns whether the history ends without an active fault: no fault was injected, or the last
-   * nemesis op ended one and left no other active.
+   * Returns whether no fault is active at the end of the history. That is the case if no fault was
+   * injected, or if the last nemesis op healed the only fault that was still active.
    */
   public static boolean isCalm(History history) {
     for (int at = history.size() - 1; at >= 0; at--) {
@@ -76,9 +77,9 @@ public final class EndPhase {
   }
 
   /**
-   * Returns a copy of a history that is marked as interrupted. Operations that had not succeeded in
-   * its final phase are then no violation, because they might have had time left. A history without
-   * a final phase is returned unchanged.
+   * Returns a copy of a history with a marker that the run was interrupted. With this marker, an
+   * operation that never succeeded in the final phase is not a violation, because it might have
+   * succeeded with more time. A history without a final phase is returned unchanged.
    */
   public static History brokenOff(History history) {
     if (begin(history).isEmpty()) {
@@ -92,16 +93,16 @@ public final class EndPhase {
   }
 
   /**
-   * Returns the valid verdict for a guarantee about the final phase that was not checked, because
-   * the history has no final heal and no fault to recover from.
+   * Returns a valid verdict that records that a check of the final phase was skipped. Use it for a
+   * history that has no final phase and needs none, because there is no fault to recover from.
    */
   public static Verdict skipped() {
     return Verdict.valid().withStats(Map.of("skipped", "the history has no final heal"));
   }
 
   /**
-   * Returns the unknown verdict for a guarantee that needs a final phase, for a history that has
-   * none.
+   * Returns an unknown verdict that explains that a guarantee could not be checked, because the
+   * history ends before its final phase.
    *
    * @param what the open question, such as {@code whether every client gets the lock}
    */

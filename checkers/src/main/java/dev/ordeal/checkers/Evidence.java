@@ -15,11 +15,11 @@ import java.util.Optional;
  * @param operations the outcomes of each client function
  * @param faults for each kind of fault, how often it was applied and how many operations it
  *     overlapped
- * @param gaps the missing evidence, one sentence each. A gap makes an otherwise valid run
+ * @param gaps what the run failed to show, one sentence each. A gap makes an otherwise valid run
  *     inconclusive
  * @param notes remarks that do not affect the verdict, one sentence each
- * @param causes the typed causes of those gaps that have one
- * @param noteKinds the kinds of those notes that have one; the notes are ordered by their kinds
+ * @param causes the machine-readable causes of the gaps; a gap need not have one
+ * @param noteKinds the category of each note that has one; the notes are sorted by category
  */
 public record Evidence(
     Map<String, Tally> operations,
@@ -28,7 +28,10 @@ public record Evidence(
     List<String> notes,
     List<Gap> causes,
     Map<String, NoteKind> noteKinds) {
-  /** The subject of a note. The most important kind comes first. */
+  /**
+   * The category of a note, which is a remark in a verdict that does not affect the result. The
+   * constants are declared from most to least important.
+   */
   public enum NoteKind {
     /** A node crashed, or cannot start. */
     CRASH,
@@ -55,7 +58,7 @@ public record Evidence(
     noteKinds = kinds;
   }
 
-  /** Creates evidence whose notes have the default kind. */
+  /** Creates the evidence for a verdict, with all notes in the default category. */
   public Evidence(
       Map<String, Tally> operations,
       Map<String, FaultTally> faults,
@@ -65,7 +68,10 @@ public record Evidence(
     this(operations, faults, gaps, notes, causes, Map.of());
   }
 
-  /** Creates evidence whose gaps have no typed causes. */
+  /**
+   * Creates the evidence for a verdict. Its gaps are given only as sentences, without
+   * machine-readable causes.
+   */
   public Evidence(
       Map<String, Tally> operations,
       Map<String, FaultTally> faults,
@@ -90,14 +96,14 @@ public record Evidence(
     return new Evidence(Map.of(), Map.of(), List.of(), List.of(note));
   }
 
-  /** Returns evidence that consists of these notes of one kind. */
+  /** Returns evidence that contains only the given notes, all in the category {@code kind}. */
   public static Evidence noting(NoteKind kind, List<String> notes) {
     var kinds = new LinkedHashMap<String, NoteKind>();
     notes.forEach(note -> kinds.put(note, kind));
     return new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), kinds);
   }
 
-  /** Returns the kind of one of the notes. */
+  /** Returns the category of the given note, which is one of the remarks in this evidence. */
   public NoteKind kindOf(String note) {
     return kindIn(noteKinds, note);
   }
@@ -117,8 +123,8 @@ public record Evidence(
   }
 
   /**
-   * Returns the union of this evidence and the given one. Tallies with the same name are not added
-   * up: the one in {@code more} replaces the other.
+   * Returns the union of this evidence and the given one. If both have counts for the same function
+   * or kind of fault, the counts are not added up: those in {@code more} are used.
    */
   public Evidence and(Evidence more) {
     var allOperations = new LinkedHashMap<>(operations);
@@ -146,14 +152,14 @@ public record Evidence(
   public record Tally(int invoked, int ok, int fail, int info) {}
 
   /**
-   * The counts for one kind of fault.
+   * How often one kind of fault was injected, confirmed and healed during a run.
    *
    * @param applied how often it was injected
    * @param bit how often a probe confirmed that it took effect
    * @param healed how often it was healed
    * @param inFlight the number of client operations that overlapped a confirmed fault
-   * @param unprobed when each fault was active, if faults were not probed, as in histories of other
-   *     tools; otherwise empty
+   * @param unprobed the periods in which the faults were active, if no probe checked them, as in
+   *     histories of other tools; otherwise empty
    */
   public record FaultTally(int applied, int bit, int healed, int inFlight, List<Span> unprobed) {
 
@@ -162,7 +168,10 @@ public record Evidence(
       unprobed = List.copyOf(unprobed);
     }
 
-    /** Creates the tally of a kind of fault that was probed. */
+    /**
+     * Creates the counts for a kind of fault whose effect was checked by probes, so {@code
+     * unprobed} is empty.
+     */
     public FaultTally(int applied, int bit, int healed, int inFlight) {
       this(applied, bit, healed, inFlight, List.of());
     }

@@ -30,15 +30,17 @@ public final class EvidenceOf {
   /**
    * Counts the client operations and the faults of a history, and reports the evidence gaps.
    *
-   * <p>A fault counts as applied if its injection has an {@code info} completion whose value is not
-   * a map with the key {@code failed}. It counts as confirmed if the value of that completion, or
-   * of its heal's, maps {@code bit} to {@code true}, which records that a probe saw the effect. The
-   * value of a heal applies to every fault that it heals.
+   * <p>A fault counts as applied if the nemesis op that injects it has an {@code info} completion,
+   * unless the value of that completion is a map with the key {@code failed}. A fault counts as
+   * confirmed if a probe saw its effect. The nemesis records this as the entry {@code bit: true} in
+   * the completion of the injection or of the heal. An entry in a heal applies to every fault that
+   * it heals.
    *
    * <p>A client operation was in flight during a confirmed fault if it overlaps the time from the
-   * invocation of the injection to the completion of its heal. That heal is the one with the same
-   * {@code id} if the injection has one, and otherwise the next heal of this kind or of all faults
-   * ({@code heal}). A fault without a heal lasts until the end of the history.
+   * invocation of the injection to the completion of the matching heal. If the injection has an
+   * {@code id}, the matching heal is the one with the same id. Otherwise it is the next op that
+   * heals this kind of fault, or that heals all faults ({@code heal}). A fault without a heal lasts
+   * until the end of the history.
    *
    * @param faultKinds maps each nemesis function that injects a fault to the one that heals it
    * @param expected which functions must succeed, and in which phases
@@ -49,20 +51,22 @@ public final class EvidenceOf {
   }
 
   /**
-   * Returns the evidence of a history whose fault plan is unknown, such as an imported one.
+   * Counts the operations and faults of a history whose fault plan is unknown, such as an imported
+   * one, and reports the evidence gaps.
    *
-   * <p>The roles of the nemesis functions are inferred from their names. There are no expectations,
-   * so a function that never succeeded gives a note, not a gap. A gap is reported if there are no
-   * client operations, if nothing succeeded after a fault, or if Ordeal's probes did not confirm a
-   * fault.
+   * <p>Whether a nemesis function injects or heals a fault is inferred from its name. No client
+   * function is required to succeed, so one that never succeeded is only mentioned in a note. An
+   * evidence gap is reported if there are no client operations, if nothing succeeded after a fault,
+   * or if Ordeal's probes did not confirm a fault.
    */
   public static Evidence recorded(History history) {
     return RunEvidence.imported(history);
   }
 
   /**
-   * Infers from their names which nemesis functions of a history inject faults, and maps each to a
-   * function that heals it, or to an empty string if none does.
+   * Returns a map from each nemesis function that injects a fault in this history to a function
+   * that heals that fault, or to an empty string if none does. Both are inferred from the function
+   * names.
    */
   public static Map<String, String> recordedKinds(History history) {
     return new RecordedFaults(history).kinds();
@@ -81,11 +85,12 @@ public final class EvidenceOf {
   }
 
   /**
-   * Returns a checker's verdict on a cluster with the evidence and the recovery metrics added. Also
-   * checks that clients really used the nodes, and whether faults isolated the holder of a {@link
-   * Lease} for long enough to let it expire.
+   * Returns a checker's verdict with the evidence and the recovery metrics of a run on a cluster
+   * added. Also checks that the clients really used the cluster's nodes. If clients hold a {@link
+   * Lease}, also checks whether faults isolated a holder for long enough to let its lease expire.
    *
-   * @param nodes the nodes that clients connect to: process p uses the one at p modulo their number
+   * @param nodes the nodes that clients connect to: process p uses the node at index p modulo the
+   *     number of nodes
    */
   public static Verdict complete(
       Verdict verdict,

@@ -26,7 +26,9 @@ public record Expectations(
     Map<String, List<Phase>> phases, Set<String> exempt, Optional<Lease> lease) {
   private static final Expectations STANDARD = new Expectations(Map.of(), Set.of());
 
-  /** Creates expectations with copies of the collections that keep their order. */
+  /**
+   * Creates expectations with copies of the given collections. Their iteration order is preserved.
+   */
   public Expectations {
     var copy = new LinkedHashMap<String, List<Phase>>();
     phases.forEach((f, all) -> copy.put(f, List.copyOf(all)));
@@ -34,12 +36,19 @@ public record Expectations(
     exempt = Collections.unmodifiableSet(new LinkedHashSet<>(exempt));
   }
 
-  /** Creates expectations without a lease. */
+  /**
+   * Creates the expectations for a workload whose clients do not hold a lease, such as an expiring
+   * lock.
+   */
   public Expectations(Map<String, List<Phase>> phases, Set<String> exempt) {
     this(phases, exempt, Optional.empty());
   }
 
-  /** Returns the default expectations: no additional phases, no exempt functions and no lease. */
+  /**
+   * Returns the default expectations. Every function that clients invoke must succeed at least
+   * once, and must also succeed in the final phase if it is invoked there. Clients are assumed to
+   * hold no lease.
+   */
   public static Expectations standard() {
     return STANDARD;
   }
@@ -65,7 +74,10 @@ public record Expectations(
     return new Expectations(all, more, lease);
   }
 
-  /** Returns a copy that declares the lease that clients hold. */
+  /**
+   * Returns a copy of these expectations that declares that clients hold the given lease, such as
+   * an expiring lock. Faults must outlast the lease to test its expiry.
+   */
   public Expectations expects(Lease held) {
     return new Expectations(phases, exempt, Optional.of(held));
   }

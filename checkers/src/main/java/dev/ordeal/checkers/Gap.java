@@ -3,12 +3,12 @@ package dev.ordeal.checkers;
 import java.util.Optional;
 
 /**
- * A gap in the {@link Evidence} with a typed cause. Hints and decisions use the cause; the text is
- * only for readers.
+ * Something that a run failed to show (a gap in its {@link Evidence}), with a machine-readable
+ * cause. Code that chooses hints or makes decisions uses the cause. The text is only for display.
  *
  * @param cause why the evidence is missing
- * @param function the client function that it concerns; empty if there is none
- * @param part the part of the trial that it concerns
+ * @param function the client function that the gap concerns; empty if there is none
+ * @param part the part of the trial that the gap concerns
  * @param text one sentence, as in {@link Evidence#gaps}
  */
 public record Gap(Cause cause, String function, Phase.Part part, String text) {
@@ -17,15 +17,20 @@ public record Gap(Cause cause, String function, Phase.Part part, String text) {
   public enum Cause {
     /** No client invoked a function in a phase in which it must succeed. */
     NOT_INVOKED,
-    /** Clients invoked a function in such a phase, but it never succeeded. */
+    /**
+     * Clients invoked a function in a phase in which it must succeed, but it never succeeded there.
+     */
     NO_SUCCESS,
     /** No operation succeeded, or none was invoked, after a fault. */
     NOTHING_AFTER_FAULT,
     /** A fault was never applied, because no node matched its targets. */
     NO_TARGET,
-    /** A fault was never applied, because its injection failed or the plan waited for a heal. */
+    /**
+     * A planned fault was never injected. Either its injection failed, or the plan was still
+     * waiting for an earlier fault whose heal had failed.
+     */
     FAILED_STEP,
-    /** A main function of the workload hardly ever succeeded between faults. */
+    /** A frequently invoked function of the workload hardly ever succeeded between faults. */
     HARDLY_EXERCISED,
     /** The run was killed or failed with an error before its end. */
     INTERRUPTED,
@@ -33,9 +38,11 @@ public record Gap(Cause cause, String function, Phase.Part part, String text) {
     NODE_NOT_REACHED,
     /** A node had not recovered when clients stopped sending requests to it. */
     NODE_NOT_RECOVERED,
-    /** A fault never took effect, and another one was active during most of its injections. */
+    /**
+     * One kind of fault never took effect, and most attempts to inject it overlapped another fault.
+     */
     OVERLAPPING_FAULT,
-    /** Any other cause, which the text describes. */
+    /** Any other reason why evidence is missing. The text of the gap describes it. */
     OTHER
   }
 
@@ -44,7 +51,10 @@ public record Gap(Cause cause, String function, Phase.Part part, String text) {
     this(cause, "", Phase.Part.ANYTIME, text);
   }
 
-  /** Returns the gap that a sentence describes in a run that was stored without typed causes. */
+  /**
+   * Classifies an evidence gap from its message text. This is needed for older stored runs, which
+   * recorded only the text of each gap and not its cause.
+   */
   public static Optional<Gap> ofStored(String text) {
     return StoredGaps.parse(text);
   }

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Lease(String what, String gained, String returned, Duration length) {
   /**
-   * The key that marks the input of a release for a process that is not known to hold the lock. Its
-   * value is that process. Checkers give such a release no effect, even if it is ok.
+   * A map key in the input of a {@code release} operation. It marks a release on behalf of a
+   * process that is not known to hold the lock, and its value is the number of that process.
+   * Checkers treat such a release as having no effect, even if it completes with {@code ok}.
    */
   public static final String NON_HOLDER = "non-holder";
 
@@ -32,7 +33,10 @@ public record Lease(String what, String gained, String returned, Duration length
     }
   }
 
-  /** Returns whether the input of a release is marked with {@link #NON_HOLDER}. */
+  /**
+   * Returns whether the input of a {@code release} operation has the key {@link #NON_HOLDER}, which
+   * means that the releasing process is not known to hold the lock.
+   */
   public static boolean isByNonHolder(@Nullable Object input) {
     return input instanceof Map<?, ?> fields && fields.containsKey(NON_HOLDER);
   }

@@ -8,12 +8,12 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sequential specification of a system: a state, and the effect of each call if clients use the
- * system one at a time.
+ * The sequential specification of a system: its state, and the effect of each call if calls run one
+ * at a time.
  *
  * <p>Only {@link #initial}, {@link #step} and {@link #name} must be implemented. The other methods
- * declare properties that follow from the steps, mostly to speed up checking. If in doubt, keep
- * their defaults.
+ * declare properties of the behaviour that {@code step} defines, mostly to speed up checking. If in
+ * doubt, keep their defaults.
  *
  * @param <S> the type of the state, which must be immutable and have value equality
  */
@@ -28,7 +28,10 @@ public interface Model<S> {
   /** Returns the name of this model in kebab case, as verdicts show it. */
   String name();
 
-  /** Returns a model with the given name, initial state and step function, and all defaults. */
+  /**
+   * Returns a model with the given name, initial state and state-transition function. All optional
+   * methods keep their default implementations.
+   */
   static <S> Model<S> of(String name, S initial, BiFunction<S, Call, Step<S>> step) {
     return new PlainModel<>(name, initial, step);
   }
@@ -42,9 +45,9 @@ public interface Model<S> {
   }
 
   /**
-   * Returns the functions that this model {@link #knows}, and the shapes of their inputs and
-   * results. A history with any other operation is not checked, so {@link #step} need not validate
-   * what the vocabulary declares.
+   * Returns the functions that this model supports (see {@link #knows}), and the expected formats
+   * of their inputs and results. A history with an operation that does not match is not checked, so
+   * {@link #step} need not validate these formats again.
    */
   default Vocabulary vocabulary() {
     return Vocabulary.ofCalls(name(), first -> knows(first.f()) && !isUnknown(first));
@@ -78,8 +81,9 @@ public interface Model<S> {
   }
 
   /**
-   * Returns the role of a call in this model's {@link #structure}. The default is {@link
-   * Role#OTHER}.
+   * Returns what a call does to the data type that this model declares in {@link #structure}, such
+   * as a read or a write of a register. The default is {@link Role#OTHER}, which means none of the
+   * data type's standard operations.
    */
   default Role role(Call call) {
     return Role.OTHER;
@@ -96,64 +100,67 @@ public interface Model<S> {
   }
 
   /**
-   * Returns whether the steps ignore {@link Call#process}, so that calls that differ only in their
-   * process are interchangeable. The default is false.
+   * Returns whether this model ignores which client made a call ({@link Call#process}). If so,
+   * calls that differ only in their process are interchangeable. The default is false.
    */
   default boolean isAnonymous() {
     return false;
   }
 
   /**
-   * Returns whether a call, like a write, is legal in every state and always leads to the same
-   * state. The previous state is then lost, so an overwrite immediately before it is unobservable.
-   * In a model with keys, this must hold for all states that agree on the other keys. The default
-   * is false.
+   * Returns whether a call behaves like a register write: it is legal in every state, and always
+   * leads to the same state. Such a call erases the previous state, so another overwrite
+   * immediately before it cannot be observed. In a model with several keys, the call need only lead
+   * to the same state from states that differ in no other key than its own. The default is false.
    */
   default boolean isOverwrite(Call call) {
     return false;
   }
 
   /**
-   * Returns whether a call with this result, like an append, is legal in every state. It is then
-   * unobservable immediately before a call that {@link #isOverwrite}. This hint shortens searches;
-   * if in doubt, return false. The default is {@link #isOverwrite}.
+   * Returns whether a call with the given result is legal in every state, as an append is. The
+   * effect of such a call cannot be observed if an overwrite ({@link #isOverwrite}) follows
+   * immediately. This hint speeds up the linearizability search; if in doubt, return false. The
+   * default is the result of {@link #isOverwrite}.
    */
   default boolean isBlind(Call call) {
     return isOverwrite(call);
   }
 
   /**
-   * Returns whether a call, with this result or with an unknown one, never changes any state. This
-   * hint shortens searches; if in doubt, return the default, false.
+   * Returns whether a call is read-only: it changes no state, whether its result is the given one
+   * or unknown. This hint speeds up the linearizability search; if in doubt, return the default,
+   * false.
    */
   default boolean isPure(Call call) {
     return false;
   }
 
   /**
-   * Returns whether an indeterminate call can be left out from this state on without losing any
-   * legal order. That is the case if the call is illegal or changes nothing in every reachable
-   * state, or if its effect cannot make another call legal, given that it is the last call of its
-   * process. This hint shortens searches; if in doubt, return the default, false.
+   * Returns whether the linearizability search may ignore an indeterminate call from this state
+   * onwards, without missing a legal order of the other calls. That is safe in two cases. In the
+   * first, the call is illegal or changes nothing in every reachable state. In the second, its
+   * effect cannot make another call legal; you may assume that its process makes no further calls.
+   * This hint only speeds up the search; if in doubt, return the default, false.
    */
   default boolean isNeedless(S state, Call call) {
     return false;
   }
 
   /**
-   * Returns whether a call with a known result is illegal in this state and in every reachable one,
-   * so that it had to take effect earlier. This hint shortens searches; if in doubt, return the
-   * default, false.
+   * Returns whether a call with a known result is illegal in this state and in every state
+   * reachable from it. Such a call must have taken effect earlier. This hint speeds up the
+   * linearizability search; if in doubt, return the default, false.
    */
   default boolean isHopeless(S state, Call call) {
     return false;
   }
 
   /**
-   * Returns whether a call with a known result is illegal in this state and in every state that is
-   * reachable without a call that {@link #isOverwrite}. An example is a read that returned fewer
-   * entries than an append-only log already holds. This hint shortens searches; if in doubt, return
-   * false. The default is {@link #isHopeless}.
+   * Returns whether a call with a known result is illegal in this state, and stays illegal until
+   * the state is overwritten (see {@link #isOverwrite}). An example is a read that returned fewer
+   * entries than an append-only log already holds. This hint speeds up the linearizability search;
+   * if in doubt, return false. The default is the result of {@link #isHopeless}.
    */
   default boolean isHopelessWithoutOverwrite(S state, Call call) {
     return isHopeless(state, call);
@@ -176,39 +183,42 @@ public interface Model<S> {
    */
   sealed interface Step<S> {
 
-    /** Returns the step of a legal call that leads to the given state. */
+    /** Returns the outcome of a legal call, which moves the model to the given state. */
     static <S> Step<S> to(S state) {
       return new To<>(state);
     }
 
     /**
-     * Returns the step of a call that is illegal in this state; {@code because} is the violated
-     * rule.
+     * Returns the outcome of a call that the model does not allow in the current state. {@code
+     * because} describes the violated rule.
      */
     static <S> Step<S> illegal(String because) {
       return new Illegal<>(because);
     }
 
     /**
-     * Returns the step of a call whose function the model does not define in any state. Use it in
-     * the {@code default} branch of a {@code switch}. A history with such a call gets an unknown
-     * verdict, whereas {@link #illegal} would make it invalid.
+     * Returns the outcome of a call whose function the model does not define at all. Use it in the
+     * {@code default} branch of a {@code switch} over the function name. A history with such a call
+     * gets an unknown verdict, whereas {@link #illegal} would make it invalid.
      */
     static <S> Step<S> unknown(Call call) {
       return new Illegal<>(Illegal.UNKNOWN_FUNCTION, "the model does not know " + call.f());
     }
 
-    /** Returns the step of an illegal call whose violation is reported as the named anomaly. */
+    /**
+     * Returns the outcome of a call that the model does not allow. The violation is reported as an
+     * anomaly with the given name.
+     */
     static <S> Step<S> illegal(String name, String because) {
       return new Illegal<>(name, because);
     }
   }
 
-  /** The step of a legal call, which leads to {@code state}. */
+  /** The outcome of a legal call: the model moves to {@code state}. */
   record To<S>(S state) implements Step<S> {}
 
   /**
-   * The step of an illegal call.
+   * The outcome of a call that the model does not allow in the current state.
    *
    * @param name the name of the anomaly to report, in kebab case
    * @param because the violated rule, as a sentence without a full stop
@@ -217,10 +227,16 @@ public interface Model<S> {
     /** The default name of the anomaly, if the model gives no more specific one. */
     public static final String NONLINEARIZABLE = "nonlinearizable";
 
-    /** Marks an undefined function rather than an anomaly; see {@link Step#unknown}. */
+    /**
+     * A reserved anomaly name that means that the model does not define the called function. It is
+     * not a real violation; see {@link Step#unknown}.
+     */
     static final String UNKNOWN_FUNCTION = "unknown-function";
 
-    /** Creates the step of an illegal call that is reported as {@link #NONLINEARIZABLE}. */
+    /**
+     * Creates the outcome of an illegal call, with the default anomaly name {@link
+     * #NONLINEARIZABLE}.
+     */
     public Illegal(String because) {
       this(NONLINEARIZABLE, because);
     }

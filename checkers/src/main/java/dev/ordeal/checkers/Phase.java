@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A part of a run, defined by its faults, in which an operation can be expected to succeed. An
- * operation belongs to the phases in which it is invoked.
+ * A period of a run, such as before, during or after faults. A workload uses phases to specify when
+ * a function must succeed. An operation belongs to the phases in which it is invoked.
  *
  * @param part the part of the run
  * @param kind for {@link Part#DURING}, the nemesis function that injects the fault; empty for any
@@ -13,7 +13,10 @@ import java.util.Optional;
  */
 public record Phase(Part part, String kind) {
 
-  /** The parts of a run. They overlap, so an operation can belong to several. */
+  /**
+   * The periods of a run relative to its faults, such as before, during and after them. They
+   * overlap, so an operation can belong to several.
+   */
   public enum Part {
     /** The whole run. */
     ANYTIME,
@@ -23,17 +26,22 @@ public record Phase(Part part, String kind) {
     DURING,
     /** After a fault was healed, while no other fault was active. */
     AFTER,
-    /** The final phase: after all faults were healed, while the final generator runs. */
+    /**
+     * The final phase of a run, in which all faults have been healed and clients perform the
+     * workload's final operations.
+     */
     END;
 
     /**
-     * The suffix with which older stored runs mark a gap about a phase without any operation.
-     * Current gaps have the cause {@link Gap.Cause#NOT_INVOKED} instead.
+     * In older stored runs, the end of the message that reports that no client invoked a function
+     * in a phase in which it had to succeed. Current runs record this as the cause {@link
+     * Gap.Cause#NOT_INVOKED} instead.
      */
     public static final String UNTRIED = ": nobody tried.";
 
     /**
-     * Returns the part that the sentence of a stored gap is about, if any.
+     * Returns the period of the run that an evidence gap refers to, if any, by matching the gap's
+     * stored message text.
      *
      * @deprecated use {@link Evidence#causes}, which does not depend on the wording
      */

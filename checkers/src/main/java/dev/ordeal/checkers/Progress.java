@@ -22,18 +22,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks liveness: every client is served once the faults are healed. Each process that invokes the
- * function in the final phase, after the last {@code heal} of the nemesis, must succeed there at
- * least once, unless an indeterminate operation ({@code info}) retires it.
+ * Checks liveness: every client is served once the faults are healed. The check concerns one
+ * function, and the final phase, which follows the last {@code heal} of the nemesis. Each process
+ * that invokes the function in that phase must succeed there at least once. A process that stops
+ * after an indeterminate operation ({@code info}) need not.
  *
- * <p>A process that started late is exempt: one that had less time until the end of the history
- * than the slowest success took or, if no process succeeded, less than half of the phase. So a
- * process that replaces a retired one at the last moment, or an operation that a truncated journal
- * cut off, is no violation. This exemption does not apply if, since a failure in the first half of
- * the phase, there was no success and there were more failures than indeterminate operations.
- * Occasional timeouts, which keep replacing processes, therefore do not hide a violation.
+ * <p>A process that started late is exempt too. It is late if it had less time until the end of the
+ * history than the slowest successful process needed. If no process succeeded, it is late if it had
+ * less than half of the phase. So it is no violation if a new process replaces a stopped one at the
+ * last moment, or if a truncated history file cuts off an operation.
  *
- * <p>{@link #refusable} and {@link #contended} exempt further processes, with a note.
+ * <p>Late processes are not exempt if the function keeps failing. This means that it failed in the
+ * first half of the phase, and from then on never succeeded and had more failures than
+ * indeterminate outcomes. Occasional timeouts, each of which starts a new process, therefore do not
+ * hide a violation.
+ *
+ * <p>{@link #refusable} and {@link #contended} exempt further processes, which the verdict mentions
+ * in a note.
  *
  * <p>A history without a final phase is never invalid. It is valid if no fault is still active and
  * every client was served, and unknown otherwise.
@@ -50,7 +55,7 @@ public final class Progress implements Checker {
   }
 
   /**
-   * Creates a checker for one function.
+   * Creates a liveness checker that requires one function to succeed after all faults are healed.
    *
    * @param f the function that must succeed
    * @param what what the function requests, for messages, such as {@code the lock}
@@ -66,19 +71,20 @@ public final class Progress implements Checker {
   }
 
   /**
-   * Returns a copy for a request that a correct system may reject permanently, such as a
-   * conflicting transaction. A fault-free history without a final phase is then valid even if a
-   * process was never served. A standby may reject every request while another node serves its
-   * clients.
+   * Returns a more lenient copy of this liveness checker, for requests that a correct system may
+   * reject permanently, such as conflicting transactions. The copy accepts a fault-free history
+   * without a final phase even if a process was never served. It also allows a standby node to
+   * reject every request while another node serves its clients.
    */
   public Progress refusable() {
     return new Progress(f, what, Kind.REFUSABLE);
   }
 
   /**
-   * Returns a copy for a resource that processes hold in turns, such as a lock. The resource need
-   * not be fair: a process may remain unserved if others still acquire it at the end. A standby may
-   * reject every request while another node serves its clients.
+   * Returns a more lenient copy of this liveness checker, for a resource that processes hold in
+   * turns, such as a lock. The copy does not require fairness: a process may never get the resource
+   * if others are still acquiring it at the end. It also allows a standby node to reject every
+   * request while another node serves its clients.
    */
   public Progress contended() {
     return new Progress(f, what, Kind.CONTENDED);

@@ -8,8 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.function.Function;
 
 /**
- * A checker that first interprets a history with a vocabulary, and returns an unknown verdict if
- * that fails. Witnesses show the ops as they were recorded.
+ * A checker that first validates a history's operations and converts them to the format that the
+ * check expects. The verdict is unknown if an operation cannot be converted. Witnesses show the ops
+ * as they were recorded, not as they were converted.
  */
 record ReadingChecker(Vocabulary vocabulary, Function<Reading, Verdict> judge) implements Checker {
 

@@ -17,26 +17,28 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A <em>fault window</em> is a period in which at least one fault is active, from the invocation
  * of the injection to the completion of the heal. The remaining, fault-free time is the
- * <em>baseline</em>. Loads cover the main phase of a run, before the final heal, and an operation
- * belongs to the period in which it is invoked. A recovery time is measured from the heal or, if no
- * operation is in flight then, from the next invocation. It excludes time in other fault windows.
+ * <em>baseline</em>. Operation counts and latencies cover only the time before the final heal. An
+ * operation belongs to the period in which it is invoked.
+ *
+ * <p>A recovery time is measured from the heal. If no operation is in flight at the heal, it is
+ * measured from the next invocation. Time in other fault windows is excluded.
  *
  * <p>Fault tolerance rate, recovery time and performance under faults are the usual metrics in the
  * literature on chaos testing of consensus systems and cloud services.
  *
- * @param calm the load in the baseline
- * @param storm the load in fault windows
- * @param calmThroughput the successful operations per second in the baseline. It is the greater of
- *     the rate before the first fault and the median rate of all baseline windows, because a cold
- *     start lowers the former and a slow recovery the latter. Empty if the baseline is shorter than
- *     one window
- * @param window the length of the windows over which throughput is measured: the time in which the
- *     baseline has 50 successful operations, but at least 100 ms and at most 1 s
+ * @param calm the operation counts and latencies in the baseline
+ * @param storm the operation counts and latencies in fault windows
+ * @param calmThroughput the successful operations per second in the baseline. Two rates are
+ *     measured, and the greater is used. One is the rate before the first fault, which a cold start
+ *     can lower. The other is the median rate of all measurement windows in the baseline, which a
+ *     slow recovery can lower. Empty if the baseline is shorter than one such window
+ * @param window the length of the windows over which throughput is measured. It is the time that 50
+ *     successful operations take in the baseline, but at least 100 ms and at most 1 s
  * @param longest the longest unavailability: a period without a success, measured from the first
  *     invocation in it
  * @param faults the metrics of each applied fault, in order
- * @param kinds the metrics of each kind of fault, with the loads combined and the longest of the
- *     times
+ * @param kinds the metrics of each kind of fault. They combine the operations of all such faults,
+ *     and report the longest of their times
  * @param nodes the metrics of each node that serves clients, by name, if there are several. All
  *     other metrics describe the cluster as a whole.
  */
@@ -51,14 +53,14 @@ public record Recovery(
     Map<String, OfNode> nodes) {
   private static final String STAT = "recovery";
 
-  /** Creates metrics with copies of the collections. */
+  /** Creates recovery metrics with copies of the given collections. */
   public Recovery {
     faults = List.copyOf(faults);
     kinds = Collections.unmodifiableMap(new LinkedHashMap<>(kinds));
     nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
   }
 
-  /** Creates metrics of the cluster as a whole, without those of its nodes. */
+  /** Creates recovery metrics for the cluster as a whole, without per-node metrics. */
   public Recovery(
       Load calm,
       Load storm,
@@ -75,15 +77,20 @@ public record Recovery(
   }
 
   /**
-   * How one node recovered. A node works when it completes a request, or rejects one as it also
-   * does when it is healthy: as a standby, or because a lock is held.
+   * How quickly one node worked again after faults were healed. A node counts as working when it
+   * completes a request. It also counts as working when it rejects a request for a normal reason,
+   * for example because it is a standby or because a lock is held.
    *
-   * @param slowest the longest wait after a heal until the node worked again
-   * @param pending the wait that had not ended when the node got its last request
-   * @param longest the longest time without any fault in which it got requests and did not work
+   * @param slowest the longest time from a heal until the node worked again
+   * @param pending the time since a heal, if the node still did not work when it got its last
+   *     request
+   * @param longest the longest fault-free period in which the node got requests and did not work
    */
   public record OfNode(Optional<Wait> slowest, Optional<Wait> pending, Optional<Outage> longest) {
-    /** Returns the longer of the slowest and the pending wait. */
+    /**
+     * Returns this node's worst recovery time after a heal. It is the longer of the slowest
+     * completed recovery and a recovery that was still incomplete at the node's last request.
+     */
     public Optional<Wait> worst() {
       return Stream.concat(pending.stream(), slowest.stream())
           .max(Comparator.comparing(Wait::length));
@@ -99,7 +106,10 @@ public record Recovery(
    */
   public record Wait(int fault, Duration length, Optional<Integer> end) {}
 
-  /** Returns the node with the longest wait after a heal, and that wait. */
+  /**
+   * Returns the name of the node that took longest to work again after a heal, together with that
+   * time.
+   */
   public Optional<Map.Entry<String, Wait>> worstNode() {
     return nodes.entrySet().stream()
         .flatMap(
@@ -108,9 +118,10 @@ public record Recovery(
   }
 
   /**
-   * The outcome of a set of operations. A {@code fail} counts as unsuccessful, because a history
-   * does not distinguish a regular rejection from one that a fault caused. Compare the load in
-   * fault windows with the baseline for that reason.
+   * The success count and the latency of the operations in some period of a run. A {@code fail}
+   * counts as unsuccessful, because a history does not distinguish a regular rejection from one
+   * that a fault caused. To see the effect of faults, therefore compare these metrics in fault
+   * windows with those in the baseline.
    *
    * @param operations the number of invoked operations
    * @param ok the number of successful operations
@@ -151,22 +162,23 @@ public record Recovery(
   public record Comeback(Duration at, Duration after, int index) {}
 
   /**
-   * One fault, and the recovery after its heal.
+   * The metrics of one fault, and of the recovery after its heal.
    *
-   * @param kind the nemesis function that injected it
-   * @param id its name; may be empty
-   * @param injected when it was injected, measured from the start of the run
+   * @param kind the nemesis function that injected the fault
+   * @param id the fault's name; may be empty
+   * @param injected when the fault was injected, measured from the start of the run
    * @param healed when it was healed, measured from the start of the run; empty if it never was
-   * @param storm the load while it was active
+   * @param storm the operation counts and latencies while the fault was active
    * @param longest the longest unavailability that overlaps the time from this injection until the
-   *     next one after its heal
+   *     first injection after this fault's heal
    * @param firstOk the first success after the heal
-   * @param throughput the beginning of the first fault-free window with 90 % of the baseline
-   *     throughput
+   * @param throughput when the throughput recovered: the beginning of the first fault-free
+   *     measurement window with 90 % of the baseline throughput
    * @param watched the fault-free time after the heal in which clients were active. If {@code
-   *     firstOk} is empty, it is a lower bound of the recovery time
-   * @param measured the corresponding lower bound for {@code throughput}, which ends at the last
-   *     whole window of the main phase
+   *     firstOk} is empty, this is a lower bound of the recovery time
+   * @param measured for how long the throughput was measured after the heal, up to the last whole
+   *     window before the final phase. If {@code throughput} is empty, this is a lower bound of the
+   *     time that the throughput needed to recover
    */
   public record Healed(
       String kind,

@@ -3,9 +3,16 @@ package dev.ordeal.checkers;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The meaning of a call in terms of a {@link Structure}, such as a read or a write. */
+/**
+ * What a call does to a standard data type (a {@link Structure}), such as reading a register or
+ * adding to a queue. A model classifies its calls in this way so that a specialised algorithm can
+ * check them.
+ */
 public sealed interface Role {
-  /** A call that the structure does not define. The general search checks a history with one. */
+  /**
+   * A call that is none of the standard operations of the model's data type. A history with such a
+   * call is checked by the general linearizability search, not by a specialised algorithm.
+   */
   Role OTHER = new Other();
 
   /** A call that tried to remove a value from a collection and found it empty. */
@@ -17,20 +24,23 @@ public sealed interface Role {
   /** A call that releases a lock or a permit. */
   Role RELEASE = new Release();
 
-  /** The type of {@link #OTHER}. */
+  /**
+   * A call that is none of the standard operations of the model's data type; see {@link #OTHER}.
+   */
   record Other() implements Role {}
 
   /** A call that sets the value of a register. */
   record Write(@Nullable Object value) implements Role {}
 
   /**
-   * A call that returns the current value. The value is meaningless if the call is indeterminate.
+   * A call that reads the current value of an object, such as a register or a counter. If the call
+   * is indeterminate, {@code value} is meaningless.
    */
   record Read(@Nullable Object value) implements Role {}
 
   /**
-   * A call that sets the value to {@code to} if it is {@code from}. If the call's result is known,
-   * the comparison succeeded.
+   * A compare-and-set call: it sets a register to {@code to} if the register holds {@code from}. A
+   * call with a known result has this role only if its comparison succeeded.
    */
   record CompareAndSet(@Nullable Object from, @Nullable Object to) implements Role {}
 
@@ -42,13 +52,13 @@ public sealed interface Role {
    */
   record Take(@Nullable Object value) implements Role {}
 
-  /** The type of {@link #TAKE_NOTHING}. */
+  /** A call that tried to remove a value from an empty collection; see {@link #TAKE_NOTHING}. */
   record TakeNothing() implements Role {}
 
-  /** The type of {@link #ACQUIRE}. */
+  /** A call that acquires a lock or a semaphore permit; see {@link #ACQUIRE}. */
   record Acquire() implements Role {}
 
-  /** The type of {@link #RELEASE}. */
+  /** A call that releases a lock or a semaphore permit; see {@link #RELEASE}. */
   record Release() implements Role {}
 
   /** A call that adds an amount to a counter. */
@@ -82,8 +92,8 @@ public sealed interface Role {
   record TokenWrite(long token, @Nullable Object value) implements Role {}
 
   /**
-   * A call that returns the value and the fencing token that wrote it. Initially there is no value,
-   * and the token is 0.
+   * A call that reads a register that is protected by fencing tokens. It returns the value, and the
+   * token with which that value was written. Initially there is no value, and the token is 0.
    */
   record TokenRead(long token, @Nullable Object value) implements Role {}
 }

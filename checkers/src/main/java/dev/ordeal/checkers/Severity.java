@@ -3,7 +3,10 @@ package dev.ordeal.checkers;
 import java.util.Comparator;
 import java.util.List;
 
-/** The severity classes by which every verdict orders its anomalies, derived from their names. */
+/**
+ * The severity of an anomaly, which is derived from the anomaly's name. A verdict lists its
+ * anomalies in order of severity.
+ */
 enum Severity {
   /** Acknowledged data is gone: {@code lost-write}, {@code lost-job}, {@code vanished-account}. */
   DATA_LOSS,

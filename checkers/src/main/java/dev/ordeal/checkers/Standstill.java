@@ -1,6 +1,9 @@
 package dev.ordeal.checkers;
 
-/** Recognises the gaps of older stored runs that report that nothing succeeded after a fault. */
+/**
+ * Recognises one message in older stored runs: the evidence gap that reports that no operation
+ * succeeded after a fault.
+ */
 public final class Standstill {
   private Standstill() {}
 

@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Classifies the gaps of runs that were stored before gaps had typed causes. These sentences are a
- * file format: they stay as they are when today's messages are reworded.
+ * Determines the cause of an evidence gap from its message text, for older stored runs that
+ * recorded only the text. The sentences that this class matches are part of the old file format. Do
+ * not change them when the current messages are reworded.
  */
 final class StoredGaps {
   private static final Map<String, Part> PARTS =

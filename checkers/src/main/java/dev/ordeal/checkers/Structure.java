@@ -4,22 +4,28 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A well-known data type that a model implements. If a model declares a structure and the {@link
- * Role} of each call, a specialised algorithm checks every history that it applies to.
+ * A well-known data type that a model implements, such as a register or a queue. A model may
+ * declare its data type and the {@link Role} of each call. A specialised, faster algorithm then
+ * checks its histories wherever that algorithm applies.
  *
- * <p>The declaration must agree with the model's steps. A wrong declaration is detected, because
- * the steps replay every order and verify every witness that the algorithm finds.
+ * <p>The declaration must agree with the model's {@code step} method. A wrong declaration is
+ * detected, because every order of operations and every witness that the algorithm finds is
+ * verified with {@code step}.
  */
 public sealed interface Structure {
 
   /**
-   * Returns whether this is a register whose calls have the format {@link Register.Words#KEYED}.
+   * Returns whether this data type is a register whose calls have {@code [key value]} pairs as
+   * inputs and results ({@link Register.Words#KEYED}).
    */
   default boolean isKeyedRegister() {
     return this instanceof Register register && register.words() == Register.Words.KEYED;
   }
 
-  /** No well-known data type. The general search checks the history. */
+  /**
+   * Declares that a model implements no well-known data type. Its histories are checked by the
+   * general linearizability search.
+   */
   record None() implements Structure {}
 
   /**
@@ -32,15 +38,15 @@ public sealed interface Structure {
   record Register(@Nullable Object initial, Words words) implements Structure {
 
     /**
-     * The format of a register's calls. A known format is read without allocating an object per
-     * call.
+     * The format of the inputs and results of a register's calls. If the format is a standard one,
+     * the checker can read a history without allocating an object per call.
      */
     public enum Words {
       /** A custom format, which only {@link Model#role} and {@link Model#key} can interpret. */
       ITS_OWN,
       /**
-       * The format {@code write [key value]}, and {@code read [key nil]} with the result {@code
-       * [key value]}.
+       * The standard format for one register per key. A {@code write} has the input {@code [key
+       * value]}. A {@code read} has the input {@code [key nil]} and the result {@code [key value]}.
        */
       KEYED
     }

@@ -29,12 +29,18 @@ public final class SuspiciousEndings {
 
   private SuspiciousEndings() {}
 
-  /** Returns notes on the suspicious outcomes of a history, one sentence each; usually none. */
+  /**
+   * Returns warnings about operations whose outcome ({@code fail} or {@code info}) the client may
+   * have recorded wrongly, one sentence each. The list is usually empty.
+   */
   public static List<String> of(History history) {
     return evidence(history).notes();
   }
 
-  /** Returns the notes of {@link #of} with their kinds. */
+  /**
+   * Returns the warnings of {@link #of} about wrongly recorded outcomes as evidence for a verdict,
+   * in which each warning is a note with a category.
+   */
   public static Evidence evidence(History history) {
     var notes = new ArrayList<String>();
     ReturnedValues.of(history).ifPresent(notes::add);

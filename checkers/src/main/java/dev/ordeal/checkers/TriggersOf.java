@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the triggers of a fault plan in a history, and when they fired. A nemesis op {@code watch}
- * records the condition ({@code when}) and the {@code plan}. An op {@code hit} with the same {@code
- * id} records that the trigger fired.
+ * Finds the triggers of a fault plan in a history, and when they fired. A trigger is a condition
+ * that the plan waits for before it starts a nested plan. The nemesis op {@code watch} records the
+ * condition and the nested plan, under the keys {@code when} and {@code plan}. A later op {@code
+ * hit} with the same {@code id} records that the trigger fired.
  */
 public final class TriggersOf {
 
@@ -36,8 +37,9 @@ public final class TriggersOf {
   }
 
   /**
-   * Returns whether the op at a position completes an injection or a heal. Marks of the plan, such
-   * as a trigger or a skipped turn, do not.
+   * Returns whether the op at a position completes the injection or the heal of a fault. Returns
+   * false for nemesis ops that only log the fault plan's progress, such as a trigger that fired or
+   * a fault that was skipped.
    */
   public static boolean isFault(History history, int at) {
     return history.process(at) == Op.NEMESIS
@@ -45,12 +47,18 @@ public final class TriggersOf {
         && !PlanMarks.isMark(history.f(at));
   }
 
-  /** Returns whether this nemesis function only records that a trigger waits, or that it fired. */
+  /**
+   * Returns whether a nemesis function only logs the state of a trigger: that the fault plan began
+   * to wait for a condition, or that the condition occurred.
+   */
   public static boolean isTrigger(String f) {
     return PlanMarks.isTrigger(f);
   }
 
-  /** Returns the triggers of a history, in the order in which they began to wait. */
+  /**
+   * Returns the conditions (triggers) that the fault plan waited for in a history, in the order in
+   * which it began to wait for them.
+   */
   public static List<Trigger> history(History history) {
     var alike = new LinkedHashMap<List<String>, List<Moment>>();
     for (var watch : FaultTimeline.of(history, Map.of()).watches()) {

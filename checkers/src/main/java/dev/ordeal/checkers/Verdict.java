@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
  * The result of checking a history, with its anomalies and evidence.
  *
  * @param validity valid, unknown or invalid
- * @param anomalies the violations with their witnesses, data loss first; not empty if and only if
- *     the verdict is invalid
+ * @param anomalies the violations with their witnesses, data loss first. An invalid verdict has at
+ *     least one, and other verdicts have none
  * @param reason why the verdict is unknown, or a sentence on what was verified; may be empty
  * @param evidence the facts that support the verdict
- * @param stats statistics as plain data, such as search steps, operations or the linearization
+ * @param stats statistics as JSON-like data, such as search steps, operations or the linearization
  *     order
  * @param parts the verdicts that this one is composed of, by name
  * @param counts how often each anomaly occurred, by name, in the order of {@code anomalies}. A
- *     checker may keep fewer witnesses than it counts. The default for a name is "at least" the
- *     number of its witnesses.
+ *     checker may keep fewer witnesses than it counts. If it gives no count for a name, the number
+ *     of witnesses with that name is used as a lower bound.
  */
 public record Verdict(
     Validity validity,
@@ -32,8 +32,8 @@ public record Verdict(
     Map<String, Count> counts) {
 
   /**
-   * The three results of a check, from best to worst. A composed verdict has the worst of its
-   * parts.
+   * The three possible results of a check, from best to worst. When verdicts are combined, the
+   * worst result wins.
    */
   public enum Validity {
     /** The history satisfies the guarantee. */
@@ -58,17 +58,20 @@ public record Verdict(
       }
     }
 
-    /** Returns an exact count. */
+    /** Returns a count that states that an anomaly occurred exactly {@code number} times. */
     public static Count exactly(long number) {
       return new Count(number, true);
     }
 
-    /** Returns a lower bound. */
+    /** Returns a count that states that an anomaly occurred at least {@code number} times. */
     public static Count atLeast(long number) {
       return new Count(number, false);
     }
 
-    /** Returns {@code 464} or {@code at least 3}. */
+    /**
+     * Returns this count as text, such as {@code 464} if it is exact, or {@code at least 3} if it
+     * is a lower bound.
+     */
     @Override
     public String toString() {
       return (exact ? "" : "at least ") + number;
@@ -95,7 +98,10 @@ public record Verdict(
     }
   }
 
-  /** Creates a verdict whose anomalies were not counted. */
+  /**
+   * Creates a verdict without explicit anomaly counts. The number of witnesses of each anomaly is
+   * used as a lower bound.
+   */
   public Verdict(
       Validity validity,
       List<Anomaly> anomalies,
@@ -132,8 +138,9 @@ public record Verdict(
   }
 
   /**
-   * Combines named verdicts into one. It has the worst validity, all anomalies and all evidence of
-   * the parts, and the reason of the first part with that validity unless all are valid.
+   * Combines named verdicts into one. The result has the worst validity of the parts, and all their
+   * anomalies and evidence. Its reason is taken from the first part with that worst validity, and
+   * is empty if all parts are valid.
    */
   public static Verdict compose(Map<String, Verdict> parts) {
     var validity = Validity.VALID;
@@ -154,7 +161,10 @@ public record Verdict(
     return new Verdict(validity, anomalies, reason, evidence, Map.of(), parts, counts);
   }
 
-  /** Two checkers may have counted the same things, so their counts cannot be added. */
+  /**
+   * Merges two checkers' counts of the same anomaly into a lower bound: the greater of the two. The
+   * counts cannot be added, because both checkers may have counted the same occurrences.
+   */
   static Count overlapping(Count one, Count other) {
     return Count.atLeast(Math.max(one.number(), other.number()));
   }
@@ -170,7 +180,10 @@ public record Verdict(
         validity, anomalies, reason, evidence, new LinkedHashMap<>(newStats), parts, counts);
   }
 
-  /** Returns a copy with these counts by anomaly name; names without a witness are ignored. */
+  /**
+   * Returns a copy of this verdict that records how often each anomaly occurred. The map is keyed
+   * by anomaly name, and names that are not among this verdict's anomalies are ignored.
+   */
   public Verdict withCounts(Map<String, Count> newCounts) {
     return new Verdict(validity, anomalies, reason, evidence, stats, parts, newCounts);
   }

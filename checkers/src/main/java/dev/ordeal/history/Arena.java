@@ -12,14 +12,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the values of a history consecutively in one byte array, with strings in a dictionary.
+ * Stores the values of a history's ops consecutively in one byte array. Strings are kept in a
+ * separate dictionary.
  *
- * <p>A value is a tag followed by its content. A long is a {@link Varint}, and a map is its size
- * followed by the key's dictionary index and the value of each entry. So {@code {"token": 17}}
- * takes five bytes.
+ * <p>A value is a type tag followed by its content. A {@code long} is encoded as a {@link Varint}.
+ * A map is encoded as its size, followed by the key's dictionary index and the value of each entry.
+ * So {@code {"token": 17}} takes five bytes.
  *
- * <p>A long list of longs stores its length in bytes and no tags for its items, because many
- * checkers only need it as a {@link LongList}.
+ * <p>A large list of {@code long} values stores its length in bytes, and has no tags for its items,
+ * because many checkers only need it as a {@link LongList}.
  *
  * <p>Checkers mostly read. A short top-level list such as {@code [key value]} is therefore returned
  * as a view that decodes an item only when it is accessed.

@@ -8,7 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs values into an {@link Arena}. Strings are numbered in the order of their first occurrence.
+ * Serialises the values of a history's ops into one byte array, an {@link Arena}. Strings go into a
+ * dictionary, and are numbered in the order of their first occurrence.
  */
 final class ArenaWriter {
   private final Map<String, Integer> numbers = new HashMap<>();

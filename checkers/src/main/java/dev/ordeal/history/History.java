@@ -109,17 +109,20 @@ public final class History implements Iterable<Op> {
   }
 
   /**
-   * Reads the value at a position as a pair of longs {@code [a b]} or {@code [a nil]}, without
-   * allocating an object.
+   * Reads the value of the op at a position without allocating an object, if it is a two-item list
+   * {@code [a b]} of longs, or {@code [a nil]}.
    *
    * @param into receives a at index 0 and b at index 1
-   * @return which kind of pair the value is
+   * @return which of these two forms the value has, or {@code NONE} if it has neither
    */
   public Pair pair(int index, long[] into) {
     return arena.pair(values[index], into);
   }
 
-  /** The kinds of value that {@link History#pair} distinguishes. */
+  /**
+   * The result of {@link History#pair}: whether an op's value is a list of two longs, a list of a
+   * long and nil, or something else.
+   */
   public enum Pair {
     /** A pair of two longs. */
     LONGS,
@@ -130,20 +133,24 @@ public final class History implements Iterable<Op> {
   }
 
   /**
-   * Returns a fingerprint of the structure of the value at a position, or 0 if the value is too
-   * complex. Two values have the same outline only if their lists have the same sizes, their maps
-   * have the same keys, and their scalars have the same types. The contents of scalars are ignored.
-   * The outline of a long list records only which types occur, and that of transaction steps {@code
-   * [f key value]} also records each {@code f}.
+   * Returns a fingerprint of the structure of the op's value at a position, or 0 if the value is
+   * too complex. Two values have the same fingerprint only if their lists have the same sizes,
+   * their maps have the same keys, and their scalars have the same types. The contents of scalars
+   * are ignored.
+   *
+   * <p>For a large list, the fingerprint records only which types occur in it. For a transaction,
+   * which is a list of steps {@code [f key value]}, it also records the function {@code f} of each
+   * step.
    */
   public long outline(int index) {
     return Outline.of(arena, values[index]);
   }
 
   /**
-   * Returns whether the values at two positions are certainly equal lists of transaction steps
-   * {@code [f key value]}, without allocating the lists. The values of steps whose function is
-   * {@code but} are ignored, because only a transaction's completion holds what it read.
+   * Compares the transactions of the ops at two positions, without allocating objects. A
+   * transaction is a list of steps {@code [f key value]}. Returns true only if the two are
+   * certainly equal. The values of steps with the function {@code but} are not compared. This lets
+   * the caller skip reads, whose values appear only in a transaction's completion.
    */
   public boolean isSameSteps(int one, int other, String but) {
     return arena.isSameSteps(values[one], values[other], but);
@@ -175,8 +182,8 @@ public final class History implements Iterable<Op> {
   }
 
   /**
-   * Returns the position of an invocation's completion or of a completion's invocation, or -1 for
-   * an invocation that never completed.
+   * Returns the position of the other op of the same operation: the completion for an invocation,
+   * and the invocation for a completion. Returns -1 for an invocation that never completed.
    */
   public int partner(int index) {
     return partners[index];

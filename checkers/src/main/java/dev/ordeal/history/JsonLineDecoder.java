@@ -8,9 +8,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fast path for lines in exactly the form that {@link JsonLineEncoder} writes, which nearly all
- * lines have. It is many times faster than a general JSON parser. It never rejects a line: any
- * other form, non-ASCII characters and fractions are left to {@link StrictJson}. Not thread-safe.
+ * Parses a line of a JSON Lines history quickly, if it has exactly the form that {@link
+ * JsonLineEncoder} writes, as nearly all lines do. This is many times faster than a general JSON
+ * parser. It never rejects a line: lines in any other form, or with non-ASCII characters or
+ * fractional numbers, are left to {@link StrictJson}. Not thread-safe.
  */
 final class JsonLineDecoder {
   /** Longer numbers may not fit into 64 bits. */

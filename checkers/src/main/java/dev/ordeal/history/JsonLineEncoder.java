@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes ops as lines of JSON into a reusable buffer. This class is not thread-safe.
  *
- * <p>It does not use Gson's writer, because the journal calls it for every op while a trial runs.
+ * <p>It avoids Gson's writer for speed, because it is called for every op that a running trial
+ * appends to its history file.
  */
 public final class JsonLineEncoder {
   private static final byte[] HEX =
@@ -31,7 +32,10 @@ public final class JsonLineEncoder {
     return take();
   }
 
-  /** Returns the lines appended since the last call. Encoding another op overwrites the buffer. */
+  /**
+   * Returns a buffer with the JSON lines that were appended since the last call of this method.
+   * Encoding another op overwrites the buffer.
+   */
   public ByteBuffer take() {
     var lines = ByteBuffer.wrap(buffer, 0, size);
     size = 0;

@@ -42,7 +42,10 @@ public final class JsonLines {
   public enum TornLine {
     /** Reject the input, as for any other malformed line. */
     REFUSE,
-    /** Skip the line and report it. The journal of a killed run may end with such a line. */
+    /**
+     * Skip the truncated line and report it. The history file of a killed run may end with such a
+     * line.
+     */
     LEAVE_OUT
   }
 

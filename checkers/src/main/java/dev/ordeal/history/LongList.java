@@ -4,9 +4,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lazy view of a list of longs in an {@link Arena}. It is decoded when an item is first accessed.
- * A prefix test compares bytes without decoding, because equal numbers have equal bytes. That is
- * all that checkers need for append-only lists, which clients read again and again.
+ * A lazy view of a list of longs in a history's packed storage ({@link Arena}). The list is decoded
+ * when an item is first accessed. Testing whether one list is a prefix of another needs no
+ * decoding, because equal numbers have equal bytes. Checkers need only that test for append-only
+ * lists, which clients read many times.
  */
 final class LongList extends PlainData.View {
   private final Arena arena;

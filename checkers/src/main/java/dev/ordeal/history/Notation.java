@@ -150,8 +150,8 @@ public final class Notation {
   }
 
   /**
-   * Returns a formatter for times in messages. It uses 3, 6 or 9 decimals: the fewest that
-   * distinguish the given times, which are in nanoseconds.
+   * Returns a function that formats nanosecond timestamps as seconds for a message. It prints 3, 6
+   * or 9 decimals, choosing the fewest with which the given timestamps can be told apart.
    */
   public static LongFunction<String> apart(LongStream times) {
     long[] all = times.sorted().distinct().toArray();

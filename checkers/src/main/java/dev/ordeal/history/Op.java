@@ -54,7 +54,10 @@ public record Op(
   /** The process number of the nemesis. */
   public static final int NEMESIS = -1;
 
-  /** The index and the process of an op that is not yet part of a history. */
+  /**
+   * The placeholder that is used as the index and as the process number of an op that is not yet
+   * part of a history.
+   */
   public static final int UNPLACED = -2;
 
   /**
@@ -75,7 +78,10 @@ public record Op(
     }
   }
 
-  /** Creates an op without a typed cause. If the op needs one, it is inferred from the error. */
+  /**
+   * Creates an op without an explicit {@code FailureCause}. For a failed or indeterminate client
+   * operation, the cause is inferred from the error.
+   */
   public Op(
       int index,
       long time,

@@ -6,8 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open invocations of the nemesis, which may have several at once. A completion belongs to the
- * one with its function and its {@code id}, or else to the oldest one with its function.
+ * Tracks the pending invocations of the nemesis, which may have several at once. A completion is
+ * matched to the invocation with the same function and {@code id}. If there is none, it is matched
+ * to the oldest invocation with the same function.
  */
 final class OpenNemesisOps {
   private record Open(int position, String f, @Nullable Object id) {}

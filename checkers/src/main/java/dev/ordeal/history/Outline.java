@@ -1,13 +1,15 @@
 package dev.ordeal.history;
 
 /**
- * Encodes the structure of a value in an {@link Arena} as one long; see {@link History#outline}.
+ * Computes a 64-bit fingerprint of the structure of a value that is stored in an {@link Arena}; see
+ * {@link History#outline}.
  *
- * <p>Three kinds of value have an exact outline, and outlines of different kinds never collide:
- * nested short lists (four bits per value), small maps of scalars (a key and a tag per entry), and
- * long lists of scalars (one bit per tag that occurs). The steps {@code [f key value]} of a
- * transaction do not fit into 64 bits, so their outline is a hash, whose risk of collision is
- * negligible.
+ * <p>Three kinds of value are encoded exactly, and fingerprints of different kinds never collide.
+ * Nested short lists take four bits per value. Small maps of scalars take a key and a type tag per
+ * entry. Large lists of scalars take one bit for each type that occurs.
+ *
+ * <p>The steps {@code [f key value]} of a transaction do not fit into 64 bits, so their fingerprint
+ * is a hash, whose risk of collision is negligible.
  */
 final class Outline {
   /** The outline of a value that is too complex. */

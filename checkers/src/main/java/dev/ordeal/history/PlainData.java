@@ -107,8 +107,8 @@ public final class PlainData {
 
   /**
    * Returns the rest of {@code list} after the prefix {@code beginning}, or empty if the list does
-   * not have that prefix. For two long lists of numbers from one history, the prefix is not
-   * decoded.
+   * not have that prefix. If both are large lists of numbers from the same history, they are
+   * compared in their packed form, without decoding the prefix.
    */
   public static Optional<List<?>> behind(List<?> list, List<?> beginning) {
     if (list instanceof LongList longs && beginning instanceof LongList first) {

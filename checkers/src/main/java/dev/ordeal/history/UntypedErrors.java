@@ -4,9 +4,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Infers the cause of a completion that has none: one from an older stored run, from an imported or
- * parsed history, or from a client that did not specify it. This is the only place that derives a
- * cause from the text of an error.
+ * Infers the {@code FailureCause} of a failed or indeterminate operation from the text of its
+ * error. This is needed for older stored runs, for imported or parsed histories, and for clients
+ * that do not specify a cause. No other class derives a cause from error text.
  */
 final class UntypedErrors {
   private static final Pattern NOT_SENT =

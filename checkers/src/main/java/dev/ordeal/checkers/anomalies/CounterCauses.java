@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Explains an impossible read of a counter. If no combination of increments gives the value, it
- * looks for increments that would, had they been applied twice, despite failing, or too early.
+ * Explains why a read of a counter returned a value that no valid combination of increments
+ * produces. It looks for increments that account for the value if they were applied twice, were
+ * applied although they failed, or were applied before they were invoked.
  */
 final class CounterCauses {
   /** The analysis gives up if there are more possible sums than this. */

@@ -15,19 +15,21 @@ import dev.ordeal.history.Op.Type;
 import java.util.Optional;
 
 /**
- * Searches the whole history for the cause of an anomaly. This gives the anomaly the same name
- * whichever algorithm found it, and puts the operations that caused it into its witness.
+ * Searches the whole history for the cause of an anomaly. The anomaly thus gets the same name
+ * whichever checking algorithm found it, and its witness includes the operations that caused it.
  *
- * <p>An algorithm reports a few operations that cannot be ordered, and may stop at a read that
- * nothing explains. This class determines why: the value was never written, was written only by a
- * failed operation, was written only later, or was written fewer times than it appears.
+ * <p>A checking algorithm only reports a few operations that have no legal order, and may stop at a
+ * read of an unexplained value. This class determines why that read is impossible. The value may
+ * never have been written, or only by a failed operation, or only after the read. It may also have
+ * been written fewer times than it appears.
  */
 public final class Diagnosis {
   private Diagnosis() {}
 
   /**
-   * Returns the anomaly named and explained by its cause. If no separate cause is found, the
-   * witness and the explanation stay as they are.
+   * Searches the history for the cause of an anomaly, and returns the anomaly with a name and an
+   * explanation that describe that cause. If no more specific cause is found, the witness and the
+   * explanation stay as they are.
    */
   public static Anomaly of(History history, Model<?> model, Anomaly found) {
     return cause(history, model, found)
@@ -75,8 +77,9 @@ public final class Diagnosis {
   }
 
   /**
-   * Returns a register anomaly named and explained by its cause, for session guarantees. Real time
-   * is ignored, so a client may read a value that another client wrote later by the clock.
+   * Searches a register history for the cause of a violated session guarantee, and returns the
+   * anomaly with a name and an explanation that describe that cause. Real-time order is ignored, so
+   * a client may read a value whose write by another client has a later timestamp.
    */
   public static Anomaly ofSessions(History history, boolean isKeyed, Anomaly found) {
     var flow =

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the strings that a {@link KeyValueStore} returns into the pieces that were written or
- * appended. A string is split only if the split is unambiguous.
+ * Splits a string that was read from a {@link KeyValueStore} into the values that clients put or
+ * appended to build it. A string is split only if there is exactly one way to do so.
  */
 final class StringPieces {
   private final Map<Object, Map<Integer, Set<String>>> byLength = new HashMap<>();

@@ -14,11 +14,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which values the calls of a model write to an object, and which values their results
- * observe.
+ * Determines which values each call of a model writes, and which values it reads, so that a value
+ * in an anomaly can be traced to its origin.
  *
- * @param model classifies calls by their roles; a call without a role is classified by its function
- * @param isTimed whether real time orders operations; if not, only the order within a process does
+ * @param model classifies each call as a read, a write and so on; a call that it does not classify
+ *     is identified by its function name
+ * @param isTimed whether operations are ordered by real time; if not, only the order within each
+ *     process counts
  * @param <S> the state of the model
  */
 record ValueFlow<S>(Model<S> model, boolean isTimed) {

@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Collects the anomalies of one check. For each anomaly name it keeps the first few witnesses and
- * counts all distinct things (elements, jobs, keys, reads) that the anomaly affects.
+ * Collects the anomalies that one checker finds in a history. For each anomaly name it keeps only
+ * the first few witnesses, but counts all the distinct elements, jobs, keys or reads that are
+ * affected.
  */
 public final class Findings {
   private static final int DEFAULT_WITNESSES = 3;

@@ -8,7 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Adds anomalies of single nodes to the verdict of a workload's checker. */
+/**
+ * Adds anomalies that concern one node, such as a failed restart, to the verdict of a workload's
+ * checker.
+ */
 public final class NodeAnomalies {
   private NodeAnomalies() {}
 

@@ -7,10 +7,10 @@ import java.util.Map;
 /**
  * Solves the subset-sum problem for small subsets.
  *
- * <p>The algorithm is meet-in-the-middle (Horowitz and Sahni, 1974), by increasing size. It stores
- * the sums of all subsets of one size, and looks up the remainder that each subset of that size, or
- * of one element less, leaves. With 64 numbers, searching all subsets of up to six elements thus
- * costs no more than enumerating the 41,664 subsets of three.
+ * <p>The algorithm is meet-in-the-middle (Horowitz and Sahni, 1974), and tries subsets in order of
+ * increasing size. It stores the sums of all subsets of size k. For each subset of size k or k - 1,
+ * it then looks up whether the rest of the target is a stored sum. With 64 numbers, searching all
+ * subsets of up to six elements thus costs no more than enumerating the 41,664 subsets of three.
  */
 public final class Subsets {
   /** The maximum number of inputs; further ones are ignored. */

@@ -1,10 +1,10 @@
 package dev.ordeal.checkers.internal;
 
 /**
- * Assigns a pseudo-random weight to each name. A vector of named amounts is hashed as its dot
- * product with the weights, so that the hash of a sum of vectors is the sum of their hashes. Two
- * different vectors collide with a probability of 1 in 2^64, so a match may be false, but a
- * mismatch is certain.
+ * A linear hash function for maps from names to amounts. Each name gets a pseudo-random weight, and
+ * the hash of a map is the sum of each amount times its weight. The hash of the sum of two maps is
+ * therefore the sum of their hashes. Two different maps collide with a probability of 1 in 2^64, so
+ * equal hashes may be a coincidence, but different hashes prove that the maps differ.
  */
 public final class Weights {
 

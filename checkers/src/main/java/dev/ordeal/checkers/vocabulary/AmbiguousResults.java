@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds results that checkers ignore, but that may change the meaning of an operation. A violation
- * that rests on such an operation may be the client's mistake. One result alone proves nothing,
- * because 0 may be an offset or an exit status, so the other results of the function decide.
+ * Finds operations that a client recorded as {@code ok} although their result suggests another
+ * meaning, such as an {@code acquire} that returned 0. Checkers ignore these results, so a
+ * violation that depends on such an operation may be the client's mistake. A single result proves
+ * nothing, because 0 may be an offset or an exit status. It is therefore compared with the other
+ * results of the same function.
  */
 record AmbiguousResults(Vocabulary vocabulary, History history) {
   private static final Set<String> LOCKING = Set.of("acquire", "release");

@@ -10,7 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shapes of operations on one of many objects: {@code [key input]} and {@code [key result]}.
+ * The expected formats of operations that access one of many objects by key. The input is a pair
+ * {@code [key input]}, and the result is a pair {@code [key result]}.
  */
 final class KeyedShapes {
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Interprets the ops of a trial as they happen, so that an op that cannot be interpreted is
- * reported before the trial ends. This class is mutable and not thread-safe.
+ * Validates the ops of a running trial against the formats that its checker expects, so that a
+ * mismatch is reported before the trial ends. This class is mutable and not thread-safe.
  */
 public final class LiveReader {
   private final List<OperationReader> readers;
@@ -24,8 +24,8 @@ public final class LiveReader {
   }
 
   /**
-   * Interprets the next op. Returns the first problem once none of the alternative vocabularies can
-   * interpret all ops so far, and empty until then.
+   * Validates the next op of the running trial. A checker may accept several alternative formats.
+   * Returns empty as long as one of them matches all ops so far, and otherwise the first mismatch.
    */
   public Optional<Misunderstanding> hear(Op op) {
     if (op.isNemesis()) {

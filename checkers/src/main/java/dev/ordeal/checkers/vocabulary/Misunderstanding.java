@@ -3,7 +3,8 @@ package dev.ordeal.checkers.vocabulary;
 import java.util.List;
 
 /**
- * Operations that a model or checker cannot interpret, and that prevent it from checking a history.
+ * Describes operations whose function, input or result does not match what a model or checker
+ * expects. Such operations prevent the history from being checked.
  *
  * @param f the function of the operations
  * @param operations the number of affected operations

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * Builds the messages about operations that cannot be interpreted, each with an example and a hint.
+ * Builds the error messages about operations that do not have the format that a checker expects.
+ * Each message has an example and a hint on how to fix the problem.
  */
 final class Misunderstandings {
   private static final int EXAMPLE_WIDTH = 70;

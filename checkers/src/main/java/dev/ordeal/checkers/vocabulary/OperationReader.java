@@ -14,7 +14,8 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * Interprets operations with a vocabulary, and collects those that it cannot interpret. Mutable.
+ * Translates a history's operations into the functions and values that a checker expects, and
+ * collects the operations that cannot be translated. This class is mutable.
  */
 final class OperationReader {
   private final Vocabulary vocabulary;

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Interprets a whole history with a vocabulary. Most operations have the same structure as an
- * earlier one, and are accepted by their {@link History#outline} alone, without any allocation.
+ * Validates all operations of a history, and converts them to the format that a checker expects.
+ * Most operations have values with the same structure as an earlier one. They are accepted by
+ * comparing a fingerprint of that structure ({@link History#outline}), without any allocation.
  */
 final class Reader {
   private final History history;

@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A history, together with its interpretation by a {@link Vocabulary}.
+ * A history in two versions: as it was recorded, and converted to the format that a checker
+ * expects. A {@link Vocabulary} declares that format.
  *
- * @param vocabulary the vocabulary that interpreted it
+ * @param vocabulary the declaration of the expected functions, inputs and results
  * @param recorded the history as it was recorded
- * @param plain the same events at the same positions, in the canonical form of the vocabulary
- * @param misunderstandings the operations that could not be interpreted. If there are any, the
- *     history must not be checked
+ * @param plain the converted history, which has the same events at the same positions
+ * @param misunderstandings the operations that do not match the expected format. If there are any,
+ *     the history must not be checked
  */
 public record Reading(
     Vocabulary vocabulary,
@@ -23,12 +24,14 @@ public record Reading(
     History plain,
     List<Misunderstanding> misunderstandings) {
 
-  /** Creates a reading with a copy of the list. */
+  /** Creates an instance with a copy of {@code misunderstandings}. */
   public Reading {
     misunderstandings = List.copyOf(misunderstandings);
   }
 
-  /** Returns the reading of a history that is already in canonical form. */
+  /**
+   * Wraps a history that already has the format that its checker expects, and needs no conversion.
+   */
   public static Reading ofPlain(History history) {
     return new Reading(Vocabulary.ofEverything(), history, history, List.of());
   }
@@ -41,14 +44,14 @@ public record Reading(
         .sorted(Comparator.comparing(operation -> operation.completion().orElseThrow().index()));
   }
 
-  /** Returns whether every operation could be interpreted. */
+  /** Returns whether every operation of the history matches the format that the checker expects. */
   public boolean isUnderstood() {
     return misunderstandings.isEmpty();
   }
 
   /**
-   * Returns one message about the operations that could not be interpreted; empty if there are
-   * none.
+   * Returns one error message about the operations that do not match the format that the checker
+   * expects; empty if there are none.
    */
   public Optional<String> objection() {
     return isUnderstood()
@@ -57,9 +60,9 @@ public record Reading(
   }
 
   /**
-   * Returns why a witness may show a mistake of the client rather than of the system: the client
-   * did not parse a response, or recorded a rejection as a success. Empty if there is no sign of
-   * that.
+   * Checks whether an anomaly's witness points to a bug in the test client rather than in the
+   * system. The client may have left a response unparsed, or recorded a rejection as a success.
+   * Returns a description of that mistake, or empty if there is no sign of one.
    */
   public Optional<Misunderstanding> unparsed(List<Op> witness) {
     return new UnparsedAnswers(vocabulary, plain)
@@ -68,8 +71,9 @@ public record Reading(
   }
 
   /**
-   * Returns an op of the canonical history as it was recorded. An op that a checker has changed,
-   * for example to shorten a witness, is returned as it is.
+   * Given an op of the converted history, returns the corresponding op as it was originally
+   * recorded. If a checker has modified the given op, for example to shorten a witness, it is
+   * returned unchanged.
    */
   public Op recorded(Op op) {
     return op.index() >= 0 && plain.get(op.index()).equals(op) ? recorded.get(op.index()) : op;

@@ -7,11 +7,12 @@ import dev.ordeal.checkers.vocabulary.Word.Unclear;
 import java.util.List;
 
 /**
- * The interpretation of one function of a history.
+ * The result of looking up one function name of a history among the functions that a checker
+ * supports.
  *
- * @param f the canonical name of the function
- * @param words the schemas of its operations, all of which must match
- * @param kind whether the function is known
+ * @param f the name that the checker uses for the function
+ * @param words the expected formats of the function's operations, all of which must match
+ * @param kind whether the checker supports the function
  */
 record Sense(String f, List<Word> words, Kind kind) {
   /** The prefix that gives an ignored function a name that no checker knows. */

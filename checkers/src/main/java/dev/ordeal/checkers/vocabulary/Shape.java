@@ -3,41 +3,52 @@ package dev.ordeal.checkers.vocabulary;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The expected form of an operation's input or result. {@link Shapes} has the usual shapes.
+ * The expected format of an operation's input or result. {@link Shapes} has the common formats.
  *
  * @param looks a description for messages, such as {@code a whole number}
  * @param holds which parts of the value are data that clients write or read
- * @param rule interprets a value
+ * @param rule validates a value, and converts it if necessary
  */
 public record Shape(String looks, Holds holds, Rule rule) {
 
   /**
-   * The parts of an input or result that are data, which other operations can read or have written.
+   * Specifies which parts of an operation's input or result are data that clients write or read, as
+   * opposed to parameters and status codes.
    */
   public enum Holds {
-    /** No part: the value is a parameter or a status. */
+    /** The input or result contains no written or read data. It is a parameter or a status. */
     NOTHING,
-    /** The value itself. */
+    /** The whole input or result is one written or read value. */
     VALUE,
-    /** Each item of the value, which is a list. */
+    /** The input or result is a list, and each item is a written or read value. */
     ITEMS,
-    /** The value of each step {@code [f key value]}, or each item of it if it is a list. */
+    /**
+     * The input or result is a transaction: a list of steps {@code [f key value]}. The {@code
+     * value} of each step is written or read data. If that value is a list, each of its items is.
+     */
     STEPS
   }
 
-  /** Interprets the input or the result of an operation. */
+  /**
+   * Validates the input or the result of an operation, and converts it to the form that a checker
+   * expects.
+   */
   @FunctionalInterface
   public interface Rule {
 
     /**
-     * Returns whether a value is canonical, has another canonical form, or cannot be interpreted.
+     * Validates an operation's input or result. The return value states whether it is valid as it
+     * is, must be converted, or is invalid.
      *
      * @param said the operation that contains the value
      */
     Form read(@Nullable Object value, Utterance said);
   }
 
-  /** Creates a shape for values that contain no data that other operations read or write. */
+  /**
+   * Creates the format of an input or result that is only a parameter or a status, and contains no
+   * data that other operations read or write.
+   */
   public Shape(String looks, Rule rule) {
     this(looks, Holds.NOTHING, rule);
   }

@@ -7,30 +7,42 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The usual shapes of the inputs and results of operations. */
+/**
+ * Common formats of the inputs and results of operations. Models and checkers use them to declare
+ * which values they accept.
+ */
 public final class Shapes {
 
-  /** Accepts any value, and ignores it. */
+  /** The format of an input or result that the checker ignores. It accepts any value. */
   public static final Shape ANYTHING = new Shape("anything", (value, said) -> Form.PLAIN);
 
-  /** Accepts any value as data that a client writes or reads. */
+  /** The format of an input or result that is a written or read value. It accepts any value. */
   public static final Shape VALUE = new Shape("a value", Holds.VALUE, (value, said) -> Form.PLAIN);
 
-  /** Accepts any value except nil, which is reserved for an empty collection. */
+  /**
+   * The format of an element of a collection. It accepts any value except nil, which means that the
+   * collection is empty.
+   */
   public static final Shape ELEMENT =
       new Shape(
           "a value other than nil",
           Holds.VALUE,
           (value, said) -> value == null ? Form.UNREADABLE : Form.PLAIN);
 
-  /** Accepts nil, or the name of the single object that all operations access. */
+  /**
+   * The format of the input of an operation that needs no argument. It accepts nil, or the name of
+   * the single object that all operations access.
+   */
   public static final Shape NAME =
       new Shape(
           "nothing",
           (value, said) ->
               value == null ? Form.PLAIN : value instanceof List ? Form.unreadable("") : Form.THIS);
 
-  /** Accepts any acknowledgement of success: every result except a negative one, such as false. */
+  /**
+   * The format of a result that only acknowledges success. It accepts every value except one that
+   * signals failure, such as false.
+   */
   public static final Shape DONE =
       new Shape("an acknowledgement of success, or nothing", (value, said) -> done(value, said));
 
@@ -48,7 +60,10 @@ public final class Shapes {
   public static final Shape NUMBER =
       new Shape("a whole number", (value, said) -> wholeNumber(value));
 
-  /** Returns a shape that accepts a whole number, or nil, which is read as {@code otherwise}. */
+  /**
+   * Returns the format of an input or result that is a whole number or nil. Nil is replaced by
+   * {@code otherwise}.
+   */
   public static Shape numberOr(@Nullable Object otherwise) {
     return new Shape(
         "a whole number",
@@ -65,8 +80,9 @@ public final class Shapes {
           (value, said) -> value instanceof Boolean ? Form.PLAIN : Form.UNREADABLE);
 
   /**
-   * Accepts true or false for whether an operation changed anything. Nil or a copy of the input
-   * means that the system did not report it.
+   * The format of a result that reports whether the operation changed anything. It accepts true or
+   * false. It also accepts nil or a copy of the input, which mean that the system did not report
+   * this.
    */
   public static final Shape CHANGED =
       new Shape("true, false or nothing", (value, said) -> changed(value, said));
@@ -112,8 +128,9 @@ public final class Shapes {
   }
 
   /**
-   * Returns a shape that accepts the values that match a predicate. The result is cached by the
-   * structure of a value, so the predicate must not depend on the contents of its scalars.
+   * Returns the format of an input or result that accepts the values that match a predicate. The
+   * predicate's result is cached for all values with the same structure. It may therefore test
+   * types and list sizes, but not the contents of numbers or strings.
    */
   public static Shape of(String looks, Holds holds, Predicate<@Nullable Object> isSo) {
     return new Shape(

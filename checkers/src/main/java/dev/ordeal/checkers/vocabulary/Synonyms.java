@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Common synonyms for the functions of the built-in models. They are used for hints, never for
- * verdicts.
+ * Common synonyms for the function names of the built-in models. They are used only for hints in
+ * error messages, and never affect a verdict.
  */
 final class Synonyms {
   private static final List<Set<String>> SAME =

@@ -5,8 +5,8 @@ import dev.ordeal.history.Op.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation as it is passed to a vocabulary: its input and its result. Once it is in canonical
- * form, a model receives it as a call.
+ * A client operation whose input and result are being validated against the formats that a checker
+ * expects. After validation and conversion, a model receives it as a {@code Model.Call}.
  *
  * @param process the calling process
  * @param f the function

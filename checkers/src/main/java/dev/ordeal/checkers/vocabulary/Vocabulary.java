@@ -13,11 +13,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The functions that a model or checker knows, and the shapes of their inputs and results. A
- * history with an operation that does not match is not checked. This class is immutable.
+ * Declares the operations that a model or checker supports: their function names, and the expected
+ * formats of their inputs and results. A history is not checked if one of its operations does not
+ * match. This class is immutable.
  *
- * <p>A {@link Word} is the schema of one function. A function that is known without one may have
- * any input and result.
+ * <p>A {@link Word} is the schema of one function. A function that is declared without a schema may
+ * have any input and result.
  */
 public final class Vocabulary {
   private static final Vocabulary EVERYTHING = of("a checker", any -> true);
@@ -52,13 +53,16 @@ public final class Vocabulary {
     this.otherwise = otherwise;
   }
 
-  /** Returns the vocabulary that accepts every operation, which is the default of a checker. */
+  /**
+   * Returns a vocabulary that accepts every function, with any input and result. Checkers use it by
+   * default.
+   */
   public static Vocabulary ofEverything() {
     return EVERYTHING;
   }
 
   /**
-   * Returns a vocabulary of the given function schemas.
+   * Returns a vocabulary that accepts only operations that match one of the given function schemas.
    *
    * @param speaker the name of the model or checker, for messages
    */
@@ -71,15 +75,17 @@ public final class Vocabulary {
   }
 
   /**
-   * Returns a vocabulary of the functions whose names match a predicate, with any input and result.
+   * Returns a vocabulary that accepts an operation if its function name matches the predicate.
+   * Inputs and results are not validated.
    */
   public static Vocabulary of(String speaker, Predicate<String> knows) {
     return ofCalls(speaker, said -> knows.test(said.f()));
   }
 
   /**
-   * Returns a vocabulary of the functions whose first operation matches a predicate, with any input
-   * and result. The predicate gets that operation without its result.
+   * Returns a vocabulary that decides with a predicate which functions a checker supports. The
+   * predicate is called with the first operation of each function, without its result. If it
+   * returns true, all operations of that function are accepted, with any input and result.
    */
   public static Vocabulary ofCalls(String speaker, Predicate<Utterance> knows) {
     return new Vocabulary(speaker, Map.of(), knows, false, Map.of(), Set.of(), null);
@@ -98,7 +104,10 @@ public final class Vocabulary {
     return withWords(all, isKeyed);
   }
 
-  /** Returns the union of two vocabularies. An operation of a shared function must match both. */
+  /**
+   * Returns a vocabulary that accepts the functions of both this one and {@code other}. If both
+   * declare a function, its operations must match both schemas.
+   */
   public Vocabulary and(Vocabulary other) {
     var all = new LinkedHashMap<>(words);
     other.words.forEach((f, more) -> all.merge(f, more, Vocabulary::joined));
@@ -121,7 +130,8 @@ public final class Vocabulary {
   }
 
   /**
-   * Returns a copy that reads the function {@code from} of a history as the function {@code to}.
+   * Returns a copy for histories that use a different function name. Operations that are named
+   * {@code from} in the history are treated as if they were named {@code to}.
    */
   public Vocabulary renaming(String from, String to) {
     var names = new LinkedHashMap<>(renamed);
@@ -148,20 +158,26 @@ public final class Vocabulary {
     return new Vocabulary(speaker, all, isOpenTo, true, renamed, ignored, null);
   }
 
-  /** Returns a copy that falls back to {@code other} for a history that it cannot interpret. */
+  /**
+   * Returns a copy with an alternative format. If a history's operations do not match this
+   * vocabulary, they are matched against {@code other} instead.
+   */
   public Vocabulary or(Vocabulary other) {
     return new Vocabulary(speaker, words, isOpenTo, isKeyed, renamed, ignored, other);
   }
 
   /**
-   * Returns a copy that falls back to its {@link #keyed} form for a history that it cannot
-   * interpret.
+   * Returns a copy that also accepts histories of many objects. If a history's operations do not
+   * match this vocabulary, they are read as {@code [key input]} pairs instead; see {@link #keyed}.
    */
   public Vocabulary orKeyed() {
     return or(keyed());
   }
 
-  /** Returns the name of the model or checker that this vocabulary belongs to. */
+  /**
+   * Returns the name of the model or checker whose supported operations this object declares. Error
+   * messages use this name.
+   */
   public String speaker() {
     return speaker;
   }
@@ -176,7 +192,10 @@ public final class Vocabulary {
     return isKeyed;
   }
 
-  /** Returns the renamings, from function names of the history to those of this vocabulary. */
+  /**
+   * Returns the renamed functions, as a map from the name in the history to the name that the
+   * checker expects.
+   */
   public Map<String, String> renamed() {
     return renamed;
   }
@@ -186,7 +205,11 @@ public final class Vocabulary {
     return ignored;
   }
 
-  /** Interprets a history with this vocabulary or, if that fails, with its fallback. */
+  /**
+   * Validates a history's operations, and converts them to the format that the checker expects. If
+   * they do not match this vocabulary, the alternative that was set with {@code or} is tried, if
+   * there is one.
+   */
   public Reading read(History history) {
     Reading reading = new Reader(history, this).read();
     if (reading.isUnderstood() || otherwise == null) {
@@ -196,7 +219,10 @@ public final class Vocabulary {
     return other.isUnderstood() ? other : reading;
   }
 
-  /** Returns a reader that interprets the ops of a running trial one by one. */
+  /**
+   * Returns a reader that validates the ops of a running trial one by one against the expected
+   * formats.
+   */
   public LiveReader listen() {
     var all = Stream.iterate(this, one -> one != null, one -> one.otherwise);
     return new LiveReader(all.toList());

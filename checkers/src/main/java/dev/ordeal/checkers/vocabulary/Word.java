@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The schema of a function that a model or checker knows.
+ * The schema of one function that a model or checker supports.
  *
  * @param f the name of the function
- * @param input the shape of its input
- * @param answer the shape of its result
+ * @param input the expected format of its input
+ * @param answer the expected format of its result
  * @param isKeyed whether inputs and results are pairs {@code [key value]}, whose second item holds
  *     the data
  */

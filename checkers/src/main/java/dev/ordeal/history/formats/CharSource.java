@@ -8,10 +8,11 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the characters of a text with a lookahead of two, counts lines, and enforces size limits.
+ * Reads the characters of an imported history file with a lookahead of two, counts lines, and
+ * enforces size limits.
  *
- * <p>The limit applies to one form (a top-level value). A line may hold many forms, and may be four
- * times as long.
+ * <p>The size limit applies to each top-level value. A line may hold many such values, and may be
+ * four times as long as the limit.
  *
  * <p>Line endings (LF, CR and CRLF) are normalised to LF, and ANSI colour sequences are removed.
  */

@@ -13,11 +13,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns process numbers to the actors of an imported file: numbered or named clients, and the
- * nemesis. Mutable.
+ * Assigns process numbers to the clients and the nemesis of an imported history. The file may
+ * identify a client by number or by name. This class is mutable.
  *
- * <p>Named clients are numbered in the order of their first occurrence, above all numbers in the
- * file. A number may also be written as a string, or as in {@code p3}.
+ * <p>Named clients get numbers that are higher than all numbers in the file, in the order of their
+ * first occurrence. The file may also write a number as a string, or with a prefix, as in {@code
+ * p3}.
  */
 final class Clients {
   /** The process of an op that belongs to no client, such as a marker in a log. */

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the timestamps of a file to nanoseconds. Whole numbers are nanoseconds, as in Jepsen. If
- * any time has a fraction, all are seconds. Dates, and times since 1970 in any unit, are measured
- * from the earliest one in the file.
+ * Converts the timestamps of an imported history to nanoseconds. Whole numbers are read as
+ * nanoseconds, as in Jepsen. If any timestamp has a fraction, all are read as seconds. Absolute
+ * timestamps (dates, or Unix times in any unit) are made relative to the earliest one in the file.
  */
 final class Clock {
   /** The time of an op that has none. */

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes histories as EDN, such that Jepsen, Knossos and Elle interpret them as Ordeal does.
  *
- * <p>Knossos takes the value of a write from its completion, expects a failed op to repeat its
- * input, and represents a compare-and-set whose comparison failed only as a {@code fail}. Elle
- * takes the possible writes of an indeterminate transaction from its {@code info}. {@link Ties}
- * determines the order of the lines. If an op has to be changed for these tools, the original is
- * kept in the field {@code :ordeal}, which only Ordeal reads.
+ * <p>These tools have their own conventions. Knossos takes the value of a write from its
+ * completion, and expects a failed op to repeat its input. It can represent a compare-and-set whose
+ * comparison failed only as a {@code fail}. Elle takes the possible writes of an indeterminate
+ * transaction from its {@code info} completion. If an op has to be changed to follow these
+ * conventions, the original is kept in the field {@code :ordeal}, which only Ordeal reads.
+ *
+ * <p>{@link Ties} determines the order of the lines.
  */
 final class EdnExport {
   /** The functions whose input Knossos's models take from the completion. */

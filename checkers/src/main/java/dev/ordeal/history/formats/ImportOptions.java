@@ -3,26 +3,26 @@ package dev.ordeal.history.formats;
 import dev.ordeal.history.JsonLines.Limits;
 
 /**
- * Options for importing a history of another tool.
+ * Options for importing a history that another tool recorded.
  *
  * @param limits the size limits beyond which the input is rejected
- * @param order what determines the order of the ops
- * @param isFailedCasAnswer whether a failed compare-and-set without an error means that the
- *     register did not hold the expected value. Otherwise it only means that the operation had no
- *     effect
+ * @param order whether the ops are ordered by their lines or by their timestamps
+ * @param isFailedCasAnswer how to read a compare-and-set that is recorded as {@code fail} without
+ *     an error. If true, it means that the register did not hold the expected value. If false, it
+ *     only means that the operation had no effect
  */
 public record ImportOptions(Limits limits, Order order, boolean isFailedCasAnswer) {
 
   /** The criterion that determines the order of the ops of a file. */
   public enum Order {
     /**
-     * The order of the lines, unless the indexes or times show that files were concatenated. This
-     * is the default.
+     * Keep the ops in the order of their lines, unless their indexes or timestamps show that
+     * several files were concatenated. This is the default.
      */
     TOLD_BY_FILE,
-    /** The order of the lines, regardless of their times. */
+    /** Keep the ops in the order of their lines, regardless of their timestamps. */
     LINES,
-    /** The times of the ops, regardless of the order of the lines. */
+    /** Sort the ops by their timestamps, regardless of the order of the lines. */
     TIMES
   }
 

@@ -7,7 +7,8 @@ import java.util.List;
  * A history that was imported from a file.
  *
  * @param history the imported history
- * @param notes the interpretations that the import made, such as reordering, one sentence each
+ * @param notes the assumptions and changes that the import made, such as reordering ops, one
+ *     sentence each
  */
 public record Imported(History history, List<String> notes) {
 

@@ -10,11 +10,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pairs the nemesis ops of an imported history; mutable.
+ * Pairs the nemesis ops of an imported history into invocations and completions. This class is
+ * mutable.
  *
- * <p>Jepsen's nemesis records two infos per op, and the first becomes the invocation. An op that is
- * never reported is completed, without a value, when the next one begins. The exception is an op
- * with an {@code id}: it stays open beside explicit invocations, as Ordeal's own ops do.
+ * <p>Jepsen records each nemesis operation as two {@code info} ops, and the first becomes the
+ * invocation. If the second is missing, a completion without a value is added when the next nemesis
+ * operation begins. The exception is an operation with an {@code id}: it stays pending when another
+ * explicit invocation follows, because Ordeal's own nemesis operations may overlap.
  */
 final class ImportedNemesis {
   private final List<RecordedOp> open = new ArrayList<>();

@@ -15,18 +15,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a well-formed history from ops that another tool recorded. Mutable.
+ * Builds a well-formed history from ops that another tool recorded. This class is mutable.
  *
- * <p>{@link LineOrder} determines their order. An op whose time is missing, negative or not later
- * than that of the previous op is placed one step after it. A step is a nanosecond, or a
- * millisecond in a file without any times. An op keeps the same time as the previous op only if it
- * is marked as tied, or if the file was sorted by time, because their order is then unknown.
+ * <p>{@link LineOrder} determines the order of the ops. If an op's time is missing, negative or not
+ * later than that of the previous op, the op is placed one nanosecond after the previous op. In a
+ * file without any times, the distance is one millisecond. Two ops keep equal times only if the
+ * file marks them as simultaneous, or if it was sorted by time, because their order is then
+ * unknown.
  *
- * <p>A process that continues after an {@code info} gets a new number, above all numbers in the
- * file. {@link ImportedNemesis} pairs the ops of the nemesis.
+ * <p>A process that continues after an {@code info} gets a new number, which is higher than all
+ * numbers in the file. {@link ImportedNemesis} pairs the ops of the nemesis.
  *
- * <p>A file with only completions, as in Elle's own tests, gets invocations that imply no order:
- * each operation begins at the previous completion of its process, or at the start.
+ * <p>Some files have only completions, as in Elle's own tests. Invocations are then added as early
+ * as possible, so that they imply no order: each operation begins at the previous completion of its
+ * process, or at the start of the history.
  */
 final class Importer {
   private static final long MILLISECOND = 1_000_000L;

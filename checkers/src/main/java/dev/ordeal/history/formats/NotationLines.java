@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a history in the {@link Notation} line by line, and enforces the size limits.
+ * Reads a history in Ordeal's text {@link Notation} line by line, and enforces the size limits.
  *
- * <p>A history that Ordeal printed is well-formed, and is streamed with little memory. If a line
- * violates a rule, as in typed or concatenated files, the whole input goes through the {@link
- * Importer} instead.
+ * <p>A history that Ordeal printed is well-formed, and is streamed with little memory. Hand-written
+ * or concatenated files may not be well-formed. In that case the whole input is passed to the
+ * {@link Importer} instead, which repairs it where it can.
  */
 final class NotationLines {
   private static final long MILLISECOND = 1_000_000L;

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a map or a tuple to an op. */
+/** Converts one entry of an imported history, which is a map or a tuple, to an op. */
 final class OpFields {
   /** The accepted names of the process field, the usual one first. */
   private static final List<String> PROCESS = List.of("process", "client", "worker", "thread");

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads ops from EDN or JSON data. They are maps or tuples, and occur at the top level, in
- * collections, or in one field of a map that describes the whole test.
+ * Finds the ops in a history file in EDN or JSON. Each op is a map or a tuple. The ops may be at
+ * the top level, inside collections, or in one field of a map that describes the whole test.
  */
 final class OpForms {
   /** The leading fields of Ordeal's own JSON lines, which identify them even after reformatting. */

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 
 /**
- * Orders the lines of an export so that their order alone implies the same concurrency as the
- * times.
+ * Orders ops with equal timestamps when a history is exported, so that other tools see the same
+ * operations as concurrent.
  *
- * <p>Ordeal treats ops with equal times as concurrent, but other checkers only see the order of the
- * lines. Among ops with equal times, invocations therefore come first, as far as their processes
- * allow. A process with two operations at that time completes the first and invokes the second
- * before other processes complete theirs.
+ * <p>Ordeal treats ops with equal timestamps as concurrent, but other checkers only see the order
+ * of the lines. Among such ops, invocations are therefore written before completions, as far as the
+ * order within each process allows. If a process completes one operation and invokes the next at
+ * the same time, both ops are written before the completions of other processes.
  */
 final class Ties {
   private final History history;

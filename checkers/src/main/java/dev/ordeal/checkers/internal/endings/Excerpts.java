@@ -3,7 +3,10 @@ package dev.ordeal.checkers.internal.endings;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the values and times that notes quote. */
+/**
+ * Formats values and times for the warnings about operations whose outcome a client may have
+ * recorded wrongly.
+ */
 public final class Excerpts {
   private static final int BRIEF = 2_000;
 

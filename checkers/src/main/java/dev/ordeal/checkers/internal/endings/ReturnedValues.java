@@ -13,8 +13,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds values that were read although only a failed operation wrote them. To rule out
- * coincidences, no other invocation may contain the value, and the reading function must normally
+ * Finds values that a client read although the only operation that wrote them was recorded as
+ * {@code fail}. That outcome was then probably recorded wrongly. Two conditions rule out
+ * coincidences. No other invocation may contain the value. The reading function must also normally
  * return values that clients wrote, rather than sums or numbers that the system generates.
  */
 public final class ReturnedValues {

@@ -20,12 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the main functions of a workload that hardly ever succeeded between faults. A fault can
- * only lose or corrupt what the system has acknowledged, so such a run tests few of its faults.
+ * Reports an evidence gap if a frequently invoked function of the workload hardly ever succeeded
+ * between faults. A fault can only lose or corrupt data that the system has acknowledged, so most
+ * faults of such a run test nothing.
  *
- * <p>The beginnings of confirmed faults divide the main phase into intervals. A success anywhere in
- * an interval counts, so a system may be unavailable during every fault. The thresholds are
- * lenient, because a false gap fails a correct system's build.
+ * <p>The time before the final phase is divided into intervals, each of which starts with a
+ * confirmed fault. A success anywhere in an interval counts, so a system may be unavailable during
+ * every fault. The thresholds are lenient, because a false alarm would fail the build of a correct
+ * system.
  */
 final class Exercise {
   /** Faults that begin within this time of each other begin one interval. */

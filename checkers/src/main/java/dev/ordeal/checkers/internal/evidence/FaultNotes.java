@@ -15,7 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/** Notes on faults that did not happen as planned. They do not change the outcome. */
+/**
+ * Writes the remarks in a verdict about faults that did not happen as planned. These remarks do not
+ * change whether the run passes.
+ */
 final class FaultNotes {
   /** A shortfall is worth a note if it concerns at least one in this many faults of a kind. */
   private static final int SHARE = 3;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Names the concurrent fault that may have kept a kind of fault from ever taking effect. */
+/**
+ * Explains why one kind of fault never took effect, if most attempts to inject it overlapped
+ * another fault, such as a crash or a partition. The explanation names that other fault.
+ */
 final class FaultOverlaps {
   /** Besides crashes, these make a node unreachable, or leave the cluster without a leader. */
   private static final Set<String> DISABLING = Set.of("pause", "stall", "partition", "leave");

@@ -21,12 +21,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures for how long faults made the holders of a lease unreachable. If no fault lasted as long
- * as the lease, no lease can have expired, and most guarantees of a lease concern its expiry.
+ * Measures for how long faults made the holders of a lease, such as an expiring lock, unreachable.
+ * If no fault lasted as long as the lease, no lease can have expired. The run then did not test
+ * expiry, which most guarantees of a lease are about.
  *
- * <p>Process p uses the node at p modulo the number of nodes, and is affected by every fault of
- * that node. A fault is taken to last from the invocation of its injection to the end of its heal,
- * so the reported times are upper bounds.
+ * <p>Process p uses the node at index p modulo the number of nodes, and is affected by every fault
+ * of that node. A fault is assumed to last from the invocation of its injection to the end of its
+ * heal, so the reported times are upper bounds.
  */
 public final class Holders {
 

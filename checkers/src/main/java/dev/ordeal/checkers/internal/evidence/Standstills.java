@@ -17,9 +17,10 @@ import java.util.Set;
 /**
  * Reports faults during which no operation succeeded.
  *
- * <p>A safe system may be unavailable during a fault. If it served clients again afterwards, those
- * results were checked, and the outage is only a note. If nothing succeeded afterwards either, no
- * result shows that the system tolerated the fault, which is a gap.
+ * <p>A safe system may be unavailable during a fault. If the system served clients again
+ * afterwards, those results were checked, so the outage is only mentioned in a note. If nothing
+ * succeeded afterwards either, the run does not show that the system tolerated the fault, which is
+ * reported as an evidence gap.
  */
 final class Standstills {
   private static final String NOTHING_SHOWN = "No operation succeeded after ";

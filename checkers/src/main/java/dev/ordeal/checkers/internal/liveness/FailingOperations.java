@@ -15,9 +15,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds operations of the final phase that keep failing at nodes that otherwise work, such as reads
- * of one key at one node, or writes at all nodes. Rejections may be by design, and do not count.
- * Such failures leave the final state unverified, so they are evidence gaps.
+ * Finds operations that keep failing in the final phase although their nodes otherwise work.
+ * Examples are reads of one key at one node, or writes at all nodes. Such failures leave the final
+ * state unverified, so they are reported as evidence gaps. Requests that the system explicitly
+ * rejects do not count, because that may be by design.
  */
 final class FailingOperations {
   private static final int ATTEMPTS = 3;

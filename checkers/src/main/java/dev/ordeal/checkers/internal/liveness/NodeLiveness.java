@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 /**
  * Checks that every node that serves clients works at the end of a trial, whatever the workload.
  *
- * <p>Only requests after the last fault count. A node that once responded, and then left requests
- * without a response for the whole recovery time, violates liveness. A node that did not
- * {@linkplain NodeResponses#works work} for at least a quarter of that time, or that clients never
- * reached, is a gap in the evidence. A shorter time gives a note.
+ * <p>Only requests after the last fault count. A node violates liveness if it responded earlier in
+ * the run, but then responded to no request for the whole recovery time. An evidence gap is
+ * reported if a node did not {@linkplain NodeResponses#works work} for at least a quarter of the
+ * recovery time, or if clients never reached it. A shorter outage is only mentioned in a note.
  */
 public final class NodeLiveness {
   private static final String ANOMALY = "no-progress";

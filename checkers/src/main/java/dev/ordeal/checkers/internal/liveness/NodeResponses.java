@@ -18,12 +18,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Decides which completions show that a node works, from how it behaved in the rest of the run.
+ * Decides whether the outcome of a request shows that a node is working, given how the node behaved
+ * in the rest of the run.
  *
- * <p>A success always does, and a timeout or a refused connection never does. Any other response
- * does unless the node is {@linkplain ActiveNodes active} for the function. So a standby or a
- * deposed leader may reject everything. An active node may reject only what healthy nodes reject
- * too, such as a lock that is held.
+ * <p>A success always shows that the node works. A timeout or a refused connection never does. For
+ * an error response, it depends on whether the node is {@linkplain ActiveNodes active}, which means
+ * that it normally serves this function concurrently with other nodes. A node that is not active,
+ * such as a standby or a deposed leader, may reject everything. An active node may reject only
+ * requests that healthy nodes reject too, such as a request for a lock that is held.
  */
 public final class NodeResponses {
   private final History history;

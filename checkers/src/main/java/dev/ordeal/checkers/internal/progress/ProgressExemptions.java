@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides whether a correct system may leave a process unserved in a final phase in which it served
- * another process.
+ * Decides whether it is acceptable that one client never succeeded in the final phase while another
+ * client did. It is acceptable, for example, if the client's node is a standby.
  */
 public final class ProgressExemptions {
   private final History history;

@@ -1,4 +1,7 @@
-/** Finds the clients that a correct system may leave unserved. */
+/**
+ * Exceptions to the liveness check: finds clients that need not succeed after all faults are
+ * healed, such as the clients of a standby node.
+ */
 @NullMarked
 package dev.ordeal.checkers.internal.progress;
 

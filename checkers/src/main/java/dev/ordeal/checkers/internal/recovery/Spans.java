@@ -5,7 +5,10 @@ import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Converts faults of the timeline to the spans of the public API. */
+/**
+ * Converts the internal record of an applied fault to the public {@code Span} type, which holds the
+ * period in which the fault was active.
+ */
 public final class Spans {
   private Spans() {}
 

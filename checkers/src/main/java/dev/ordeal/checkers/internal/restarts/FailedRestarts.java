@@ -21,9 +21,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Checks the nodes that could not start after all faults were healed. Such a node is an anomaly,
- * with two exceptions. If a fault or the trial allows it not to start, it gives a note. If it may
- * depend on another node that is down, it gives a gap.
+ * Reports nodes that could not restart after all faults were healed. Such a failure is an anomaly,
+ * with two exceptions. It is only mentioned in a note if the trial expects it, or if a fault such
+ * as disk corruption excuses it. It is an evidence gap if the node may depend on another node that
+ * is down.
  */
 public final class FailedRestarts {
   private static final String ANOMALY = "failed-restart";

@@ -2,7 +2,10 @@ package dev.ordeal.checkers.internal.shared;
 
 import dev.ordeal.history.History;
 
-/** How a queue client reports that its {@code ack} does nothing. */
+/**
+ * Defines the result with which a queue client reports that its {@code ack} operation does nothing,
+ * because the queue already removes a job when it delivers it.
+ */
 public final class Acknowledgements {
   /**
    * The result of an {@code ack} at a queue that removes a job when it delivers it. Such a queue

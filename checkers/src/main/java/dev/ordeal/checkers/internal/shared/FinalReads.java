@@ -22,13 +22,17 @@ import java.util.function.Predicate;
 /**
  * Selects the reads that show the final state of a system.
  *
- * <p>A read is <em>final</em> if it began after the final heal. In a history without one, it is
- * final if no fault is active and it began after the last fault and the last acknowledged update.
+ * <p>A read is <em>final</em> if it began after the final heal. In a history without a final heal,
+ * a read is final if no fault is active, and it began after both the last fault and the last
+ * acknowledged update.
  *
  * <p>A replica may still be catching up during early final reads, and may lose data after them. So
- * only the <em>deciding</em> reads of an object count: the last final read of each node. Where the
- * history does not name the nodes, they are the last read of all, and the last read of each process
- * that did not crash and that was still reading in the second half of the object's final reads.
+ * for each object only the last final read of each node counts. These are called the
+ * <em>deciding</em> reads.
+ *
+ * <p>If the history does not record which node each process used, the very last read of the object
+ * is deciding. So is the last read of each process that did not crash and was still reading in the
+ * second half of the period of the object's final reads.
  */
 public final class FinalReads {
   private final History history;

@@ -9,8 +9,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the nodes that are <em>active</em> for a function: they completed it side by side with
- * other nodes. A standby is not active, and neither is a leader that alone serves clients.
+ * Finds the nodes that serve a function concurrently with other nodes, as in an active-active
+ * cluster. A node is <em>active</em> for a function if its successful operations alternate with
+ * those of other nodes. A standby is therefore not active, and neither is a leader that is the only
+ * node to serve clients.
  */
 public final class ActiveNodes {
   /** The {@linkplain #function function} of transactions that write. */

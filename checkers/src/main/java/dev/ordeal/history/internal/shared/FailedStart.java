@@ -11,12 +11,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that could not be started again when every fault was healed, as the completion of the
- * final heal records it. Failures of the harness itself are never recorded in this way.
+ * Describes a node that could not be restarted after all faults were healed. It is stored in the
+ * history, in the completion of the final heal. Failures of Ordeal itself are never recorded in
+ * this way.
  *
- * @param exited whether the node ended by itself; otherwise it ran but did not become ready
- * @param reason completes a sentence that begins with the node's name
- * @param log the last lines of its log
+ * @param exited whether the node exited by itself; otherwise it ran but did not become ready
+ * @param reason what went wrong, phrased to follow the node's name in a sentence
+ * @param log the last lines of the node's log
  * @param alsoDown other nodes that were down although their start did not fail
  * @param expected whether the trial declared that this node may fail to start
  */

@@ -8,11 +8,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that was ready and then exited, although no fault ended it.
+ * Describes a node that had started successfully and later exited, although the nemesis did not
+ * stop it.
  *
  * @param ago the time from the crash to the completion of the op that records it
- * @param reason completes a sentence that begins with the node's name
- * @param lastLine the last line of its log; empty if it printed nothing
+ * @param reason how the node exited, phrased to follow the node's name in a sentence
+ * @param lastLine the last line of the node's log; empty if it printed nothing
  */
 public record NodeCrash(String node, Duration ago, String reason, String lastLine) {
   /** The key of the list of crashes in a value of {@link FinalHeal#reports}. */

@@ -9,15 +9,15 @@ import java.util.Set;
  * One fault that the nemesis applied. It may be active from {@code began} to {@code healed}, and is
  * certainly active from {@code applied} to {@code healing}.
  *
- * @param kind the function that injected it, such as {@code partition}
- * @param id its name in the plan; empty if it has none
- * @param planned when the plan wanted it, in nanoseconds since the trial began
+ * @param kind the nemesis function that injected the fault, such as {@code partition}
+ * @param id the fault's name in the plan; empty if it has none
+ * @param planned the scheduled time of the injection, in nanoseconds since the trial began
  * @param began the invocation of the injection
- * @param applied the op that reported the injection
- * @param healing the first attempt to heal it, but not before {@code applied}
+ * @param applied the completion of the injection
+ * @param healing the first attempt to heal the fault, but not before {@code applied}
  * @param healed the completion of the heal that succeeded
- * @param healLateness how long after its planned time the first heal began
- * @param expiry how long after {@code applied} it ends by itself, if it does
+ * @param healLateness how long after its scheduled time the first heal began
+ * @param expiry how long after {@code applied} the fault ends by itself, if it does
  * @param injection the op at {@code applied}
  */
 public record AppliedFault(

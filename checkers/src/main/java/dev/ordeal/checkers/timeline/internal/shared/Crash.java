@@ -13,10 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A spontaneous crash of a node, on the timeline of a run.
+ * A crash of a node that the nemesis did not kill, with the time at which it happened.
  *
  * @param time in nanoseconds since the trial began
- * @param cause the injected fault to which a correct node may respond by exiting
+ * @param cause an injected fault that may explain the crash, such as a full disk, to which a
+ *     correct node may respond by exiting
  */
 public record Crash(NodeCrash report, long time, Optional<AppliedFault> cause) {
   /** A node may exit while one of these faults is active. */

@@ -3,7 +3,10 @@ package dev.ordeal.checkers.timeline.internal.shared;
 import java.util.Arrays;
 import java.util.List;
 
-/** The union of the times in which some faults may have been active, in nanoseconds. */
+/**
+ * The periods of a run in which at least one of a given set of faults may have been active. Times
+ * are in nanoseconds.
+ */
 public final class FaultWindows {
   private final long[] from;
   private final long[] to;

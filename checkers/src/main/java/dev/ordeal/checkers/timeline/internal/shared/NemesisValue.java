@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The value of a nemesis op. Its keys are a stored format, and only this class reads them. */
+/**
+ * Typed access to the fields that the nemesis records in the value of its ops. The field names are
+ * part of the file format of stored runs, and only this class reads them.
+ */
 public final class NemesisValue {
   private static final String ID = NemesisIds.KEY;
   private static final String LATE = "late-ms";

@@ -3,7 +3,10 @@ package dev.ordeal.checkers.timeline.internal.shared;
 import dev.ordeal.history.internal.shared.FinalHeal;
 import java.util.Set;
 
-/** The functions of the nemesis that record a plan's progress, and neither inject nor heal. */
+/**
+ * The names of the nemesis ops that only log a fault plan's progress, such as {@code skip} and
+ * {@code watch}. These ops neither inject nor heal a fault.
+ */
 public final class PlanMarks {
   static final String SKIP = "skip";
 

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The roles that the ids of Ordeal's own plans reveal: a heal repeats the id of its injection. They
- * take precedence over roles that are inferred from names.
+ * Determines which nemesis functions inject faults and which heal them, from the fault ids in a
+ * history that Ordeal recorded: a heal has the same id as its injection. This takes precedence over
+ * guessing from the function names.
  */
 final class PlannedRoles {
   private final Set<String> injecting = new HashSet<>();

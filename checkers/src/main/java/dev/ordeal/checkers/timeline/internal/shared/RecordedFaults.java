@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Infers the roles of the nemesis functions of an imported history from their names and their
- * order, because such a history does not declare which function injects or heals which fault.
+ * Infers which nemesis functions of an imported history inject faults and which heal them. Such a
+ * history does not declare this, so the names and the order of the functions are used.
  *
- * <p>If either of two functions could undo the other, as {@code start} and {@code stop} can, the
- * one that occurs first injects: a partition nemesis begins with {@code start}, and a process
- * nemesis with {@code stop}. If only one of them occurs, and only after all client operations, it
- * is treated as a heal without a fault.
+ * <p>Some pairs are ambiguous, such as {@code start} and {@code stop}: a partition nemesis injects
+ * its fault with {@code start}, and a process nemesis with {@code stop}. The function that occurs
+ * first is then taken to inject the fault. If only one of the pair occurs, and only after all
+ * client operations, it is treated as a heal without a fault.
  */
 public final class RecordedFaults implements FaultRoles {
   /** The maximum number of nemesis functions; further ones are ignored. */

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Builds a timeline. It takes the nemesis ops in the order of their invocations, each with its own
- * completion, so ops may overlap.
+ * Builds the timeline of a run's faults from the nemesis ops in its history. The ops are processed
+ * in the order of their invocations. Each is paired with its own completion, so they may overlap.
  */
 final class TimelineReader {
   private final History history;

@@ -1,4 +1,7 @@
-/** The ids of nemesis ops. The history itself uses them, so nothing here depends on it. */
+/**
+ * The ids that distinguish overlapping operations of the nemesis. The {@code history} package uses
+ * this package, so this package must not depend on {@code history}.
+ */
 @NullMarked
 package dev.ordeal.history.ids.internal.shared;
 
