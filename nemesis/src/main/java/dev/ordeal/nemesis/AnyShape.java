@@ -7,7 +7,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A random choice among several shapes; see {@link Shape#oneOf}. */
+/**
+ * Selects the links for a network fault by picking one of several shapes at random; see {@link
+ * Shape#oneOf}.
+ */
 record AnyShape(List<Shape> shapes) implements Shape {
   static final String OR = ",";
 

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Selects the fault for each turn of a {@link Cycle}: a single {@link Fault}, a weighted {@link
- * Mix}, or a {@link Rolling} fault.
+ * Selects which fault a {@link Cycle}, a plan that injects faults repeatedly, injects each time. A
+ * choice is a single {@link Fault}, a weighted random {@link Mix} of faults, or a {@link Rolling}
+ * fault that moves from node to node.
  */
 public sealed interface Choice permits Fault, Mix, Rolling {
 
@@ -16,7 +17,7 @@ public sealed interface Choice permits Fault, Mix, Rolling {
   List<Fault> faults();
 
   /**
-   * Returns the fault to inject in a turn of the cycle.
+   * Returns the fault to inject in the given turn of a cycle. A turn is one injection and its heal.
    *
    * @param turn the number of the turn, from 0
    * @param random the source of randomness for this turn

@@ -35,7 +35,7 @@ public record Cycle(Choice what, Rhythm rhythm) implements Plan {
   }
 
   /**
-   * Returns a copy of this cycle with the given fault-free delay before its first turn.
+   * Returns a copy of this cycle with the given fault-free delay before its first injection.
    *
    * @throws IllegalArgumentException if the delay is negative
    */

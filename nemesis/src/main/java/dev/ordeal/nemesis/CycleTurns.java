@@ -10,10 +10,11 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * The turns of a cycle.
+ * Computes which fault a {@code Cycle} plan injects in each turn, and when. A turn is one injection
+ * and its heal.
  *
  * @param nodes the names of the cluster's nodes
- * @param ops turns a fault into nemesis ops
+ * @param ops converts a fault to nemesis ops
  * @param start the time in the cycle at which the schedule starts; earlier turns are left out
  */
 record CycleTurns(Cycle cycle, List<String> nodes, Function<Fault, FaultOps> ops, Duration start)
@@ -24,8 +25,9 @@ record CycleTurns(Cycle cycle, List<String> nodes, Function<Fault, FaultOps> ops
   }
 
   /**
-   * Only cycles with a fixed rhythm start late, so no turn depends on randomness or on its
-   * predecessor.
+   * Returns the number of the first injection that is not before {@code start}. Only cycles with
+   * fixed timing have a non-zero {@code start}, so the time of each injection can be computed
+   * without randomness and without knowing the previous one.
    */
   @Override
   public long first() {

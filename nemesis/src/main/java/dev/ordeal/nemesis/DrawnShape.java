@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** The predefined shapes; see the constants of {@link Shape}. */
+/**
+ * The predefined ways to select the links that a network fault affects, such as isolating one node;
+ * see the constants of {@link Shape}.
+ */
 enum DrawnShape implements Shape {
   ISOLATE_ONE {
     @Override
@@ -25,7 +28,10 @@ enum DrawnShape implements Shape {
     }
   },
   ISOLATE_MACHINE {
-    /** Cuts no links, because node names alone do not show which nodes share a machine. */
+    /**
+     * Selects no links. Isolating a machine requires knowing which nodes run on it, and node names
+     * alone do not show that.
+     */
     @Override
     public Grudge grudge(List<String> nodes, RandomGenerator random) {
       return new Grudge(new TreeMap<>());

@@ -3,8 +3,9 @@ package dev.ordeal.nemesis;
 import java.util.List;
 
 /**
- * A plan that injects the faults that a correct system should tolerate, in rounds. The next round
- * starts when operations succeed again, so the plan adapts to the system's recovery time.
+ * A fault plan that covers the faults that a correct system should tolerate, and injects them in
+ * successive rounds. The next round starts when operations succeed again, so the plan adapts to the
+ * system's recovery time.
  *
  * <p>Faults that the cluster does not support are left out, and the verdict lists them.
  *
@@ -12,13 +13,13 @@ import java.util.List;
  * @param exempt the names of the nodes that no fault targets
  */
 public record Everything(List<Fault> without, List<String> exempt) implements NamedPlan {
-  /** Copies the lists. */
+  /** Makes defensive copies of the lists of omitted faults and exempt nodes. */
   public Everything {
     without = List.copyOf(without);
     exempt = List.copyOf(exempt);
   }
 
-  /** Creates a plan that exempts no node. */
+  /** Creates a plan that omits the given faults, and whose other faults may target any node. */
   public Everything(List<Fault> without) {
     this(without, List.of());
   }

@@ -10,7 +10,10 @@ import static java.time.Duration.ofSeconds;
 import java.time.Duration;
 import java.util.List;
 
-/** The rounds of {@link Everything}. Faults overlap where only the combination shows a bug. */
+/**
+ * Defines which faults the predefined plan {@link Everything} injects in each of its rounds. Some
+ * faults overlap in time, because certain bugs appear only when those faults are combined.
+ */
 final class EverythingRounds {
   private static final Fault SLOW = Fault.slow(Shape.MAJORITIES_RING, ofMillis(30));
   private static final Fault LEAVE = Fault.leave(one());

@@ -29,7 +29,8 @@ import java.util.random.RandomGenerator;
  * and its parameters. A fault does nothing by itself; a {@link Plan} defines when it is injected.
  *
  * <p>After each injection, a probe checks that the fault took effect. If so, the fault is
- * <em>confirmed</em>. A run is inconclusive if no fault of some kind in its plan is confirmed.
+ * <em>confirmed</em>. A run is inconclusive if its plan contains a kind of fault that was never
+ * confirmed.
  *
  * @param inject the name of the nemesis operation that injects the fault, such as {@code partition}
  *     or {@code kill}
@@ -39,8 +40,8 @@ import java.util.random.RandomGenerator;
 public record Fault(String inject, String heal, Map<String, String> aim) implements Choice {
 
   /**
-   * Copies the parameters, keeping their order. For a built-in kind, normalizes the values and adds
-   * defaults.
+   * Makes an order-preserving copy of the fault's parameters. If the fault is of a built-in kind,
+   * this also normalises the parameter values and adds the defaults of omitted parameters.
    *
    * @throws IllegalArgumentException if a value of a built-in kind is invalid or missing
    */
@@ -119,7 +120,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a copy of this network fault that a probe alone can confirm. By default, a network
+   * Returns a copy of this network fault that counts as having taken effect as soon as a probe
+   * observes it, even if the system sends no traffic over the affected links. By default, a network
    * fault is confirmed only if the system itself also used one of the affected links, shortly
    * before or during the fault.
    *
@@ -190,9 +192,9 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a power loss in the middle of a write. Each file keeps the first few of its unsynced
-   * writes and a part of the next one. The heal restarts the nodes. The fault is confirmed only if
-   * a write was torn, which requires unsynced data.
+   * Returns a fault that simulates a power loss in the middle of a write. Each file keeps the first
+   * few of its unsynced writes and only part of the following write. The heal restarts the nodes.
+   * The fault is confirmed only if a write was torn, which requires unsynced data.
    */
   public static Fault tornWrite(Targets targets) {
     return of(PowerFaults.TORN_WRITE, targets.word());
@@ -384,8 +386,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that adds those target nodes that are not members to the cluster's membership.
-   * The heal removes them again.
+   * Returns a fault that makes the target nodes join the cluster. Targets that are already members
+   * are not affected. The heal removes the added nodes again.
    */
   public static Fault join(Targets targets) {
     return of(MembershipFaults.JOIN, targets.word());
@@ -467,8 +469,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns the nodes that a rolling or swizzled plan applies this fault to, in the cluster's
-   * order.
+   * Returns the names of this fault's target nodes, in the cluster's order. It is used by plans
+   * that apply the fault to one node at a time ({@code Plan.rolling} and {@code Plan.swizzle}).
    *
    * @param nodes the names of the cluster's nodes
    * @param random chooses the nodes if the targets are a share of the cluster, such as a minority

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 
 /**
  * Writes a fault as plan text. {@link FaultParser} reads it, and {@link Cycle#text} adds the
- * timing. A built-in kind is written with positional values: {@code partition halves refuse}. Any
- * other fault, and one with additional parameters, is written with keys: {@code partition
- * shape=halves}.
+ * timing. A built-in kind is written with positional values: {@code partition halves refuse}. A
+ * custom fault, or a built-in fault with additional parameters, is written with named values:
+ * {@code partition shape=halves}.
  */
 final class FaultText {
 

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** A weighted random choice among several faults, made anew for each turn of a {@link Cycle}. */
+/**
+ * A weighted random choice among several faults. A {@link Cycle} makes the choice anew for each
+ * injection.
+ */
 public record Mix(List<Part> parts) implements Choice {
 
   /**

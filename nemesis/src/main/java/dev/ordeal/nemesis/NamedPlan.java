@@ -27,19 +27,29 @@ public sealed interface NamedPlan extends Plan permits Everything, Turnover, Shi
    */
   NamedPlan without(Fault fault);
 
-  /** Returns the names of the nodes that no fault of this plan targets. */
+  /** Returns the names of the exempt nodes, which this plan never targets with a fault. */
   List<String> exempt();
 
-  /** Returns a copy of this plan that targets neither these nodes nor their links. */
+  /**
+   * Returns a copy of this plan whose faults affect neither the given nodes nor their network
+   * links.
+   */
   NamedPlan exempting(String... nodes);
 
   /** Returns the name of this plan with its parameters, such as {@code turnover within 600 ms}. */
   String name();
 
-  /** Returns all cycles of this plan, including those whose faults are left out. */
+  /**
+   * Returns all the {@code Cycle} plans of which this predefined plan consists, each of which
+   * injects faults on its own schedule. The list includes the cycles whose faults were removed with
+   * {@code without}.
+   */
   List<Cycle> whole();
 
-  /** Returns the cycles of this plan that are not left out, combined into one plan. */
+  /**
+   * Returns one plan that combines the {@code Cycle} plans of which this predefined plan consists,
+   * except for those whose faults were removed with {@code without}.
+   */
   default Plan parts() {
     return Plan.together(
         whole().stream()

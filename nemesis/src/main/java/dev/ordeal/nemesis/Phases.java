@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * A plan that consists of consecutive named phases. Each phase begins with a nemesis operation
- * {@code phase} that records its name and length. It ends when its time is over and its faults are
- * healed.
+ * {@code phase} that records its name and length. A phase ends when its time is over and its faults
+ * are healed.
  */
 public record Phases(List<Phase> phases) implements Plan {
 

@@ -80,8 +80,8 @@ public sealed interface Plan extends FaultPlan
   }
 
   /**
-   * Returns a plan that starts with the trial. By default, a plan on real nodes starts when the
-   * workload's first operation has succeeded.
+   * Returns a plan that starts the given plan as soon as the trial does. By default, on nodes that
+   * are not simulated, a plan starts only when the workload's first operation has succeeded.
    */
   static Plan immediately(Plan plan) {
     return new Immediate(plan);
@@ -102,8 +102,8 @@ public sealed interface Plan extends FaultPlan
   }
 
   /**
-   * Returns a plan that applies the fault to one node per turn, going through its targets
-   * repeatedly. For example, {@code rolling(kill(all())).every(ofSeconds(5))} is a rolling restart.
+   * Returns a plan that applies the fault to one node at a time, cycling through the fault's
+   * targets. For example, {@code rolling(kill(all())).every(ofSeconds(5))} is a rolling restart.
    * The default timing is that of {@link #of(Choice)}.
    *
    * @throws IllegalArgumentException unless the fault targets all nodes or named nodes, or has the
@@ -193,7 +193,8 @@ public sealed interface Plan extends FaultPlan
   }
 
   /**
-   * Returns the schedule for a cluster whose node names are unknown; see {@link #schedule(List)}.
+   * Returns the generator of this plan's nemesis operations, for use when the cluster's node names
+   * are unknown; see {@link #schedule(List)}.
    */
   @Override
   default Generator schedule() {
@@ -212,9 +213,9 @@ public sealed interface Plan extends FaultPlan
   }
 
   /**
-   * Returns whether other nemesis operations may start while this one is in flight. An operation
-   * without an id, which a script may contain, can heal every fault of its kind and therefore runs
-   * alone.
+   * Returns whether other nemesis operations may start while {@code op} is in flight. Normally an
+   * id ties each heal to one injection. A scripted plan may contain operations without an id. Such
+   * an operation can heal every fault of its kind, and must therefore run alone.
    */
   @Override
   default boolean isConcurrent(Op op) {

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nemesis of a plan. It dispatches each operation to the nemesis that handles the operation's
- * function.
+ * The nemesis that executes a fault plan. It delegates each operation, by its function name such as
+ * {@code kill}, to the nemesis for that kind of operation.
  */
 final class PlanNemesis implements Nemesis {
   private static final Selector SELECTOR =
@@ -144,7 +144,10 @@ final class PlanNemesis implements Nemesis {
     return nemesis.invoke(op, cluster);
   }
 
-  /** Heals the faults of every nemesis, even if one fails, and then throws the first failure. */
+  /**
+   * Heals all active faults by calling every delegate nemesis. If a delegate throws, the remaining
+   * ones are still called, and the first exception is then rethrown.
+   */
   @Override
   public void heal(Cluster cluster) throws Exception {
     healAndTell(cluster);

@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One round of a named plan.
+ * One round of faults in a predefined plan such as {@code Everything}. A round is a time slice of
+ * the plan's cycles, each of which injects faults on its own schedule.
  *
  * @param cycles the plan's cycles, which end with the round
- * @param start the time in its cycles at which the round starts
+ * @param start the time at which the round starts, measured from the start of the cycles
  * @param length its planned length
  */
 record PlanRound(List<Cycle> cycles, Duration start, Duration length) {

@@ -20,7 +20,8 @@ public sealed interface Rhythm {
   String text();
 
   /**
-   * Returns the time span of a turn, or empty if the cycle has no more turns.
+   * Returns when the fault of the given turn (one injection and its heal) starts and how long it
+   * lasts. Returns empty if there are no more injections.
    *
    * @param turn the number of the turn, from 0
    * @param before the span of the previous turn, if there was one
@@ -28,7 +29,7 @@ public sealed interface Rhythm {
    */
   Optional<Span> span(long turn, Optional<Span> before, RandomGenerator random);
 
-  /** Returns a copy of this rhythm with the given fault-free delay before the first turn. */
+  /** Returns a copy of this rhythm with the given fault-free delay before the first injection. */
   Rhythm after(Duration calm);
 
   /**

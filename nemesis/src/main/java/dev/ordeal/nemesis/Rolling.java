@@ -5,8 +5,8 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Applies a fault to one node per turn of a {@link Cycle}, going through the nodes repeatedly in
- * the cluster's order.
+ * Applies a fault to one node at a time. Each injection of the enclosing {@link Cycle} targets the
+ * next node in the cluster's order, and starts again with the first node after the last.
  *
  * @param fault a fault whose targets are the nodes to go through
  */

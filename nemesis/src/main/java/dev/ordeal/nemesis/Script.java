@@ -23,7 +23,7 @@ public record Script(List<Op> steps) implements Plan {
   private static final Set<String> LEFT_OUT = Set.of("heal", "watch", "unwatch", "hit", "skip");
 
   /**
-   * Copies the steps as nemesis invocations.
+   * Copies the script's steps, converting each to an invocation by the nemesis.
    *
    * @throws IllegalArgumentException if the steps are not ordered by time
    */

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Selects the links that a network fault affects. A link is a one-way network path between two
- * nodes, or between a node and the clients. A shape is immutable, prints as a {@linkplain #word
- * word}, and can be {@linkplain #of parsed} from it.
+ * nodes, or between a node and the clients. A shape is immutable, prints as {@linkplain #word text}
+ * such as {@code halves}, and can be {@linkplain #of parsed} from that text.
  */
 public sealed interface Shape permits DrawnShape, PairShape, ApartShape, AnyShape {
   /** Separates one node from all others. The node is chosen at random for each injection. */
@@ -40,9 +40,9 @@ public sealed interface Shape permits DrawnShape, PairShape, ApartShape, AnyShap
   Shape MINORITY_THIRD = DrawnShape.MINORITY_THIRD;
 
   /**
-   * Lets every node receive from a majority, but no two nodes from the same majority. For each
-   * injection, the nodes are placed on a ring in random order, and each receives only from the
-   * nodes nearest to it.
+   * Partitions the network so that every node receives messages from a majority of the nodes, but
+   * no two nodes receive from the same majority. For each injection, the nodes are placed on a ring
+   * in random order, and each receives only from the nodes nearest to it.
    */
   Shape MAJORITIES_RING = DrawnShape.MAJORITIES_RING;
 

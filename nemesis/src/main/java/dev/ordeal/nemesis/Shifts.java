@@ -29,7 +29,7 @@ public record Shifts(Duration election, List<Fault> without, List<String> exempt
   private static final Duration MOMENT = ofMillis(40);
 
   /**
-   * Copies the lists.
+   * Makes defensive copies of the lists of omitted faults and exempt nodes.
    *
    * @throws IllegalArgumentException if {@code election} is less than 1 ms
    */
@@ -39,7 +39,7 @@ public record Shifts(Duration election, List<Fault> without, List<String> exempt
     exempt = List.copyOf(exempt);
   }
 
-  /** Creates a plan that exempts no node. */
+  /** Creates a plan that omits the given faults, and whose other faults may target any node. */
   public Shifts(Duration election, List<Fault> without) {
     this(election, without, List.of());
   }

@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * A plan that applies a fault to its target nodes one by one, and then heals them one by one in a
- * different order. Both orders are random in each round. The idea is taken from Jepsen, which owes
- * it to a bug in Redis that nothing else found.
+ * different order. Both orders are random in each round. The idea is taken from Jepsen, where it
+ * exposed a bug in Redis that nothing else found.
  *
  * @param fault the fault, whose targets determine how many nodes are affected
  * @param step the time from one injection or heal to the next

@@ -15,8 +15,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Selects the nodes that a fault affects. Targets are immutable, print as a {@linkplain #word
- * word}, and can be {@linkplain #of parsed} from it.
+ * Selects the nodes that a fault affects. Targets are immutable, print as {@linkplain #word text}
+ * such as {@code minority}, and can be {@linkplain #of parsed} from that text.
  */
 public sealed interface Targets {
 
@@ -107,8 +107,9 @@ public sealed interface Targets {
   }
 
   /**
-   * Targets the node that fired the enclosing plan's trigger: the node that logged the line, or the
-   * leader. Outside a plan with such a trigger, it selects no node.
+   * In a plan that is started by a trigger, targets the node that caused the trigger to fire. For a
+   * log trigger, this is the node that logged the line. For a leader trigger, it is the leader.
+   * Outside a plan with such a trigger, no node is selected.
    */
   static Targets it() {
     return new It();
@@ -145,7 +146,10 @@ public sealed interface Targets {
     };
   }
 
-  /** Targets that are a share of the nodes, chosen at random for each injection. */
+  /**
+   * Fault targets that are specified by their number: one node, a minority, a majority or all. The
+   * nodes are chosen at random for each injection.
+   */
   enum Share implements Targets {
     /** One node. */
     ONE(nodes -> 1),
@@ -186,8 +190,9 @@ public sealed interface Targets {
   }
 
   /**
-   * Targets that are a share of the nodes with a given role, written as {@code one@sentinel} in
-   * plan text.
+   * Fault targets that are chosen among the nodes with a given role: one of them, a minority, a
+   * majority or all. In plan text, one node with the role {@code sentinel} is written {@code
+   * one@sentinel}.
    */
   record OfRole(Share share, String role) implements Targets {
     @Override

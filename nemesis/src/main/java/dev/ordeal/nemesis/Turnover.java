@@ -43,7 +43,7 @@ public record Turnover(Duration election, List<Fault> without, List<String> exem
   private static final double ROUND = 3.3;
 
   /**
-   * Copies the lists.
+   * Makes defensive copies of the lists of omitted faults and exempt nodes.
    *
    * @throws IllegalArgumentException if {@code election} is less than 1 ms
    */
@@ -53,7 +53,7 @@ public record Turnover(Duration election, List<Fault> without, List<String> exem
     exempt = List.copyOf(exempt);
   }
 
-  /** Creates a plan that exempts no node. */
+  /** Creates a plan that omits the given faults, and whose other faults may target any node. */
   public Turnover(Duration election, List<Fault> without) {
     this(election, without, List.of());
   }

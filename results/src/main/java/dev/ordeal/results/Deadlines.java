@@ -3,7 +3,10 @@ package dev.ordeal.results;
 import dev.ordeal.checkers.Deadline;
 import java.time.Duration;
 
-/** Creates checker deadlines that use this machine's clock. Checkers have no clock of their own. */
+/**
+ * Creates the deadlines that limit how long a checker may run, measured by this machine's clock.
+ * Checkers have no clock of their own.
+ */
 public final class Deadlines {
   /** The default time limit for checking a history: one minute. */
   public static final Duration STANDARD = Duration.ofMinutes(1);

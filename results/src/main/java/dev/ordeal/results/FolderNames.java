@@ -6,7 +6,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.regex.Pattern;
 
-/** Builds and validates the directory names in a run store. No valid name can escape the store. */
+/**
+ * Builds and validates the names of the directories in which runs are stored. A valid name cannot
+ * refer to a path outside the results directory.
+ */
 final class FolderNames {
   static final String LATEST = "latest";
   private static final int MAX_LENGTH = 100;

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An append-only file that records a history while the trial runs. Every op reaches the kernel
- * before {@link #append} or {@link #flush} returns, so killing this JVM loses only ops that have
- * not been acted on yet. The file is not fsynced, so a crash of the whole machine may lose more.
+ * before {@link #append} or {@link #flush} returns, so killing this JVM loses only ops that the
+ * harness has not acted on yet, such as an invocation whose request was not sent. The file is not
+ * fsynced, so a crash of the whole machine may lose more.
  *
  * <p>The journal writes through a {@link FileOutputStream}, with one write call per flush. It does
  * not use a {@link java.nio.channels.FileChannel}, because interrupting a thread closes the channel

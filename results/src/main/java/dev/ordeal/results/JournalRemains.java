@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Checks that the history behind a stored verdict is still complete. The verdict records its
- * operation counts, which give a minimum number of lines for the file. Lines are counted rather
- * than parsed, because listing a store checks every run.
+ * Checks that the history file of a stored run has not been truncated since the run's verdict was
+ * written. The verdict records the number of operations, which implies a minimum number of lines in
+ * that file. The lines are only counted, not parsed, because this check is made for every run when
+ * the stored runs are listed.
  */
 final class JournalRemains {
   private static final byte[] BY_NEMESIS = "\"process\":-1,".getBytes(StandardCharsets.UTF_8);

@@ -1,8 +1,8 @@
 package dev.ordeal.results;
 
 /**
- * Thrown when no stored run matches a name or path. A failed lookup in a store lists its latest
- * runs.
+ * Thrown when no stored run matches a name or path. If the name was looked up in a {@code
+ * RunStore}, the message lists the latest runs in that store.
  */
 public final class NoSuchRunException extends RuntimeException {
   private static final long serialVersionUID = 1L;

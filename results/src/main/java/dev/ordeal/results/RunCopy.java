@@ -9,8 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Copies a run to another store. Only regular files are copied: node data directories are not part
- * of a run, and a symbolic link may point anywhere.
+ * Copies the directory of a stored run to another {@code RunStore}. Only regular files are copied.
+ * The nodes' data directories are skipped because they are not part of the results, and symbolic
+ * links are skipped because they may point anywhere.
  */
 final class RunCopy {
 

@@ -9,7 +9,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The directory of a run in progress. It receives the setup, then the ops, then the conclusion. */
+/**
+ * Writes the result files of a run in progress to its directory: first the run's configuration,
+ * then the history, and finally the verdict.
+ */
 public final class RunFolder {
   static final String INFO = "run.json";
   static final String HISTORY = "history.jsonl";
@@ -53,15 +56,16 @@ public final class RunFolder {
   }
 
   /**
-   * Writes {@code run.json}. Call this before the trial starts, so that a killed run can be
-   * identified.
+   * Writes the run's configuration to {@code run.json}. Call this before the trial starts, so that
+   * the run can be identified even if the JVM is killed.
    */
   public void describe(RunInfo info) {
     AtomicFiles.write(directory.resolve(INFO), RunJson.print(info));
   }
 
   /**
-   * Opens the journal, and reserves disk space for the verdict in case the run fills the disk.
+   * Opens the journal, the file that records the history during the run. Also reserves disk space
+   * for the verdict, in case the run fills the disk.
    *
    * @throws IllegalStateException if the journal of this run was opened before
    */
@@ -106,7 +110,8 @@ public final class RunFolder {
   }
 
   /**
-   * Writes the verdict files from the given history, which must equal the journal's.
+   * Writes the run's verdict files, using the given history instead of reading it back from disk.
+   * The history must equal the one that was recorded in the journal.
    *
    * @return the text of {@code verdict.txt}
    */

@@ -52,7 +52,7 @@ public final class RunStore {
 
   /**
    * Returns a copy of this store that writes no HTML report when a run ends. That saves time with
-   * thousands of short runs; the command {@code report} creates one later.
+   * thousands of short runs; the {@code ordeal report} command can create a report later.
    */
   public RunStore withoutReports() {
     return new RunStore(root, false);
@@ -130,8 +130,8 @@ public final class RunStore {
   }
 
   /**
-   * Copies all runs of another store into this one, for example to combine the shards of a seed
-   * sweep. Runs that are already present are skipped.
+   * Copies all runs of another store into this one, for example to combine the results of several
+   * machines that each ran a trial with different seeds. Runs that are already present are skipped.
    *
    * @return the number of runs copied
    * @throws UncheckedIOException if a run cannot be copied; the runs copied before it remain

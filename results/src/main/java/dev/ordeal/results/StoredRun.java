@@ -65,7 +65,7 @@ public final class StoredRun {
   }
 
   /**
-   * Returns the setup of the run.
+   * Returns the configuration of the run, such as its seed, workload and fault plan.
    *
    * @throws CorruptRunException if run.json cannot be read
    */
@@ -84,7 +84,8 @@ public final class StoredRun {
   }
 
   /**
-   * Returns the history together with a description of a torn last line, if one was skipped.
+   * Returns the run's history. If the last line of the history file was only partly written, the
+   * line is skipped and the result also describes it.
    *
    * @throws CorruptRunException if history.jsonl cannot be read
    */
@@ -114,8 +115,9 @@ public final class StoredRun {
   }
 
   /**
-   * Returns a description of the problem if the history behind the stored verdict is missing, empty
-   * or truncated. Returns empty if the history is complete or the run has no verdict.
+   * Checks that the history file from which the stored verdict was computed is still intact.
+   * Returns a description of the problem if the file is missing, empty or truncated. Returns empty
+   * if the history is complete or the run has no verdict.
    *
    * @throws CorruptRunException if verdict.json cannot be read
    */
@@ -124,8 +126,9 @@ public final class StoredRun {
   }
 
   /**
-   * Returns the reason why the history is incomplete, if the trial was killed, aborted or lost a
-   * machine. An incomplete history can prove a violation, but cannot make the trial valid.
+   * Returns the reason why the history is incomplete, if the trial was killed or aborted, or if a
+   * machine that ran nodes was lost. An incomplete history can prove a violation, but cannot make
+   * the trial valid.
    *
    * @throws CorruptRunException if verdict.json cannot be read
    */
@@ -138,7 +141,8 @@ public final class StoredRun {
   }
 
   /**
-   * Returns the phase timings that the nodes reported in their logs.
+   * Returns how long the phases of the nodes' work took, such as prepare or recovery, as the nodes
+   * reported in their logs.
    *
    * @throws CorruptRunException if run.json cannot be read
    */
@@ -147,7 +151,8 @@ public final class StoredRun {
   }
 
   /**
-   * Returns the phase timings and metrics that the nodes reported in their logs.
+   * Returns the measurements that the nodes reported in their logs: how long the phases of their
+   * work took, and other metrics.
    *
    * @throws CorruptRunException if run.json cannot be read
    */
@@ -156,8 +161,8 @@ public final class StoredRun {
   }
 
   /**
-   * Replaces the stored conclusion, for example after a recheck. Phase timings and metrics are read
-   * again from the node logs.
+   * Replaces the stored result of this run, for example after its history was checked again. Phase
+   * timings and metrics are read again from the node logs.
    *
    * @return the text of {@code verdict.txt}
    */

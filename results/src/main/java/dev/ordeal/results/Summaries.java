@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Summarises runs for listings. The history is parsed only if the verdict has no operation counts.
+ * Creates the one-line summaries with which stored runs are listed. Operation counts are taken from
+ * a run's verdict; its history is parsed only if the verdict has none.
  */
 final class Summaries {
   private Summaries() {}

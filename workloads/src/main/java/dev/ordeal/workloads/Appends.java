@@ -58,8 +58,9 @@ public final class Appends {
   }
 
   /**
-   * Returns a list-append builder for the given clients. By default, it starts up to 2,000
-   * transactions per second, uses 5 lists at a time, and introduces 100 new lists per second.
+   * Returns a builder for a list-append workload whose clients come from the given connector. By
+   * default, the workload starts up to 2,000 transactions per second, uses 5 lists at a time, and
+   * introduces 100 new lists per second.
    */
   public static Appends of(Client.Connector connector) {
     return new Appends(new TransactionLoad(connector, FAST, FEW_KEYS, KEYS_PER_SECOND, false));
@@ -67,7 +68,8 @@ public final class Appends {
 
   /**
    * Returns a workload that checks strict serializability with 200 transactions per second on 12
-   * fixed lists. Clients must implement the {@link #doubts} operation.
+   * fixed lists. Clients must implement the {@link #doubts} operation, which lists a node's
+   * in-doubt transactions.
    */
   public static Workload lists(Client.Connector connector) {
     return of(connector).keys(KEYS, 0).doubts().strictlySerializable();
@@ -82,10 +84,10 @@ public final class Appends {
   }
 
   /**
-   * Returns a copy that uses {@code atOnce} lists at a time (default 5) and introduces {@code
-   * newPerSecond} new lists per second (default 100). If {@code newPerSecond} is 0, the lists are
-   * fixed. Fixed lists keep growing and make reads expensive, so the default rate then drops to 200
-   * transactions per second.
+   * Returns a copy of this builder whose transactions use {@code atOnce} lists at a time (default
+   * 5). Each second, {@code newPerSecond} new lists (default 100) replace old ones. If {@code
+   * newPerSecond} is 0, the same lists are used throughout the run. Such lists keep growing and
+   * make reads expensive, so the default rate then drops to 200 transactions per second.
    */
   public Appends keys(int atOnce, double newPerSecond) {
     boolean isTooFast = newPerSecond == 0 && load.pace().equals(FAST);
@@ -102,9 +104,10 @@ public final class Appends {
   }
 
   /**
-   * Returns a copy that checks only the isolation level. By default, the final reads must also show
-   * every committed transaction. A level that forbids stale reads detects lost transactions either
-   * way.
+   * Returns a copy of this builder whose workload checks only the isolation level, and not
+   * durability. By default, the reads of the final phase must also show every committed
+   * transaction. If the isolation level forbids stale reads, lost transactions are detected even
+   * without that check.
    */
   public Appends withoutDurability() {
     return new Appends(load.withoutDurability());

@@ -11,8 +11,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps clients so that each completion names the contacted node in its {@code from} field. This
- * includes failed operations, for which the node would otherwise be unknown.
+ * Wraps a workload's clients so that each completed operation names, in its {@code from} field, the
+ * node that the client contacted. This includes failed operations, for which the node would
+ * otherwise be unknown.
  *
  * @param connector a connector whose clients do not throw
  */

@@ -63,8 +63,9 @@ public final class Bank {
   }
 
   /**
-   * Returns a bank builder for the given clients. By default, it starts 200 operations per second:
-   * three quarters are transfers between {@link #ACCOUNTS}, and the rest read all accounts.
+   * Returns a builder for a bank workload whose clients come from the given connector. By default,
+   * the workload starts 200 operations per second: three quarters are transfers between {@link
+   * #ACCOUNTS}, and the rest read all accounts.
    */
   public static Bank of(Client.Connector connector) {
     return new Bank(new TransactionLoad(connector, PACE, ACCOUNTS.size(), 0, false));
@@ -72,7 +73,7 @@ public final class Bank {
 
   /**
    * Returns a bank workload that checks strict serializability at the default rate. Clients must
-   * implement the {@link #doubts} operation.
+   * implement the {@link #doubts} operation, which lists a node's in-doubt transactions.
    */
   public static Workload transfers(Client.Connector connector) {
     return of(connector).doubts().strictlySerializable();
@@ -95,9 +96,10 @@ public final class Bank {
   }
 
   /**
-   * Returns a copy that checks only the isolation level. By default, the final reads must also show
-   * every committed transaction. A level that forbids stale reads detects lost transactions either
-   * way.
+   * Returns a copy of this builder whose workload checks only the isolation level, and not
+   * durability. By default, the reads of the final phase must also show every committed
+   * transaction. If the isolation level forbids stale reads, lost transactions are detected even
+   * without that check.
    */
   public Bank withoutDurability() {
     return new Bank(load.withoutDurability());

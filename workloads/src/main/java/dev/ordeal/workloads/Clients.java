@@ -44,14 +44,14 @@ public final class Clients {
   }
 
   /**
-   * Returns a client for {@link Locks#exclusive}, for a lock that gives its holder a key or a
-   * token.
+   * Returns a client for the mutual exclusion workload {@link Locks#exclusive}. Use it for a lock
+   * whose acquire call returns a key or a token that the holder must present to release the lock.
    *
    * @param taking tries to acquire the lock; returns the key, or null or false if another process
    *     holds the lock
-   * @param releasing releases the lock; if it throws, the key is kept for the next attempt. It is
-   *     never called without a key, or again after it has returned normally. After an indeterminate
-   *     release it is called again, unless the key is {@code true}, which identifies no holder
+   * @param releasing releases the lock; it is called only with a key that has not been released
+   *     yet. If it throws, the key is kept and the release is attempted again. The immediate retry
+   *     is skipped if the key is just {@code true}, because that key does not identify the holder
    */
   public static <K> Handlers lock(Callable<? extends @Nullable K> taking, Releasing<K> releasing) {
     var held = new AtomicReference<@Nullable K>();
@@ -122,9 +122,9 @@ public final class Clients {
   }
 
   /**
-   * Returns a client for {@link Elections} that gets the leader and the term by separate calls. It
-   * reads the term before and after the leader, and discards the result if the term has changed.
-   * Prefer {@link #leaderAndTerm} if one call returns both.
+   * Returns a client for {@link Elections} that gets the leader and the term by separate calls. The
+   * client reads the term both before and after it reads the leader, and discards the result if the
+   * term has changed. Prefer {@link #leaderAndTerm} if one call returns both.
    *
    * @param term returns the number of the election that the leader won
    */
@@ -211,14 +211,20 @@ public final class Clients {
     return set(set::add, () -> set);
   }
 
-  /** Returns a client for {@link Sets}. A read that returns null has found an empty set. */
+  /**
+   * Returns a client for the {@link Sets} workload that adds elements and reads the set with the
+   * given functions. If {@code reading} returns null, the set is treated as empty.
+   */
   public static Handlers set(
       Accepting adding, Callable<? extends @Nullable Collection<Long>> reading) {
     return Client.does("add", op -> adding.accept(number(op)))
         .on("read", op -> op.ok(elements(reading.call())));
   }
 
-  /** Returns a client for {@link Logs}. A read that returns null has found an empty log. */
+  /**
+   * Returns a client for the {@link Logs} workload that appends entries and reads the log with the
+   * given functions. If {@code reading} returns null, the log is treated as empty.
+   */
   public static Handlers log(
       Accepting appending, Callable<? extends @Nullable List<Long>> reading) {
     return Client.does("append", op -> appending.accept(number(op)))

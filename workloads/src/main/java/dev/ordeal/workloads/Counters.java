@@ -38,9 +38,10 @@ import org.jspecify.annotations.Nullable;
  * 1]}, {@code decrement [name 1]} and {@code read [name nil]}, which returns {@code [name count]}.
  *
  * <p>There are two guarantees to choose from. {@link #exact} requires that no update is lost or
- * applied twice: each read must lie between the bounds given by the updates that definitely and
- * that possibly took effect by then. {@link #durable} applies these bounds only to the final reads,
- * after all faults are healed, so a system with lagging replicas can satisfy it.
+ * applied twice: each read must return a count that the updates so far can explain, where an
+ * acknowledged update must be counted and an indeterminate one may be. {@link #durable} applies
+ * this rule only to the final reads, after all faults are healed, so a system with lagging replicas
+ * can satisfy it.
  */
 public final class Counters {
   private static final Duration PACE = Duration.ofMillis(5);
@@ -66,22 +67,23 @@ public final class Counters {
   }
 
   /**
-   * Returns a counter builder for the given clients. By default, they increment, decrement and read
-   * a single counter.
+   * Returns a builder for a counter workload whose clients come from the given connector. By
+   * default, the clients increment, decrement and read a single counter.
    */
   public static Counters of(Client.Connector connector) {
     return new Counters(connector, false, false);
   }
 
-  /** Returns a copy that never decrements. */
+  /** Returns a copy of this builder whose clients only increment and read, and never decrement. */
   public Counters growing() {
     return new Counters(connector, true, isNamed);
   }
 
   /**
-   * Returns a copy that uses many counters, named by integers, and adds one per second. An
-   * indeterminate update then widens the allowed range of only its own counter, so the check
-   * detects more violations under faults.
+   * Returns a copy of this builder whose workload uses many counters instead of one. The counters
+   * are named by integers, and a new one is introduced every second. An update with an unknown
+   * outcome then makes only its own counter's value uncertain, so the checker detects more
+   * violations under faults.
    */
   public Counters named() {
     return new Counters(connector, isGrowing, true);
@@ -93,8 +95,8 @@ public final class Counters {
   }
 
   /**
-   * Returns a workload that checks, at the final reads only, that no update was lost or applied
-   * twice.
+   * Returns a counter workload that checks that no update was lost or applied twice. Only the reads
+   * of the final phase, after all faults are healed, are checked.
    */
   public Workload durable() {
     return workload("counter-durable", ServiceCheckers.durableCounter());

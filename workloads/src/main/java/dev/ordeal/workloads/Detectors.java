@@ -25,9 +25,9 @@ import java.time.Duration;
  * </table>
  *
  * <p>No detector can distinguish a crashed node from a slow one, so the guarantee has a time bound.
- * A node that has been down for that long must be suspected by all other nodes (completeness). That
- * long after the last fault, no node may keep suspecting a live node (accuracy). Detection time and
- * false suspicions are reported as metrics.
+ * A node that has been down for the length of that bound must be suspected by all other nodes
+ * (completeness). Once the same time has passed since the last fault, no node may keep suspecting a
+ * live node (accuracy). Detection time and false suspicions are reported as metrics.
  *
  * <p>The fault plan must kill nodes for longer than the time bound.
  */

@@ -11,15 +11,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Final generators for your own workloads. They poll every node as the ready-made workloads do:
- * until the state is complete and stable, or until the recovery time is over.
+ * Generators for the final phase of a custom workload, which reads the system's state after all
+ * faults are healed. Like the ready-made workloads, they poll every node until its responses
+ * contain all expected data and have stopped changing, or until the recovery time is over.
  */
 public final class FinalPolls {
   private FinalPolls() {}
 
   /**
-   * Returns a generator that retries each read on every node until it succeeds, and repeats it
-   * after the stability period.
+   * Returns a generator for the final phase that retries each of the given reads on every node
+   * until it succeeds. The generator repeats each read once more after the stability period, which
+   * is a fifth of the recovery time and at most 2 s.
    *
    * @throws IllegalArgumentException if there is no read, or one is not an invocation
    */
@@ -32,8 +34,9 @@ public final class FinalPolls {
   }
 
   /**
-   * Returns a generator that repeats a read on every node until all results are complete, and stay
-   * so for the stability period.
+   * Returns a generator for the final phase that repeats a read on every node until {@code
+   * isComplete} accepts all results. The results must then stay acceptable for the stability
+   * period, which is a fifth of the recovery time and at most 2 s.
    *
    * @param isComplete receives the history before the final phase, and the result of one read
    * @throws IllegalArgumentException if the read is not an invocation

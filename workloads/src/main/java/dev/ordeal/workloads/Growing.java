@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 
-/** Generators for collections that only grow: every element is new, and reads return all. */
+/**
+ * Operation generators for workloads on grow-only collections, such as sets and logs. Each add
+ * inserts a new, unique element, and each read returns the whole collection.
+ */
 final class Growing {
   private static final Duration PACE = Duration.ofMillis(5);
 

@@ -58,9 +58,10 @@ public final class Jobs {
   }
 
   /**
-   * Returns a workload in which no job may be lost. A job may be delivered again, even after it was
-   * acknowledged. A job whose delivery did not reach the client must be delivered again within the
-   * recovery time, unless the client is {@link Clients#jobs(java.util.Queue)}.
+   * Returns a job queue workload that checks that no job is lost. Duplicates are allowed: a job may
+   * be delivered again, even after it was acknowledged. If the response to a dequeue is lost, the
+   * queue must deliver that job again within the recovery time. This last rule does not apply to
+   * the client of {@link Clients#jobs(java.util.Queue)}, whose dequeue removes a job permanently.
    */
   public static Workload durable(Client.Connector connector) {
     Generator work = turn(LONG_PAUSE, Jobs::done);

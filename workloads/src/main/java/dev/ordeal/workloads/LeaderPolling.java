@@ -11,13 +11,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The final phase of an election. It polls until the nodes have agreed on a leader for a while, or
- * until every process has a response to a request that began after the election's deadline. A node
- * that does not respond is polled until the recovery time is over.
+ * The generator for the final phase of the leader election workload, which polls every node for the
+ * current leader. Polling ends early once the nodes have agreed on a leader for the time {@code
+ * stability}. Otherwise it ends when every client has received a response to a request sent after
+ * {@code deadline}. A node that does not respond is polled until the recovery time is over.
  *
  * @param deadline when the nodes must agree, in nanoseconds since the trial began
  * @param stability for how many nanoseconds an agreement must last to end the phase early
- * @param views the state of each client, by slot
+ * @param views the state of each client, by process number modulo the number of clients
  * @param agreedSince when the current agreement began, or {@link #NEVER}
  */
 record LeaderPolling(

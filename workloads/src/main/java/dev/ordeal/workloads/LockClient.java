@@ -16,9 +16,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps the client of an exclusive lock. It passes on a marked release as a plain release by the
- * process in the mark. After an indeterminate acquire or release, it tries to release on the same
- * client before the process is retired; the history shows only the indeterminate operation.
+ * Wraps a client of the exclusive lock workload, to keep the lock from staying held for ever after
+ * an operation with an unknown outcome. After an indeterminate acquire or release, the wrapper
+ * tries to release the lock through the same client, before the harness replaces that client's
+ * process. The history shows only the indeterminate operation, not these extra releases.
+ *
+ * <p>The workload can also request a release on behalf of a process that is not known to hold the
+ * lock, by naming that process in the operation's value. The wrapped client receives such a request
+ * as an ordinary release by the named process.
  */
 class LockClient implements Client {
   /** Carried in the error of an invocation, which is otherwise unused and is not sent. */

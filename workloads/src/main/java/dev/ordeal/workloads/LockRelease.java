@@ -12,12 +12,13 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 
 /**
- * One process releasing a lock. A failed release leaves the lock held, so it is repeated: otherwise
- * the process would acquire a lock that it still holds.
+ * A generator that makes one client process release a distributed lock, with retries. A failed
+ * release leaves the lock held, so without a retry the process would next try to acquire a lock
+ * that it still holds.
  *
  * @param attempt emits the next release
- * @param rejections how many more rejections show that the lease has expired. Other failures say
- *     nothing about the lock and do not count
+ * @param rejections how many more times the release may be rejected before the lock's lease is
+ *     assumed to have expired. Other failures say nothing about the lock and do not count
  * @param isOpen whether a release is in flight
  */
 record LockRelease(Generator attempt, long rejections, boolean isOpen) implements Generator {

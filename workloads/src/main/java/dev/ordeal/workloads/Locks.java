@@ -86,8 +86,9 @@ public final class Locks {
   /**
    * Returns a workload that checks mutual exclusion: no process acquires the lock while another
    * holds it. Clients need only {@code acquire} and {@code release}, without tokens. The lock need
-   * not expire: after an indeterminate operation, the workload releases it on the same client, and
-   * later again under the number of the retired process.
+   * not expire, because the workload cleans up after an acquire or release whose outcome is
+   * unknown. It first releases the lock through the same client. If the lock stays unavailable, it
+   * later sends another release on behalf of the process that performed that operation.
    */
   public static Workload exclusive(Client.Connector connector) {
     return exclusively(
@@ -151,7 +152,8 @@ public final class Locks {
   /**
    * Returns a workload that checks mutual exclusion for a lock whose lease or session is renewed
    * while it is held. Clients occasionally hold the lock for longer than {@code lease}, so that a
-   * fault can expire the lease while the client still believes that it holds the lock. See {@link
+   * fault can expire the lease while the client still believes that it holds the lock. A run is
+   * inconclusive if its faults only made nodes unreachable for less time than the lease; see {@link
    * Workload#expects}.
    */
   public static Workload exclusive(Client.Connector connector, Duration lease) {
@@ -170,8 +172,8 @@ public final class Locks {
    * Returns a workload that checks fencing: tokens increase, and the resource accepts no write with
    * an older token after a write with a newer one. Each client acquires, writes, reads and
    * releases, and also reads while it waits for the lock. To simulate a delayed message, it sends
-   * one more write 80 ms after the release. In one turn out of four, it sends a duplicate release
-   * instead.
+   * one more write 80 ms after the release. After one release in four, the client sends a duplicate
+   * release instead.
    */
   public static Workload fenced(Client.Connector connector) {
     Generator turn = acquire().whenOk(held -> sequence(use(held), releaseOrLose(held)));
@@ -187,8 +189,9 @@ public final class Locks {
   }
 
   /**
-   * Returns a workload like {@link #fenced(Client.Connector)} for a lock whose lease or session has
-   * the given duration. See {@link Workload#expects}.
+   * Returns a workload that checks fencing tokens, like {@link #fenced(Client.Connector)}, for a
+   * lock whose lease or session has the given duration. A run is inconclusive if its faults only
+   * made nodes unreachable for less time than the lease; see {@link Workload#expects}.
    */
   public static Workload fenced(Client.Connector connector, Duration lease) {
     return fenced(connector).expects(HELD.lasting(lease));

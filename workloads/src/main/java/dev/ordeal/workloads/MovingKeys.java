@@ -5,10 +5,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A key space that grows with time: the keys are the integers from 0 to the newest key. The final
- * phase can therefore compute the set of keys from the time alone.
+ * The keys that a workload uses, as a set that grows during the run: the integers from 0 to the
+ * newest key. New keys appear at a fixed rate, so the final phase can compute which keys exist from
+ * the time alone.
  *
- * <p>The hot keys are evenly spaced among the newest {@code atFirst} keys.
+ * <p>A few keys at a time are hot, which means that they are used much more often than the rest.
+ * The hot keys are evenly spaced among the newest {@code atFirst} keys.
  *
  * @param perSecond the number of new keys per second; 0 for a fixed set
  * @param hot the number of hot keys at any time

@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Frees a lock that a retired process may still hold. If acquires keep failing although no live
- * process holds the lock, the successor of each retired process in turn releases it on that
- * process's behalf.
+ * A generator that frees a distributed lock whose holder may no longer exist. After an
+ * indeterminate operation, a client process is retired and replaced by a new one, but it may still
+ * hold the lock. If acquires keep failing although no live process holds the lock, this generator
+ * sends a release on behalf of each retired process in turn. Each release is sent by the process
+ * that replaced the retired one.
  *
  * @param turns the generator of all other operations
  * @param suspects the indeterminate operations of retired processes, in the order of release

@@ -31,7 +31,7 @@ import java.time.Duration;
  *
  * <p>A request is admitted at some instant between its invocation and its completion, as measured
  * by the trial's clock. The checker counts only requests that definitely fall into the same window,
- * so node clocks are irrelevant and a correct limiter is never reported.
+ * so node clocks are irrelevant and a correct limiter is never reported as faulty.
  *
  * <p>A fixed-window limiter can admit twice its limit around the boundary between two windows; to
  * allow this, specify twice the limit. For a token bucket, specify the bucket size plus the refill

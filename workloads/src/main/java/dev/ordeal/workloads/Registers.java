@@ -61,18 +61,20 @@ public final class Registers {
   }
 
   /**
-   * Returns a register builder for the given clients. By default, it starts 500 operations per
-   * second, its transactions use 3 registers at a time, and it introduces 10 new registers per
-   * second. Under strict serializability, half of the operations are single reads and writes.
+   * Returns a builder for a register workload whose clients come from the given connector. By
+   * default, the workload starts 500 operations per second. Its transactions use 3 registers at a
+   * time, and 10 new registers are introduced per second. When strict serializability is checked,
+   * half of the operations are single reads and writes instead of transactions.
    */
   public static Registers of(Client.Connector connector) {
     return new Registers(new TransactionLoad(connector, PACE, SHARED, KEYS_PER_SECOND, false));
   }
 
   /**
-   * Returns a workload that checks strict serializability of transactions on 3 fixed registers, and
-   * linearizability of single operations on other registers, at 500 operations per second. Clients
-   * must implement the {@link #doubts} operation.
+   * Returns a workload that checks that transactions on 3 fixed registers are strictly
+   * serializable. It also checks that single reads and writes, which use other registers, are
+   * linearizable. It starts 500 operations per second. Clients must implement the {@link #doubts}
+   * operation, which lists a node's in-doubt transactions.
    */
   public static Workload atomic(Client.Connector connector) {
     return atomic(connector, PACE);
@@ -89,7 +91,8 @@ public final class Registers {
   /**
    * Returns a workload of read-modify-write transactions that checks strict serializability. Each
    * transaction reads and then writes one or two of 3 fixed registers, so a stale read becomes a
-   * lost update. Clients must implement the {@link #doubts} operation.
+   * lost update. Clients must implement the {@link #doubts} operation, which lists a node's
+   * in-doubt transactions.
    *
    * @param pace the mean interval between transactions
    */
@@ -128,9 +131,10 @@ public final class Registers {
   }
 
   /**
-   * Returns a copy that checks only the isolation level. By default, the final reads must also show
-   * every committed transaction. A level that forbids stale reads detects lost transactions either
-   * way.
+   * Returns a copy of this builder whose workload checks only the isolation level, and not
+   * durability. By default, the reads of the final phase must also show every committed
+   * transaction. If the isolation level forbids stale reads, lost transactions are detected even
+   * without that check.
    */
   public Registers withoutDurability() {
     return new Registers(load.withoutDurability());

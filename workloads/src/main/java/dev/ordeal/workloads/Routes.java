@@ -16,7 +16,8 @@ import java.util.Map;
 
 /**
  * A workload for networks whose nodes forward messages, such as meshes, overlays and gateways with
- * redundant paths. Clients repeatedly request each node to reach a node chosen at random.
+ * redundant paths. Clients repeatedly instruct each node to contact a destination node that is
+ * chosen at random.
  *
  * <p>A client must implement this operation:
  *
@@ -44,8 +45,8 @@ public final class Routes {
   private Routes() {}
 
   /**
-   * Returns a workload that checks that every node connected by some path is reachable, and that no
-   * path visits a node twice.
+   * Returns a workload that checks that a node can reach every node to which some path connects it,
+   * and that no path visits a node twice.
    *
    * @param within the time that the network may take to find a new path after a link or a node
    *     fails or recovers

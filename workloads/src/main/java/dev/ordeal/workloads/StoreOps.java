@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * An endless generator of reads, writes and compare-and-set (cas) operations on {@link MovingKeys}.
- * Every written value is unique. A cas usually expects the value last seen for a hot key, so most
- * succeed under low contention. Occasionally it expects the value before that, and must then fail.
+ * The generator of the key-value workload: an endless stream of reads, writes and compare-and-set
+ * (cas) operations on {@link MovingKeys}. Every written value is unique. A cas usually expects the
+ * value that was last seen for a hot key, so most cas operations succeed under low contention.
+ * Occasionally a cas expects the key's previous value instead, and must then fail.
  *
- * <p>If cas is enabled, a share of the operations contends for a single key, with many more cas
- * operations than writes. Only one of the cas operations that expect the same value may succeed,
- * and blind writes would hide a second success.
+ * <p>If cas is enabled, a share of all operations goes to one heavily contended key, to test that
+ * only one of several cas operations that expect the same value succeeds. That key receives few
+ * plain writes, because they would hide a second success.
  *
  * @param count the number of operations so far; the next value is {@code count + 1}
  * @param seen the values recently read from or written to hot keys

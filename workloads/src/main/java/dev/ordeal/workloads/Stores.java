@@ -74,8 +74,8 @@ public final class Stores {
   }
 
   /**
-   * Returns a key-value builder for the given clients. By default, it starts 500 operations and
-   * introduces 100 new keys per second.
+   * Returns a builder for a key-value workload whose clients come from the given connector. By
+   * default, the workload starts 500 operations per second and introduces 100 new keys per second.
    */
   public static Stores of(Client.Connector connector) {
     return new Stores(connector);
@@ -83,7 +83,7 @@ public final class Stores {
 
   /**
    * Returns a copy in which the given fraction of the operations are writes. The default is 0.4.
-   * Read-mostly keys receive an eighth of this fraction.
+   * Every second hot key is mostly read: for those keys, the fraction is divided by 8.
    *
    * @throws IllegalArgumentException if {@code share} is not between 0 and 1
    */
@@ -93,8 +93,9 @@ public final class Stores {
 
   /**
    * Returns a copy in which the given fraction of the operations are compare-and-set operations.
-   * The default is 0. Read-mostly keys receive an eighth of this fraction. If it is positive, a
-   * third of all operations also contend for a single key.
+   * The default is 0. Every second hot key is mostly read: for those keys, the fraction is divided
+   * by 8. If {@code share} is positive, a third of all operations also go to a single key, to
+   * create contention.
    *
    * @throws IllegalArgumentException if {@code share} is not between 0 and 1
    */
@@ -115,8 +116,8 @@ public final class Stores {
   }
 
   /**
-   * Returns a copy with the given number of hot keys at a time. The default is 4. Each key stays
-   * hot for 3 seconds.
+   * Returns a copy of this builder with the given number of hot keys, which are the few recent keys
+   * that receive half of the operations. The default is 4. Each key stays hot for 3 seconds.
    *
    * @throws IllegalArgumentException if {@code keys} is less than 1
    */
@@ -128,8 +129,8 @@ public final class Stores {
   }
 
   /**
-   * Returns a copy for a store on a consistent-hash ring. It also queries each node for key
-   * ownership ({@code placement}) and for its replicas ({@code holds}), and checks both.
+   * Returns a copy for a store on a consistent-hash ring. Its workload also queries each node for
+   * key ownership ({@code placement}) and for its replicas ({@code holds}), and checks both.
    */
   public Stores onRing() {
     return with(stores -> stores.ring = true);

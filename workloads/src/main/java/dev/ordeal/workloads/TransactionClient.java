@@ -28,7 +28,10 @@ public final class TransactionClient implements Wording {
     return RpcClient.connector(timeout, new TransactionClient());
   }
 
-  /** Returns the mapping between operations and messages, for use with another transport. */
+  /**
+   * Returns the translation from transactional operations to request messages, and from responses
+   * to results. Use it to send the same messages over another transport.
+   */
   public static Wording wording() {
     return new TransactionClient();
   }

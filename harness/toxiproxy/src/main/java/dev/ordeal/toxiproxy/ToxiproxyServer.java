@@ -70,7 +70,10 @@ public final class ToxiproxyServer implements AutoCloseable {
     api.populate(json.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Returns the full state of all proxies, sorted by name. */
+  /**
+   * Returns a snapshot of every proxy, sorted by name. It includes the settings that Ordeal adds to
+   * Toxiproxy's, such as faults on connection attempts.
+   */
   public List<FullProxyView> proxies() {
     return calls.call(proxies::listFully);
   }
@@ -101,8 +104,8 @@ public final class ToxiproxyServer implements AutoCloseable {
   }
 
   /**
-   * Returns the events whose sequence number is greater than {@code seq}; pass 0 for all. Only the
-   * last {@value EventLog#CAPACITY} events are kept.
+   * Returns the entries of the server's event log whose sequence number is greater than {@code
+   * seq}; pass 0 for all. Only the last {@value EventLog#CAPACITY} events are kept.
    */
   public List<Event> eventsSince(long seq) {
     return calls.call(() -> proxies.eventsSince(seq));
@@ -170,8 +173,8 @@ public final class ToxiproxyServer implements AutoCloseable {
     }
 
     /**
-     * Selects what {@code /metrics} reports. By default both parts are off, and the path returns
-     * 404.
+     * Selects what {@code /metrics} reports. By default, neither proxy metrics nor JVM metrics are
+     * reported, and the endpoint returns 404.
      *
      * @param ofProxies whether to report the byte counters of each proxy
      * @param ofRuntime whether to report the heap and thread usage of this JVM

@@ -10,7 +10,8 @@
  *
  * <ul>
  *   <li>{@code reset_peer} also resets connections that were opened before it was added.
- *   <li>Toxicity is sampled once per connection, and a toxic that it disables has no effect at all.
+ *   <li>Whether a toxic applies to a connection is decided once, with the probability {@code
+ *       toxicity}. A toxic that does not apply has no effect at all on that connection.
  *   <li>An API call never waits for data or for a connection attempt.
  *   <li>A rejected update changes nothing.
  *   <li>All spellings of the wildcard address are equivalent.

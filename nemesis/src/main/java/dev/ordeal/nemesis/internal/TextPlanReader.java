@@ -4,7 +4,10 @@ import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.PlanReader;
 import dev.ordeal.nemesis.Plan;
 
-/** The service through which the harness parses plan text. */
+/**
+ * Parses the text form of fault plans for the harness, which loads this class as a service
+ * provider.
+ */
 public final class TextPlanReader implements PlanReader {
 
   @Override

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The {@code history} command: prints a run's history in the notation that tests can parse. */
+/**
+ * The {@code history} command: prints a run's history in the text notation that {@code
+ * History.parse} reads, for use in tests.
+ */
 @Command(
     name = "history",
     description = "Prints the history of a run in the notation that History.parse reads.",

@@ -15,7 +15,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** The {@code merge} command: combines stores, such as those of the shards of a seed sweep. */
+/**
+ * The {@code merge} command: combines several directories of stored runs into one, for example when
+ * several machines each ran a trial with different seeds.
+ */
 @Command(
     name = "merge",
     description =

@@ -13,7 +13,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** The {@code serve} command: serves the HTML reports on loopback, including running trials. */
+/**
+ * The {@code serve} command: serves the HTML reports of stored runs over HTTP on the loopback
+ * address. Runs that are still in progress are included.
+ */
 @Command(
     name = "serve",
     description =

@@ -17,11 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Selects the faults that were active during an anomaly, from the nemesis ops of the history.
+ * Selects the faults to show next to an anomaly in a report, from those that the history records as
+ * active at the time.
  *
- * <p>Faults that overlapped an operation of the witness rank highest, and faults that were not
- * confirmed rank lowest. For a data loss, the first fault that destroyed a node's memory or disk
- * outranks those that were active when the loss was observed.
+ * <p>Faults that overlapped an operation of the anomaly's witness are the most relevant, and faults
+ * that were not confirmed are the least relevant. Data loss is an exception: the first fault that
+ * destroyed a node's memory or disk is more relevant than the faults that were active when a read
+ * noticed the loss.
  */
 final class ActiveFaults {
   private static final String HEAL_ALL = "heal";

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The keys involved in the anomalies of a long run, and all operations on them. If each operation
- * touches one key, the values of these keys can be reconstructed without the rest of the history.
+ * Collects, for the report of a long run, the keys that are involved in anomalies and all
+ * operations on those keys. If each operation touches only one key, the report can reconstruct the
+ * values of these keys without processing the rest of the history.
  */
 final class AnomalyKeys {
   private final History history;

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Formats the evidence of a verdict, and the hints for closing its gaps. */
+/**
+ * Formats the part of a verdict that shows what the run really tested, and the hints on how to
+ * close each evidence gap.
+ */
 final class EvidenceText {
   static final String MORE_TIME = "run for longer, or start the first fault earlier";
 

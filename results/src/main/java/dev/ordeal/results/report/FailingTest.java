@@ -20,9 +20,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates a JUnit test that reproduces a violation. It embeds the first of two excerpts that the
- * run's checker rejects: the witness alone, or the history up to the violation. The test fails
- * until the checker or the history is changed.
+ * Generates the source of a JUnit test that reproduces a violation by running the checker on an
+ * excerpt of the history. The excerpt is the witness alone, if the checker reports a violation for
+ * it; otherwise it is the history up to the violation. The test fails until the checker or the
+ * history is changed.
  */
 final class FailingTest {
   /** A longer history is too long to embed in a source file. */

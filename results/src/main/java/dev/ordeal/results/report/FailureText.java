@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Formats an invalid verdict to fit 25 lines of 110 columns, or more if its explanations need them.
+ * Formats the console text for a run with an invalid verdict. The text fits in 25 lines of 110
+ * columns, but takes more lines if the explanations of the anomalies need them.
  */
 public final class FailureText {
   /** The maximum number of lines of a verdict, unless the explanations of a failure need more. */

@@ -4,7 +4,9 @@ import dev.ordeal.checkers.models.FencedLock;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the state of a model for display. */
+/**
+ * Formats the state of a checker's model, such as the value of a register, for display in a report.
+ */
 final class HeldText {
   private static final int WIDTH = 80;
 

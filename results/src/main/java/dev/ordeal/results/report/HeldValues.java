@@ -20,9 +20,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconstructs the state of each object after each operation, for the HTML report. It uses an order
- * in which the checker's model allows the results or, for transactions, the values that they read
- * and wrote.
+ * Reconstructs the value that each object under test, such as a register, had after each operation,
+ * for the HTML report. To do so, it replays the operations in an order in which the checker's model
+ * allows their results. For transactions, it uses the values that they read and wrote instead.
  */
 final class HeldValues {
   /** The model of each checker whose verdict does not name one. */

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds an order of the operations on one object in which the model allows all results, or as many
- * as possible. A result that fits nowhere is marked and skipped. Each operation is placed as early
- * as its result allows, and earlier completions are tried first.
+ * Finds, for the HTML report, a plausible order in which the operations on one object, such as a
+ * register, took effect. In this order, the checker's model allows all results, or as many as
+ * possible. An operation whose result is allowed at no position is marked and skipped. Each
+ * operation is placed as early as its result allows, and operations that completed earlier are
+ * tried first.
  */
 final class LikelyOrder<S> {
   private static final int LEAST_STEPS = 2_000;

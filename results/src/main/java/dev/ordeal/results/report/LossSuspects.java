@@ -11,14 +11,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The faults that most likely caused a data loss, out of all between the write and the read.
+ * The faults that most likely caused a data loss, chosen from those between the lost write and the
+ * read that missed it.
  *
- * <p>Data that is not durable is lost by the first crash after it was last seen. A kill loses only
- * memory and a power loss also the page cache, so the first of each kind is a suspect. Without any
- * crash, the suspect is the first fault that was active at or after that time.
+ * <p>Data that is not durable is lost in the first crash after a client last saw it. Killing a
+ * process loses only its memory, whereas a power loss also loses the page cache. The first crash of
+ * each kind is therefore a suspect. If there was no crash, the suspect is the first fault that was
+ * active when or after the data was last seen.
  *
  * @param faults the suspects
- * @param seen the successful operations of the witness from which the suspects were counted
+ * @param seen the successful operations of the witness after which the search for suspects began
  */
 record LossSuspects(List<AppliedFault> faults, List<Op> seen) {
   static final LossSuspects NONE = new LossSuspects(List.of(), List.of());

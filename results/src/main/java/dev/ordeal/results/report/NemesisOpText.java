@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Formats a nemesis op in the plan's syntax, such as {@code n1 n2 | n3}, rather than as a map. */
+/**
+ * Formats an operation of the nemesis for reports. It uses the syntax of fault plans, such as
+ * {@code n1 n2 | n3} for a partition, instead of printing the operation's value as a map.
+ */
 final class NemesisOpText {
 
   private static final String NODES = "nodes";

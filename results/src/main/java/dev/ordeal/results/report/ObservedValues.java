@@ -12,8 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconstructs the value of each key after each transaction {@code [[f key value] ...]} from the
- * transactions' own reads and writes, in order of completion.
+ * Reconstructs, for the HTML report, the value of each key after each transaction. A transaction is
+ * a list of steps {@code [[f key value] ...]}. The values come from the transactions' own reads and
+ * writes, taken in the order in which the transactions completed.
  */
 final class ObservedValues {
   private static final int STEP = 3;

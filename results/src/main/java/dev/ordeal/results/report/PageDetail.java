@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the operations that the HTML report shows individually. A short history is shown in full.
- * Of a long one, the report shows the operations closest in time to the anomalies, or to the faults
- * if there are no anomalies, and only a density histogram for the rest.
+ * For a long history, the report shows the operations closest in time to the anomalies. If there
+ * are no anomalies, it shows those closest to the faults. The remaining operations appear only as a
+ * density histogram.
  */
 final class PageDetail {
   private static final int STEPS = 1_000;

@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Determines the number of timeline lanes, one per concurrent client. Process p is drawn in lane p
- * modulo that number. For an imported history the number is inferred from Jepsen's convention: a
- * crashed process is replaced by one whose number is greater by the concurrency.
+ * Determines the number of lanes in the HTML report's timeline, which has one lane per concurrent
+ * client. Process p is drawn in lane p modulo that number. For an imported history the number is
+ * inferred from Jepsen's convention: a crashed process is replaced by one whose number is greater
+ * by the concurrency.
  */
 final class PageLanes {
   private static final int MOST = 100;

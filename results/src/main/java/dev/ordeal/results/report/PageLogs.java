@@ -14,8 +14,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts node logs to data for the HTML report. Of a long log, it keeps the lines nearest a given
- * time.
+ * Converts node logs to data for the HTML report. If a log is long, only the lines closest to a
+ * given time are kept.
  */
 final class PageLogs {
   private static final int MOST = 300;

@@ -17,8 +17,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts operations to columns for the HTML report. To keep the file small, each column is one
- * string of numbers, such as {@code 1,2,3}, or {@code 1 2,,3} if an operation can have several.
+ * Encodes operations as a column-oriented table for the script of the HTML report. To keep the file
+ * small, each column is one string with a comma-separated entry per operation, such as {@code
+ * 1,2,3}. In some columns, an entry is a space-separated list of numbers that may be empty, as in
+ * {@code 1 2,,3}.
  */
 final class PageOps {
   private static final int TEXT = 160;

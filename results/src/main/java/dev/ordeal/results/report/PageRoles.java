@@ -14,9 +14,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the role of each node over time. Roles come from log lines ({@code leads}, {@code no
- * longer leads}, or a line that ends in {@code role primary}) and from responses to clients ({@code
- * {node n1 leader n1}} or {@code {node n1 role primary}}). An empty string means no role.
+ * Determines the role of each node over time, such as leader or primary, for the HTML report. Roles
+ * come from log lines ({@code leads}, {@code no longer leads}, or a line that ends in {@code role
+ * primary}) and from responses to clients ({@code {node n1 leader n1}} or {@code {node n1 role
+ * primary}}). An empty string means no role.
  */
 final class PageRoles {
   private static final Pattern SAID = Pattern.compile("(?:.*\\s)?role ([\\p{L}\\p{N}_-]{1,20})");

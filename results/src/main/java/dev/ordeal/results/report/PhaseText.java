@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Formats the phase timings that nodes reported in their logs, as a summary or as a table. */
+/**
+ * Formats how long the phases of the nodes' work took, such as prepare or recovery, as a summary or
+ * as a table. The timings come from the nodes' logs.
+ */
 public final class PhaseText {
   private static final int NAME_WIDTH = 40;
   private static final int LINES = 4;
@@ -34,7 +37,10 @@ public final class PhaseText {
         : "%d times, p50 %s, p99 %s".formatted(times.count(), p50, RecoveryText.words(times.p99()));
   }
 
-  /** Returns a table of the timings of each phase, over all nodes and for each node. */
+  /**
+   * Returns a table of how long each phase of the nodes' work took, both for all nodes together and
+   * for each node.
+   */
   public static String table(List<Phase> phases) {
     if (phases.isEmpty()) {
       return "no node logged a phase timing (a line such as: phase NAME took 12.345ms)\n";

@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extracts the keys that an operation touches from its input: one, several for a transaction, or
- * none.
+ * Extracts from an operation's input the keys that the operation accesses. An operation may have
+ * one key, several keys (a transaction) or no key.
  */
 final class TouchedKeys {
   private static final int STEP = 3;

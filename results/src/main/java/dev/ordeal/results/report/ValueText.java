@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats values in the history notation, shortened to fit a line, with a count of omitted
- * elements.
+ * Formats the values of operations in the text notation of histories. A long value is shortened to
+ * fit on a line, and shows how many elements were omitted.
  */
 public final class ValueText {
   private static final int HEAD = 8;

@@ -51,7 +51,10 @@ public final class VerdictText {
     };
   }
 
-  /** Returns the verdict text of a history file, with the given name in the headline. */
+  /**
+   * Returns the verdict text for a history file that was checked outside a trial. The headline
+   * shows the given name.
+   */
   public static String ofFile(String name, History history, Conclusion conclusion) {
     RunInfo info = RunInfo.ofFile(name, conclusion.ended(), EvidenceOf.recordedKinds(history));
     return render(info, history, conclusion, NOWHERE);

@@ -19,8 +19,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives a dependency cycle from the reads and writes of the transactions in a witness. It is used
- * for verdicts that carry no {@link Cycle}, such as those of earlier releases.
+ * Derives a dependency cycle from the reads and writes of the transactions in a witness. The report
+ * uses it for verdicts that do not include a {@link Cycle}, such as those stored by earlier
+ * releases of Ordeal.
  */
 final class WitnessCycle {
   /** A diagram of more transactions would be unreadable. */

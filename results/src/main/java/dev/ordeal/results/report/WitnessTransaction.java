@@ -11,9 +11,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction {@code [[f key value] ...]} with its external reads and its writes.
+ * One transaction from the witness of an anomaly, parsed from its steps {@code [[f key value]
+ * ...]}. It holds the transaction's writes and its external reads, which are the reads that can
+ * show what other transactions wrote.
  *
- * @param at the position of its invocation
+ * @param at the position of its invocation in the history
  * @param end its completion time; {@code Long.MAX_VALUE} if it is indeterminate
  */
 record WitnessTransaction(

@@ -29,8 +29,8 @@ public record Conclusion(
     boolean isBrokenChecker) {
 
   /**
-   * The prefix of the message for a checker failure in older runs, which were stored without the
-   * flag {@code isBrokenChecker}.
+   * The text with which a run's message begins if its checker failed. It is needed to recognise
+   * checker failures in older runs, which were stored without the flag {@code isBrokenChecker}.
    */
   public static final String CHECKER_BROKE = "the checker broke on the history";
 
@@ -54,7 +54,10 @@ public record Conclusion(
     }
   }
 
-  /** Creates a conclusion as older runs stored it: only its message marks a broken checker. */
+  /**
+   * Creates the result of a run without the flag {@code isBrokenChecker}, as older runs were
+   * stored. Whether the checker failed is inferred from the message.
+   */
   public Conclusion(
       Outcome outcome,
       Optional<Verdict> verdict,
@@ -74,7 +77,7 @@ public record Conclusion(
         outcome == Outcome.HARNESS_FAILURE && message.startsWith(CHECKER_BROKE));
   }
 
-  /** Creates a conclusion without node metrics. */
+  /** Creates the result of a run without the metrics ({@code figures}) from the nodes' logs. */
   public Conclusion(
       Outcome outcome,
       Optional<Verdict> verdict,
@@ -103,12 +106,18 @@ public record Conclusion(
         Outcome.HARNESS_FAILURE, Optional.empty(), message, List.of(), ended, List.of());
   }
 
-  /** Returns a copy that states whether the harness failure was a failure of the checker. */
+  /**
+   * Returns a copy of this result that records whether its harness failure was caused by the
+   * checker, rather than by a client or by the harness itself.
+   */
   public Conclusion withBrokenChecker(boolean broken) {
     return new Conclusion(outcome, verdict, message, suppressed, ended, phases, figures, broken);
   }
 
-  /** Returns a copy of this conclusion with the given secondary problems instead of its own. */
+  /**
+   * Returns a copy of this result with the given list of suppressed problems. These are problems
+   * that did not decide the run's outcome, such as a failed teardown.
+   */
   public Conclusion withSuppressed(List<String> problems) {
     return new Conclusion(
         outcome, verdict, message, problems, ended, phases, figures, isBrokenChecker);

@@ -9,9 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Aggregates the metrics in node logs: lines that end in {@code figure queue was 17} or {@code
- * figure votes was 3 of 5 nodes}. Other lines are ignored, and so are metrics beyond the first
- * {@value #FIGURES}. The same name with a different total counts as a different metric.
+ * Aggregates the metrics that nodes report in their logs. A node reports a sample with a line that
+ * ends in, for example, {@code figure queue was 17} or {@code figure votes was 3 of 5 nodes}. Other
+ * lines are ignored, and only the first {@value #FIGURES} distinct metrics are kept. Samples with
+ * the same name but different totals, such as {@code of 5 nodes} and {@code of 3 nodes}, count as
+ * different metrics.
  */
 final class FigureLog {
   /** The maximum number of distinct metrics. */

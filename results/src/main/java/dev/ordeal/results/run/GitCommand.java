@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs git for facts that depend on its index, attributes and line-ending rules. Every method
+ * Runs the git executable to find out whether a directory is tracked and whether it has uncommitted
+ * changes. These facts depend on git's index, attributes and line-ending rules. Every method
  * returns empty if git is not installed.
  */
 final class GitCommand {

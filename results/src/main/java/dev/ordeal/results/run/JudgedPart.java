@@ -7,15 +7,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The prefix of a history that a verdict covers when the rest proves nothing. After a machine is
- * lost, for example, it is unknown what its nodes did.
+ * The initial part of a history to which a verdict applies, when the rest of the history cannot be
+ * trusted. For example, after Ordeal loses a machine, it is unknown what the nodes on that machine
+ * did, so only the operations up to then are checked.
  *
- * @param until the last op time that is covered, in nanoseconds since the run began
+ * @param until the time up to which operations were checked, in nanoseconds since the run began
  */
 public record JudgedPart(long until) {
   private static final String UNTIL = "judged-until";
 
-  /** Returns the prefix that a verdict covers, or empty if it covers the whole history. */
+  /**
+   * Returns the initial part of the history to which a verdict applies, or empty if the verdict
+   * applies to the whole history.
+   */
   public static Optional<JudgedPart> of(Verdict verdict) {
     return verdict.stats().get(UNTIL) instanceof Number until
         ? Optional.of(new JudgedPart(until.longValue()))
@@ -23,7 +27,8 @@ public record JudgedPart(long until) {
   }
 
   /**
-   * Returns whether a statistic is the internal one that stores the prefix, which is not displayed.
+   * Returns whether {@code name} is the key under which a verdict's statistics record the time up
+   * to which the history was checked. That entry is internal, and is not displayed.
    */
   public static boolean isStat(String name) {
     return name.equals(UNTIL);
@@ -34,7 +39,10 @@ public record JudgedPart(long until) {
     return History.of(history.stream().takeWhile(op -> op.time() <= until).toList());
   }
 
-  /** Returns a copy of the verdict that records that it covers only this prefix. */
+  /**
+   * Returns a copy of the verdict whose statistics record that the history was checked only up to
+   * the time {@code until}.
+   */
   public Verdict told(Verdict verdict) {
     var stats = new LinkedHashMap<String, @Nullable Object>(verdict.stats());
     stats.put(UNTIL, until);

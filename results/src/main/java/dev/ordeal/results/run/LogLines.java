@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Reads node logs line by line, within limits. It skips overlong lines and everything after the
- * first {@value #BYTES} bytes of a log.
+ * Reads node logs line by line, with size limits. It skips lines that are too long, and everything
+ * after the first {@value #BYTES} bytes of a log.
  */
 final class LogLines {
   static final int BYTES = 256 << 20;

@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads node logs and places their lines on the clock of the run. A line may begin with the seconds
- * since the run began ({@code 1.250 elected}), as simulated nodes print them, or with a UTC
- * timestamp ({@code 2026-12-23T22:23:37.441Z elected}). A line without a time gets that of the line
- * before it.
+ * Reads node logs and gives each line a time relative to the start of the run, so that log lines
+ * can be compared with the history. A line may begin with the seconds since the run began ({@code
+ * 1.250 elected}), as simulated nodes print them, or with a UTC timestamp ({@code
+ * 2026-12-23T22:23:37.441Z elected}). A line without a time gets that of the line before it.
  */
 public final class NodeLines {
   private static final Pattern SECONDS = Pattern.compile("(\\d{1,9}\\.\\d{1,9})\\s+(.*)");
@@ -28,7 +28,7 @@ public final class NodeLines {
   /**
    * A log line with its time.
    *
-   * @param nanos the nanoseconds since the run began; negative for earlier lines
+   * @param nanos the nanoseconds since the run began; negative for lines logged before that
    * @param number its position among the lines of its node
    * @param text the text after the time
    */
@@ -36,10 +36,10 @@ public final class NodeLines {
 
   /**
    * Passes each log line of the given nodes to the consumer, together with the node's name. Lines
-   * before the first one with a time are skipped.
+   * that precede a log's first timestamp are skipped.
    *
    * @param run the run directory
-   * @param began the wall-clock time at which the history's clock started; if empty, UTC timestamps
+   * @param began the wall-clock time at which the history's time was zero; if empty, UTC timestamps
    *     are ignored
    */
   public static void read(

@@ -11,14 +11,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Aggregates the phase timings in node logs: lines that end in {@code phase prepare took 12.345ms}.
- * The unit is ns, us, ms or s.
+ * Aggregates the timings that nodes log for the phases of their work. A node reports a timing with
+ * a line that ends in, for example, {@code phase prepare took 12.345ms}. The unit is ns, us, ms or
+ * s.
  *
- * <p>Logs are untrusted. Other lines and overlong lines are ignored, and so are phases beyond the
- * first {@value #PHASES} names and everything after the first {@value #BYTES} bytes of a log.
+ * <p>Other lines are ignored. Logs are untrusted, so limits apply: overlong lines are skipped, only
+ * the first {@value #PHASES} phase names are kept, and only the first {@value #BYTES} bytes of each
+ * log are read.
  */
 public final class PhaseLog {
-  /** The maximum number of distinct phase names. */
+  /** The maximum number of distinct phase names for which timings are collected from node logs. */
   public static final int PHASES = 64;
 
   /** The maximum number of bytes that are read from each log. */

@@ -51,7 +51,10 @@ public record RunInfo(
     options = Collections.unmodifiableMap(new TreeMap<>(options));
   }
 
-  /** Creates a run setup for which the start of the history's clock is unknown. */
+  /**
+   * Creates the configuration of a run without {@code began}, the wall-clock time that corresponds
+   * to time zero in the history.
+   */
   public RunInfo(
       String trial,
       Instant started,
@@ -85,7 +88,10 @@ public record RunInfo(
         Optional.empty());
   }
 
-  /** Returns a copy with the given wall-clock time as the start of the history's clock. */
+  /**
+   * Returns a copy that records the wall-clock time that corresponds to time zero in the run's
+   * history.
+   */
   public RunInfo began(Instant time) {
     return new RunInfo(
         trial,
@@ -105,13 +111,17 @@ public record RunInfo(
         Optional.of(time));
   }
 
-  /** Returns a placeholder setup for a history file that no trial recorded. */
+  /**
+   * Returns a placeholder run configuration for a history file that was not recorded by an Ordeal
+   * trial.
+   */
   public static RunInfo ofFile(String name, Instant judged) {
     return ofFile(name, judged, Map.of());
   }
 
   /**
-   * Returns a placeholder setup for a history file with known fault kinds.
+   * Returns a placeholder run configuration for a history file that was not recorded by an Ordeal
+   * trial, and specifies which of its operations inject and heal faults.
    *
    * @param faultKinds maps each function that injects a fault to the function that heals it
    */
@@ -139,8 +149,8 @@ public record RunInfo(
    * @param backend {@code simulated}, {@code processes} or {@code containers}
    * @param description a one-line description of what the backend started
    * @param nodes the names of the nodes
-   * @param clientsAt the nodes that clients connect to; process p uses the one at index p modulo
-   *     their number
+   * @param clientsAt the nodes that clients connect to; process p uses the node whose index is p
+   *     modulo the size of this list
    */
   public record ClusterInfo(
       String backend, String description, List<String> nodes, List<String> clientsAt) {

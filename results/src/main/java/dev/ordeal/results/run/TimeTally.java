@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A histogram of durations with bounded memory. Each bucket is at most 1/128 of its value wide:
- * there is one per nanosecond below 128 ns, and then 128 per power of two.
+ * A histogram of durations that uses bounded memory. Below 128 ns, there is one bucket per
+ * nanosecond. Above that, each power of two is divided into 128 buckets, so a bucket's width is at
+ * most 1/128 of the durations in it.
  */
 final class TimeTally {
   private static final int BITS = 7;

@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Maps the function names of a history to those that its checker expects. A run stores the mapping
- * in its options, so that its history can be rechecked.
+ * Translates the operation names in a history, such as {@code get}, to the names that the checker
+ * expects, such as {@code read}. It also lists the operations that the checker must ignore. The
+ * translation is stored with the options of a run, so that the run's history can be checked again
+ * later.
  *
  * @param renamed maps a function name in the history to the checker's name for it
  * @param ignored the functions whose operations the checker ignores
@@ -20,23 +22,33 @@ public record Wording(Map<String, String> renamed, Set<String> ignored) {
   private static final String RENAME = "rename ";
   private static final String IGNORE = "ignore ";
 
-  /** Creates a mapping with order-preserving copies of its arguments. */
+  /** Copies the renamed and the ignored operation names, preserving their iteration order. */
   public Wording {
     renamed = Collections.unmodifiableMap(new LinkedHashMap<>(renamed));
     ignored = Collections.unmodifiableSet(new LinkedHashSet<>(ignored));
   }
 
-  /** Returns a mapping with the given renamed and ignored functions. */
+  /**
+   * Returns a translation of operation names for a checker. {@code renamed} maps names in the
+   * history to the checker's names, and {@code ignored} lists the operations that the checker
+   * skips.
+   */
   public static Wording of(Map<String, String> renamed, Collection<String> ignored) {
     return new Wording(renamed, new LinkedHashSet<>(ignored));
   }
 
-  /** Returns the mapping that a checker's vocabulary already has. */
+  /**
+   * Returns the operation names that a checker is already configured to rename or to ignore, taken
+   * from its {@code Vocabulary}.
+   */
   public static Wording of(Vocabulary vocabulary) {
     return new Wording(vocabulary.renamed(), vocabulary.ignored());
   }
 
-  /** Returns the mapping that is stored in the options of a run. */
+  /**
+   * Reads from the stored options of a run which operation names were renamed or ignored for its
+   * checker. These are the options whose keys begin with {@code rename} or {@code ignore}.
+   */
   public static Wording among(Map<String, String> options) {
     var renamed = new LinkedHashMap<String, String>();
     var ignored = new LinkedHashSet<String>();
@@ -51,7 +63,9 @@ public record Wording(Map<String, String> renamed, Set<String> ignored) {
     return new Wording(renamed, ignored);
   }
 
-  /** Returns this mapping as options of a run. */
+  /**
+   * Returns the renamed and ignored operation names as key-value options, to be stored with a run.
+   */
   public Map<String, String> options() {
     var options = new LinkedHashMap<String, String>();
     renamed.forEach((from, to) -> options.put(RENAME + from, to));
@@ -59,7 +73,10 @@ public record Wording(Map<String, String> renamed, Set<String> ignored) {
     return options;
   }
 
-  /** Returns a checker that applies this mapping and then delegates to the given checker. */
+  /**
+   * Returns a checker that first renames or drops a history's operations as this record specifies,
+   * and then delegates to the given checker.
+   */
   public Checker on(Checker checker) {
     Checker told = checker;
     for (var name : renamed.entrySet()) {

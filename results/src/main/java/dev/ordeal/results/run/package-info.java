@@ -1,5 +1,6 @@
 /**
- * The data stored with a run's history: its setup, its conclusion and the metrics from node logs.
+ * The data that is stored next to a run's history: the run's configuration, its result, and the
+ * metrics from the nodes' logs.
  */
 @NullMarked
 package dev.ordeal.results.run;

@@ -7,7 +7,8 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The enqueued jobs that a queue has yet to deliver. Immutable.
+ * Tracks, for the final phase of the job queue workload, the jobs that were enqueued but that the
+ * queue has not delivered yet. Immutable.
  *
  * @param outstanding the numbers of those jobs
  * @param unseen how many indeterminate dequeues may have removed a job for good

@@ -9,13 +9,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The final phase of a queue, whose reads are destructive: takes and acknowledges jobs until none
- * is outstanding and the queue has stayed empty on every node, or until the recovery time is over.
- * One empty response does not show that a queue is empty.
+ * The generator for the final phase of the job queue workload. A queue cannot be read without
+ * changing it, so this generator dequeues and acknowledges jobs. It stops when no job is
+ * outstanding and the queue has stayed empty on every node, or when the recovery time is over. It
+ * keeps polling for a while because one empty response does not prove that a queue is empty.
  *
  * @param quiet for how long no job may arrive before the phase ends, in nanoseconds
  * @param lastJob when a job last arrived, or the phase began
- * @param workers the clients that have begun an operation, by slot
+ * @param workers the clients that have begun an operation, by process number modulo the number of
+ *     clients
  */
 public record Draining(
     Schedule schedule, long quiet, Backlog backlog, long lastJob, Map<Integer, Worker> workers)

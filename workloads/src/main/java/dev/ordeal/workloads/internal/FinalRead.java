@@ -7,13 +7,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One read of the final phase, and the condition that ends its polling.
+ * A read that the final phase repeats on every node after all faults are healed, together with the
+ * condition for stopping.
  *
- * <p>The checker decides the verdict, not {@code isSettled}. The predicate must therefore be false
- * whenever the checker would report a violation. It may be false more often, which only costs time.
+ * <p>The condition {@code isSettled} only ends the polling; the checker decides the verdict. So
+ * that polling does not stop too early, the condition must be false whenever the checker would
+ * report a violation. It may also be false in other cases, which only costs time.
  *
  * @param op the read
- * @param isSettled whether the latest successful responses, one per node, show a complete state
+ * @param isSettled whether the latest successful responses, one per node, contain all expected data
  */
 public record FinalRead(Op op, Predicate<List<Op>> isSettled) {
 

@@ -11,12 +11,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The responses of each node to each final read so far, and the reads that are due. Instances are
- * immutable.
+ * Tracks the polling in the final phase of a run: what each node has returned for each read so far,
+ * and which reads must be repeated next. Instances are immutable.
  *
- * <p>A node has <em>confirmed</em> a read when the read is settled, and the node has responded
- * again a whole stability period after both the time at which the read settled and the node's first
- * response.
+ * <p>A read is <em>settled</em> when the latest responses of the nodes contain all expected data. A
+ * node has <em>confirmed</em> a settled read when it has responded again after a waiting time, the
+ * stability period. That period starts when the read settled or when the node first responded,
+ * whichever is later.
  */
 final class Observations {
   private static final long NEVER = Long.MIN_VALUE;

@@ -5,14 +5,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /**
- * One client of the final phase: a process, and those that replace it.
+ * The retry state of one client that polls a node in the final phase of a run. The state carries
+ * over when the client's process is replaced after an indeterminate operation.
  *
  * @param read the read that it began last; -1 before the first
  * @param begun when that read began
  * @param failures how many of its reads in a row have not succeeded
  * @param notBefore when it may begin the next read
- * @param owed the functions that it must still perform successfully: one at first, and then each
- *     that failed. Liveness checkers expect a client that failed to keep trying
+ * @param owed the names of the operations that the client must still perform successfully. The list
+ *     starts with one name, and each operation that fails is added, because liveness checkers
+ *     expect a client that failed to keep trying
  */
 record Poller(int read, long begun, int failures, long notBefore, List<String> owed) {
   private static final long FIRST_BACKOFF = Duration.ofMillis(5).toNanos();

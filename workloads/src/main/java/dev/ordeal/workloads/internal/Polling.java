@@ -14,12 +14,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs every final read on every node until the state is complete and stable, or until the
- * recovery time is over.
+ * The generator for the final phase of most workloads. After all faults are healed, it repeats the
+ * workload's reads on every node until the responses contain all expected data and have stopped
+ * changing, or until the recovery time is over.
  *
- * <p>It works in rounds. Each round gives every node a queue of the reads that are due, which the
- * node's clients share. Nodes do not wait for each other, so one that hangs does not keep the
- * others from being read again.
+ * <p>Polling proceeds in rounds. In each round, every node gets a queue of the reads that are due,
+ * and the clients of that node take their reads from this queue. Nodes are polled independently, so
+ * a node that hangs does not delay the reads on the others.
  */
 public final class Polling implements Generator {
   /** The responses of the current round, the newest first. */

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * The timing of one final phase. All times are in nanoseconds since the trial began.
+ * The timing of the final phase of a run, in which the nodes are polled after all faults are
+ * healed. All times are in nanoseconds since the trial began.
  *
  * @param start when the phase began
  * @param deadline when the recovery time is over
- * @param stability how long the state must stay complete before the phase ends
- * @param nodes the number of nodes to poll; process p polls the one at p modulo this number
+ * @param stability how long the responses must keep showing all expected data before the phase ends
+ * @param nodes the number of nodes to poll; process p polls the node whose index is p modulo this
+ *     number
  */
 record Schedule(long start, long deadline, long stability, int nodes) {
   private static final long SHORTEST_PAUSE = Duration.ofMillis(50).toNanos();

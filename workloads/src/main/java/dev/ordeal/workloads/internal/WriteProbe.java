@@ -14,13 +14,14 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
- * A generator that verifies that the system accepts writes again, which the final reads cannot
- * show. It runs after those reads, and only if writes to some node were still failing when the load
- * ended.
+ * A generator that checks that the system accepts writes again after all faults are healed, which
+ * the reads of the final phase cannot show. It runs after those reads, and only if writes to some
+ * node were still failing when the main phase ended.
  *
- * <p>It retries a write on every node until one has succeeded, and until each node that accepted
- * writes earlier has accepted or rejected one. A standby may reject all writes, but a node that
- * accepted writes concurrently with other nodes must accept one.
+ * <p>The generator retries a write on every node until two conditions hold. First, some write has
+ * succeeded. Second, each node that accepted writes earlier in the run has accepted or rejected a
+ * new one. A rejection is enough for a node that may now be a standby. A node that used to accept
+ * writes concurrently with other nodes must accept one.
  *
  * @param write returns a write for a number that no other operation uses
  * @param waiting the nodes that accepted writes earlier and have not yet accepted or rejected a

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The updates before the final phase, by key. They determine what a complete final read must
- * return.
+ * The updates that clients performed before the final phase of a run, grouped by key. The final
+ * phase uses them to decide whether a read returns all the data that it should.
  */
 public final class Written {
   /** The key of a workload that has only one object. */

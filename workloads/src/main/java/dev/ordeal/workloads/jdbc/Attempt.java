@@ -11,8 +11,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation on one connection. One thread runs it, and another may abandon it at any time. An
- * attempt that is abandoned before its commit never commits, so its operation certainly failed.
+ * One attempt to execute an operation as a transaction on a JDBC connection. One thread runs the
+ * attempt, and another thread may abandon it at any time. An attempt that is abandoned before its
+ * commit never commits, so its operation has certainly failed.
  */
 final class Attempt {
   private enum Stage {

@@ -138,8 +138,9 @@ public final class Database implements RunConnector {
   }
 
   /**
-   * Returns a copy that inserts empty rows in advance, so that no transaction looks for a row that
-   * does not exist. By default, the first write of a key inserts its row.
+   * Returns a copy of this connector that inserts an empty row for each key in advance, so that no
+   * transaction looks for a row that does not exist. By default, the first write of a key inserts
+   * its row.
    */
   public Database rowsFirst() {
     return new Database(settings.filled());
@@ -154,7 +155,10 @@ public final class Database implements RunConnector {
     return new Database(settings.thinking(pause));
   }
 
-  /** Returns a copy that performs operations named {@code f} with the given transaction. */
+  /**
+   * Returns a copy of this connector whose clients execute each operation with the function name
+   * {@code f} by running the given transaction.
+   */
   public Database on(String f, Transaction transaction) {
     return new Database(settings.with(f, new Work(transaction, false)));
   }

@@ -1,10 +1,10 @@
 package dev.ordeal.workloads.jdbc;
 
 /**
- * The SQL with which a database writes a row that may not exist yet. The placeholder {@code
- * {table}} stands for a table with a key column {@code k} and a text column {@code v}. The
- * placeholders {@code {key}} and {@code {value}} stand for the data to write. If a statement
- * changes no row, a plain insert follows.
+ * The database-specific SQL statements that the JDBC clients use to write a row that may not exist
+ * yet (an upsert). The placeholder {@code {table}} stands for a table with a key column {@code k}
+ * and a text column {@code v}. The placeholders {@code {key}} and {@code {value}} stand for the
+ * data to write. If a statement changes no row, a plain insert follows.
  *
  * @param text the column type for a text of several thousand characters
  * @param write the statement that sets the text of a row
@@ -12,7 +12,10 @@ package dev.ordeal.workloads.jdbc;
  */
 public record Dialect(String text, String write, String append) {
 
-  /** Standard SQL: an update, followed by an insert if the row did not exist. */
+  /**
+   * The dialect for standard SQL, which writes a row by an update, followed by an insert if the row
+   * did not exist.
+   */
   public static final Dialect STANDARD =
       new Dialect(
           "varchar(16000)",
@@ -37,10 +40,16 @@ public record Dialect(String text, String write, String append) {
           "insert into {table} (k, v) values ({key}, {value})"
               + " on duplicate key update v = concat(v, values(v))");
 
-  /** Oracle, whose {@code varchar2} holds 4,000 bytes by default. */
+  /**
+   * The SQL dialect for Oracle, where a {@code varchar2} column holds at most 4,000 bytes by
+   * default.
+   */
   public static final Dialect ORACLE = new Dialect("clob", STANDARD.write, STANDARD.append);
 
-  /** SQL Server, whose {@code varchar(n)} holds 8,000 bytes, and which concatenates with a plus. */
+  /**
+   * The SQL dialect for SQL Server, where a {@code varchar(n)} column holds at most 8,000 bytes and
+   * strings are concatenated with {@code +}.
+   */
   public static final Dialect SQL_SERVER =
       new Dialect(
           "varchar(max)", STANDARD.write, "update {table} set v = v + {value} where k = {key}");

@@ -11,8 +11,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Inserts empty rows, in separate transactions, before a workload transaction needs them. Keys that
- * end in a number are inserted in blocks of 100, always one block ahead.
+ * Inserts empty rows into the JDBC client's table before a workload transaction needs them. The
+ * inserts run in transactions of their own. For keys that end in a number, rows are inserted in
+ * blocks of 100, and always one block ahead of the keys in use.
  */
 final class EmptyRows {
   private static final int HUNDRED = 100;

@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the operations of the transactional workloads on a table that belongs to one run. A
- * number is stored as its digits, and a list as its elements, each followed by a space.
+ * Executes the operations of the transactional workloads as SQL statements on the table that was
+ * created for the run. Values are stored as text: a number as its digits, and a list as its
+ * elements, each followed by a space.
  */
 final class Rows implements Transaction {
   private static final Wording WORDS = TransactionClient.wording();

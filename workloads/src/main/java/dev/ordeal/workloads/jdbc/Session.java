@@ -17,11 +17,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the operations of one process, each as an {@link Attempt} in a transaction of its own.
+ * The JDBC client of one process. It runs each operation as an {@link Attempt} in a separate
+ * transaction.
  *
- * <p>Every JDBC call runs on another thread, because any of them can block for as long as a
- * partition lasts. That includes {@code setTransactionIsolation} on a pooled connection, {@code
- * close}, and {@code abort}, for which MariaDB's driver opens a second connection.
+ * <p>Every JDBC call runs on another thread, because any call can block for as long as a network
+ * partition lasts. Even {@code close} can block, and so can {@code setTransactionIsolation} on a
+ * pooled connection. So can {@code abort}, because MariaDB's driver opens a second connection for
+ * it.
  */
 final class Session implements Client {
   private static final ExecutorService THREADS = Executors.newCachedThreadPool(Session::daemon);

@@ -14,14 +14,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Classifies the SQLState of an exception that a commit threw.
+ * Decides, from the SQLState of an exception that a JDBC commit threw, whether the transaction
+ * definitely did not commit.
  *
- * <p>The classes are those of the SQL standard, as listed in appendix A, "PostgreSQL Error Codes",
- * of the PostgreSQL documentation. Class 40 means that the server rolled the transaction back,
- * except for 40003, which is {@code statement_completion_unknown}. The other definite classes mean
- * that a constraint was violated, or that a value or the statement was invalid. Anything else, such
- * as a lost connection (08), a server shutdown (57P01) or a timeout, can occur before or after the
- * commit takes effect.
+ * <p>The SQLState classes are those of the SQL standard, as listed in appendix A, "PostgreSQL Error
+ * Codes", of the PostgreSQL documentation. Class 40 means that the server rolled the transaction
+ * back, except for 40003, which is {@code statement_completion_unknown}. The other classes that
+ * count as definite failures mean that a constraint was violated, or that a value or the statement
+ * was invalid. Anything else, such as a lost connection (08), a server shutdown (57P01) or a
+ * timeout, can occur before or after the commit takes effect.
  */
 final class SqlRefusal {
   private static final Set<String> CLASSES = Set.of("0A", "21", "22", "23", "40", "42", "44");

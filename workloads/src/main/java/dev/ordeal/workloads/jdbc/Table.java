@@ -10,7 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The table of one run. Its statements run in the caller's transaction.
+ * The database table that the JDBC clients use during one run, with the SQL statements that access
+ * it. The statements run in the caller's transaction.
  *
  * @param lock the locking clause that is appended to each select; may be empty
  */

@@ -12,9 +12,9 @@ import java.sql.SQLException;
 public interface Transaction {
 
   /**
-   * Performs the operation on the given connection. Return {@code op.ok(..)} to commit; that is the
-   * result if the commit succeeds. If this method returns {@code op.fail(..)} or throws, the
-   * transaction is rolled back.
+   * Performs the operation on the given connection. Return {@code op.ok(..)} to commit the
+   * transaction. If the commit succeeds, the returned op is recorded as the operation's completion.
+   * If this method returns {@code op.fail(..)} or throws, the transaction is rolled back.
    */
   Op run(Connection connection, Op op) throws SQLException;
 

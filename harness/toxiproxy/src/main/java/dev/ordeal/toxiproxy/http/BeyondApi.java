@@ -33,8 +33,8 @@ import java.util.function.Function;
  *   <li>{@code POST /ordeal/proxies/{p}/reset} resets all connections of a proxy (RST).
  *   <li>{@code GET /ordeal/traffic} returns the current time, and when each proxy was last used in
  *       each direction.
- *   <li>{@code POST /ordeal/probes} sets the source ports of probes, whose connections do not count
- *       as use.
+ *   <li>{@code POST /ordeal/probes} sets the source ports from which Ordeal's own probes connect.
+ *       Those connections do not count as use of a proxy.
  *   <li>{@code GET /ordeal/events?since=N} lists the events after event N.
  * </ul>
  */

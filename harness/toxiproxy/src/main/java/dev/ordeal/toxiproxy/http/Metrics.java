@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Renders {@code /metrics} in the Prometheus text format (version 0.0.4): the byte counters of each
- * proxy under Toxiproxy's metric names, and the resource usage of this JVM.
+ * Renders the {@code /metrics} endpoint in the Prometheus text format (version 0.0.4). It reports
+ * the byte counters of each proxy, under the metric names that Toxiproxy uses, and the resource
+ * usage of this JVM.
  */
 public final class Metrics {
   private static final String BYTES_IN = "toxiproxy_proxy_received_bytes_total";

@@ -2,7 +2,10 @@ package dev.ordeal.toxiproxy.http;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Generates request ids of 20 characters: ten identify the server, and ten are a counter. */
+/**
+ * Generates the ids of the API's HTTP requests. An id has 20 characters: ten identify the server,
+ * and ten are a counter.
+ */
 final class RequestIds {
   private static final int RADIX = 32;
   private static final long FIRST_OF_TEN_DIGITS = 1L << 45;

@@ -27,7 +27,10 @@ import java.util.function.Supplier;
  * are needed and each task is atomic.
  */
 public final class EventLoop implements AutoCloseable {
-  /** The maximum size of one socket read. It fits the L2 cache and keeps system calls few. */
+  /**
+   * The maximum size of one socket read. It is small enough to fit in the L2 cache, and large
+   * enough to need few system calls.
+   */
   public static final int READ_BYTES = 256 * 1024;
 
   private static final int MAX_KEPT_BUFFERS = 64;
@@ -72,8 +75,9 @@ public final class EventLoop implements AutoCloseable {
   }
 
   /**
-   * Lends the current read buffer to a caller that could not write all of it yet, and replaces it.
-   * The caller must return it with {@link #giveBack}.
+   * Lends the event loop's shared read buffer to a caller that has not yet been able to write all
+   * of its bytes to a socket. The loop continues with another buffer. The caller must return the
+   * borrowed buffer with {@link #giveBack}.
    *
    * @return false if too many buffers are on loan, in which case the caller must copy the bytes
    */
@@ -87,7 +91,9 @@ public final class EventLoop implements AutoCloseable {
     return true;
   }
 
-  /** Returns a buffer that {@link #keepReadBuffer} lent to the pool. */
+  /**
+   * Puts a buffer that was borrowed with {@link #keepReadBuffer} back into the event loop's pool.
+   */
   public void giveBack(ByteBuffer buffer) {
     keptBuffers--;
     if (spareBuffers.size() < MAX_SPARE_BUFFERS) {
@@ -149,8 +155,9 @@ public final class EventLoop implements AutoCloseable {
   }
 
   /**
-   * Completes pending closes now. A registered channel keeps its port until the selector runs
-   * again. Call only from a task of this loop.
+   * Makes the selector release the channels that have been closed, so that their ports are free
+   * immediately. Otherwise, a closed channel keeps its port until the selector next runs. Call only
+   * from a task of this loop.
    */
   public void flushCloses() {
     try {

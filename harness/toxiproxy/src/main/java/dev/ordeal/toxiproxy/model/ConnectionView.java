@@ -21,7 +21,7 @@ public record ConnectionView(
     String state) {
 
   /**
-   * The byte counts of one direction.
+   * The byte counts for one direction of a proxied connection.
    *
    * @param received the bytes read from the sender
    * @param sent the bytes written to the receiver

@@ -4,7 +4,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The times at which a proxy was last used. Connections from registered probe ports do not count.
+ * The times at which a proxy was last used. The connections of Ordeal's own probes, which are
+ * recognised by their source ports, do not count.
  *
  * @param upstream when a client last connected or sent a byte
  * @param downstream when the upstream last sent a byte

@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The proxy settings in a request. Fields that the request omits are empty.
+ * The settings of a proxy, as given in a request to the Toxiproxy API. Fields that the request
+ * omits are empty.
  *
- * @param toxics the initial toxics, an extension that Toxiproxy ignores
+ * @param toxics the initial toxics. This field is Ordeal's extension; the original Toxiproxy
+ *     ignores it
  */
 public record ProxySpec(
     String name,

@@ -2,7 +2,10 @@ package dev.ordeal.toxiproxy.model;
 
 import java.util.Optional;
 
-/** The toxic settings in a request. The attributes are decoded later, when the type is known. */
+/**
+ * The settings of a toxic, as given in a request to the Toxiproxy API. The attributes stay
+ * undecoded JSON until the toxic's type is known.
+ */
 public record ToxicSpec(
     Optional<String> name,
     Optional<String> type,

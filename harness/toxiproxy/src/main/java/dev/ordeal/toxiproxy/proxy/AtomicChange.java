@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Changes several proxies atomically, in three steps. It validates all changes, performs the steps
- * that can fail (binding ports, changing connect faults) with an undo log, and then applies the
- * rest. All of this is one task of the event loop, so no partial change is visible.
+ * Changes several proxies atomically, in three steps. First, it validates all changes. Next, it
+ * performs the actions that can fail (binding ports, changing connect faults), and records them in
+ * an undo log. Finally, it applies the remaining changes. All of this is one task of the event
+ * loop, so no partial change is visible.
  */
 final class AtomicChange {
   /** An existing or new proxy, with its validated toxics. */

@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The client connections of one proxy: delayed, waiting for the upstream, or established. */
+/**
+ * Tracks the client connections of one proxy. Each connection is being delayed by a fault, is
+ * waiting for the proxy to connect to the upstream server, or is established.
+ */
 final class Clients {
   private static final Logger LOG = System.getLogger(Clients.class.getName());
 

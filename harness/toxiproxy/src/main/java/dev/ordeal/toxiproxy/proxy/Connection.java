@@ -11,9 +11,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proxied connection, which consists of one link in each direction. When a link ends, the socket
- * that it wrote to is fully closed, as in Toxiproxy. With {@code keepEnds}, a half-close is
- * forwarded as a half-close and a reset as a reset.
+ * A TCP connection through a proxy. It consists of two links, one for each direction. When a link's
+ * stream ends, the proxy fully closes the socket to which that link wrote, as Toxiproxy does. With
+ * the option {@code keepEnds}, the proxy instead forwards a half-close as a half-close, and a reset
+ * as a reset.
  */
 final class Connection {
   /**

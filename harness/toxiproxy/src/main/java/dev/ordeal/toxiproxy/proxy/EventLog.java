@@ -9,8 +9,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The last {@value #CAPACITY} events of a server. Their times come from the event loop's monotonic
- * clock, which is aligned with the wall clock once. Use it only on the loop's thread.
+ * The log of the last {@value #CAPACITY} events of the Toxiproxy server, such as the addition of a
+ * toxic. Timestamps come from the event loop's monotonic clock, which is aligned with the wall
+ * clock once. Use this class only on the loop's thread.
  */
 public final class EventLog {
   /** The maximum number of events that are kept. */

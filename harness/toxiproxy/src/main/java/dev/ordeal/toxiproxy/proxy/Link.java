@@ -16,10 +16,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a connection. It reads from one socket, passes the data through its chain of
- * toxics, and writes to the other socket. Its buffering is bounded: it stops reading when the chain
- * is full. Without toxics, data is written directly from the read buffer. If the socket does not
- * accept all of it, the link keeps that buffer and the loop reads into another one.
+ * One direction of a proxied TCP connection. It reads from one socket, passes the data through its
+ * chain of toxics, and writes to the other socket. Its buffering is bounded: it stops reading when
+ * the chain is full. Without toxics, data is written directly from the read buffer. If the socket
+ * does not accept all the data, the link keeps that buffer, and the event loop continues with
+ * another buffer.
  */
 final class Link {
   /** Reads per turn, so that one fast sender does not starve the others. */

@@ -1,8 +1,8 @@
 package dev.ordeal.toxiproxy.proxy;
 
 /**
- * Counts the bytes that one link has read and written, adds them to the metrics of its proxy, and
- * records the time of the last read.
+ * Counts the bytes that a proxy has read and written in one direction of a connection. It also adds
+ * them to the proxy's metrics, and records the time of the last read.
  */
 final class LinkBytes {
   private final Traffic.Totals totals;

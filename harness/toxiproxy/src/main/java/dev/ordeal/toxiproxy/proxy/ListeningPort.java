@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The port of an enabled proxy, in one of three states. When open, it accepts connections. When
- * refusing, it is bound but not listening, so the kernel refuses connections and does not give the
- * port to another socket. When hanging, it listens with a minimal backlog that is filled with the
- * proxy's own connections, so Linux drops further attempts and clients hang.
+ * refusing, the port is bound but not listening, so the kernel refuses connections and does not
+ * give the port to another socket. When hanging, the port listens with a minimal backlog, which the
+ * proxy fills by connecting to itself. Linux then drops further connection attempts, so clients
+ * hang.
  */
 final class ListeningPort {
   private static final int HANGING_BACKLOG = 1;

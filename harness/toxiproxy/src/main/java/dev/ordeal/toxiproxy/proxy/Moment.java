@@ -3,7 +3,10 @@ package dev.ordeal.toxiproxy.proxy;
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import java.util.OptionalLong;
 
-/** The time of the latest occurrence of an event, on the event loop's clock. */
+/**
+ * Records when something, such as a read on a proxy, last happened. The time is taken from the
+ * event loop's clock.
+ */
 final class Moment {
   private static final long NEVER = -1;
 

@@ -2,5 +2,8 @@ package dev.ordeal.toxiproxy.proxy;
 
 import dev.ordeal.toxiproxy.toxic.Toxic;
 
-/** A toxic with its creation number within its proxy, from which its random seed is derived. */
+/**
+ * A toxic together with its ordinal, which numbers the toxics of a proxy in order of creation. The
+ * seed for the toxic's random choices is derived from the ordinal.
+ */
 record PlacedToxic(Toxic toxic, long ordinal) {}

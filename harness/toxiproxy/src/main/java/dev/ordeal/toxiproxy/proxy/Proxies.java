@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * All proxies of a server, by name, with the operations of the API. Use it only on the event loop's
- * thread. Each change is applied or rejected as a whole, and none waits for data to flow.
+ * The registry of a Toxiproxy server's proxies, by name. Its methods implement the operations of
+ * the HTTP API. Use it only on the event loop's thread. Each change is applied or rejected as a
+ * whole, and no change waits for data to flow.
  */
 public final class Proxies {
   private final Resources resources;
@@ -83,7 +84,8 @@ public final class Proxies {
   }
 
   /**
-   * Updates the settings of a proxy that are present in the arguments.
+   * Updates a proxy's listen address, upstream or enabled state. An empty argument leaves that
+   * setting unchanged.
    *
    * @throws Refusal with status 404 if there is no such proxy, or 500 if the new address cannot be
    *     bound; nothing is changed
@@ -99,7 +101,7 @@ public final class Proxies {
   }
 
   /**
-   * Creates a proxy, or replaces the one with that name by a new one without toxics. A proxy that
+   * Creates a proxy without toxics, replacing any existing proxy with that name. A proxy that
    * already has this address and upstream is left unchanged.
    *
    * @throws Refusal with status 500 if the address cannot be bound; the proxy to be replaced
@@ -187,7 +189,8 @@ public final class Proxies {
   }
 
   /**
-   * Updates the settings of a toxic that are present in {@code spec}.
+   * Updates an existing toxic with the settings in {@code spec}. Settings that {@code spec} omits
+   * keep their values.
    *
    * @throws Refusal with status 404 if there is no such proxy or toxic, or 400 if a setting is
    *     invalid; nothing is changed
@@ -232,7 +235,10 @@ public final class Proxies {
         .apply(changes).stream().map(Proxy::fullView).toList();
   }
 
-  /** Returns all proxies including Ordeal's extensions, sorted by name. */
+  /**
+   * Returns all proxies, sorted by name. Each includes the settings that Ordeal adds to
+   * Toxiproxy's, such as faults on connection attempts.
+   */
   public List<FullProxyView> listFully() {
     return proxies.values().stream().map(Proxy::fullView).toList();
   }
@@ -261,17 +267,26 @@ public final class Proxies {
     return proxy(name).resetNow();
   }
 
-  /** Returns when each proxy was last used, sorted by name. Connections of probes do not count. */
+  /**
+   * Returns when each proxy was last used, sorted by name. Connections made by Ordeal's own probes
+   * do not count.
+   */
   public List<LastUse> lastUses() {
     return proxies.values().stream().map(Proxy::lastUse).toList();
   }
 
-  /** Sets the source ports that identify probes, replacing the previous ones. */
+  /**
+   * Sets the source ports from which Ordeal's own probes connect, replacing the previous set.
+   * Connections from these ports do not count as use of a proxy.
+   */
   public void probesComeFrom(Set<Integer> ports) {
     resources.traffic().probesComeFrom(ports);
   }
 
-  /** Returns the current time on the clock that all reported times use. */
+  /**
+   * Returns the current time by the server's clock, which also provides the timestamps that the API
+   * reports.
+   */
   public Instant now() {
     return resources.events().now();
   }

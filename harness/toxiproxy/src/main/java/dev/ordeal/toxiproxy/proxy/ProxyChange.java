@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The change to one proxy within an atomic change. Empty fields leave their setting unchanged.
+ * The new settings for one proxy, as part of a request that changes several proxies atomically.
+ * Empty fields leave their setting unchanged.
  *
  * @param name the name of an existing proxy, or of a new one, which needs an upstream
  * @param listen the address of a new proxy; that of an existing proxy cannot be changed

@@ -3,9 +3,10 @@ package dev.ordeal.toxiproxy.proxy;
 import java.util.SplittableRandom;
 
 /**
- * Derives child seeds with the SplitMix64 finaliser (Steele, Lea, Flood: Fast Splittable
- * Pseudorandom Number Generators, OOPSLA 2014). The random choices of a link depend only on the
- * server's seed, the proxy's name, the direction, and the ordinals of the connection and the toxic.
+ * Derives the random seeds for toxics from the server's seed, with the SplitMix64 finaliser
+ * (Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators, OOPSLA 2014). A toxic's
+ * random choices on a connection depend only on the server's seed, the proxy's name, the direction,
+ * and the sequence numbers of the connection and the toxic.
  */
 final class Seeds {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;

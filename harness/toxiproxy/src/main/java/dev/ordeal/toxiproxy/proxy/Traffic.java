@@ -7,9 +7,10 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Cumulative byte counters by direction, proxy, listener and upstream. They outlive their proxy,
- * and are updated as data flows, whereas Toxiproxy counts only when a connection ends. This class
- * also holds the source ports that identify probes.
+ * The cumulative byte counters of the Toxiproxy server, labelled by direction, proxy, listen
+ * address and upstream. A counter is kept after its proxy is deleted. Counters are updated as data
+ * flows, whereas the original Toxiproxy updates them only when a connection ends. This class also
+ * holds the source ports from which Ordeal's own probes connect.
  */
 public final class Traffic {
   /** The labels of a byte counter. */
@@ -59,7 +60,10 @@ public final class Traffic {
     return probes.contains(port);
   }
 
-  /** Passes each counter to the reader, oldest first. */
+  /**
+   * Calls {@code reader} with the labels and totals of each byte counter, in the order in which the
+   * counters were created.
+   */
   public void forEach(BiConsumer<Labels, Totals> reader) {
     totals.forEach(reader);
   }

@@ -1,4 +1,7 @@
-/** The proxies: listeners, upstream connection attempts, connections and their two links. */
+/**
+ * The TCP proxies of the Toxiproxy server: their listening sockets, their attempts to connect to
+ * upstream servers, and the forwarding of each connection in both directions.
+ */
 @NullMarked
 package dev.ordeal.toxiproxy.proxy;
 

@@ -4,9 +4,10 @@ import dev.ordeal.toxiproxy.model.Refusal;
 
 /**
  * The {@code bandwidth} toxic: limits each connection to {@code rate} kilobytes (1,000 bytes) per
- * second. A chunk is sent after its transmission time has elapsed. A chunk that needs more than 100
- * ms is sent in pieces of 100 ms. If a wait overruns, the next one is shortened. A rate of 0 blocks
- * all data until the toxic is changed or removed.
+ * second. Each chunk of data is delayed by the time that it would take to transmit at that rate. A
+ * chunk that would take more than 100 ms is split into pieces that take 100 ms each. If a delay
+ * lasts longer than intended, the next delay is shortened to compensate. A rate of 0 blocks all
+ * data until the toxic is changed or removed.
  */
 final class Bandwidth implements Behaviour {
   static final ToxicType TYPE =

@@ -3,11 +3,15 @@ package dev.ordeal.toxiproxy.toxic;
 import java.util.Optional;
 
 /**
- * The behaviour of one toxic on one link. It buffers no bytes itself: delayed data stays in its
- * input queue, so removing the toxic loses nothing.
+ * The effect of one toxic, such as added latency, on one direction of a proxied connection. An
+ * implementation buffers no bytes itself. Delayed data stays in the toxic's input queue, so no data
+ * is lost when the toxic is removed.
  */
 public interface Behaviour {
-  /** The result of {@link #run} if it needs to run again only for new data or new space. */
+  /**
+   * The value that {@link #run} returns if the toxic needs no timer. The toxic then runs again only
+   * when its input queue receives data or its output queue has room.
+   */
   long NEVER = Long.MAX_VALUE;
 
   /**
@@ -18,12 +22,15 @@ public interface Behaviour {
    */
   long run(ChunkQueue in, ChunkQueue out, long now);
 
-  /** Applies new settings, and immediately releases the chunk that is being delayed. */
+  /**
+   * Applies new settings to the toxic. If the toxic is delaying a chunk of data, that chunk is
+   * forwarded immediately.
+   */
   void update(Attributes attributes, ChunkQueue in, ChunkQueue out, long now);
 
   /**
-   * Returns how the stream must end when this toxic is removed, because it has discarded data.
-   * Empty means that the stream continues.
+   * Returns how the connection's byte stream must end when this toxic is removed. A toxic that has
+   * discarded data returns an ending here. Returns empty if the stream can continue.
    */
   default Optional<End> endWhenRemoved() {
     return Optional.empty();

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The ordered toxics of one link, each with its input queue, followed by the socket's queue. Toxics
+ * The pipeline of toxics through which the data in one direction of a proxied connection passes.
+ * Each toxic has an input queue, and the last toxic feeds the queue of the outgoing socket. Toxics
  * can be added and removed while data is in flight, without losing or reordering bytes.
  */
 public final class Chain {
@@ -13,7 +14,10 @@ public final class Chain {
   private final ChunkQueue outbox;
   private final List<Stage> stages = new ArrayList<>();
 
-  /** Creates an empty chain in front of a socket's queue. */
+  /**
+   * Creates a chain without toxics. Its output goes to {@code outbox}, the queue of data to be
+   * written to the socket.
+   */
   public Chain(Holdings holdings, ChunkQueue outbox) {
     this.holdings = holdings;
     this.outbox = outbox;
@@ -34,7 +38,7 @@ public final class Chain {
   }
 
   /**
-   * Runs every toxic once.
+   * Lets each toxic in the chain forward the data that is due, in one pass.
    *
    * @return the latest time at which to run again, or {@link Behaviour#NEVER}
    */

@@ -3,10 +3,11 @@ package dev.ordeal.toxiproxy.toxic;
 import java.nio.ByteBuffer;
 
 /**
- * A piece of data in transit through a link.
+ * A piece of data on its way through a proxy, in one direction of a connection.
  *
- * @param bytes the remaining bytes, which have one owner at a time
- * @param time the time of the read plus all delays applied since, in nanoseconds of the event loop
+ * @param bytes the bytes that have not been forwarded yet; the buffer has only one owner at a time
+ * @param time the time at which the data was read, plus all delays that toxics have added, in
+ *     nanoseconds on the event loop's clock
  */
 public record Chunk(ByteBuffer bytes, long time) {
   /** Returns the number of remaining bytes. */

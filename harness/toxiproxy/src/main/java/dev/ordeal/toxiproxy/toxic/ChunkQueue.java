@@ -5,8 +5,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input queue of a toxic or of a link's socket. It holds chunks, optionally followed by an
- * end-of-stream marker.
+ * A queue of data inside a proxy, waiting to be processed by a toxic or written to a socket. It
+ * holds chunks of bytes, optionally followed by an end-of-stream marker.
  */
 public final class ChunkQueue {
   private final Deque<Chunk> chunks = new ArrayDeque<>();
@@ -61,7 +61,10 @@ public final class ChunkQueue {
     return chunks.peek();
   }
 
-  /** Records that the reader has consumed bytes of the first chunk in place. */
+  /**
+   * Updates the count of buffered bytes after the caller has consumed {@code count} bytes directly
+   * from the first chunk's buffer, without removing the chunk from the queue.
+   */
   public void consumed(int count) {
     holdings.shrink(count);
   }

@@ -1,9 +1,11 @@
 package dev.ordeal.toxiproxy.toxic;
 
 /**
- * Tracks the bytes buffered by one link and by all links of a server. One link may buffer 32 MiB,
- * and all links together a share of the heap. A link stops reading at either limit, but may always
- * buffer its first 64 KiB. A counter of queue changes shows whether a toxic made progress.
+ * Limits the memory that a proxy uses for buffering, by counting the buffered bytes of one link
+ * (one direction of a connection). One link may buffer 32 MiB, and all links of a server together
+ * may use a fixed share of the heap. A link stops reading when either limit is reached, but it may
+ * always buffer its first 64 KiB. This class also counts the changes to the link's queues, which
+ * shows whether a toxic made progress.
  */
 public final class Holdings {
   /** The buffer limit of one link: 1,024 chunks of 32 KiB. */
@@ -11,12 +13,12 @@ public final class Holdings {
 
   private static final long FIRST_CHUNK = 64 << 10;
 
-  /** The bytes buffered by all links of one server. */
+  /** The total number of bytes that one Toxiproxy server buffers for all its connections. */
   public static final class Total {
     private final long limit;
     private long bytes;
 
-    /** Creates a total with the given limit in bytes. */
+    /** Creates a server-wide count of buffered bytes, with the given limit in bytes. */
     public Total(long limit) {
       this.limit = limit;
     }
@@ -26,7 +28,10 @@ public final class Holdings {
   private long bytes;
   private long moves;
 
-  /** Creates the counter of one link, which also adds to the server's total. */
+  /**
+   * Creates the count of buffered bytes for one direction of a connection. Every change is also
+   * applied to the server-wide {@code total}.
+   */
   public Holdings(Total total) {
     this.total = total;
   }
@@ -44,7 +49,10 @@ public final class Holdings {
     moves++;
   }
 
-  /** Records that bytes of a chunk were written in place. This does not count as a queue change. */
+  /**
+   * Subtracts bytes that were written directly from a queued chunk from the count of buffered
+   * bytes. The chunk stays in its queue, so {@code moves()} does not increase.
+   */
   public void shrink(int count) {
     bytes -= count;
     total.bytes -= count;
@@ -55,7 +63,8 @@ public final class Holdings {
   }
 
   /**
-   * Returns a counter that increases whenever a queue of the link gains or loses a chunk, or ends.
+   * Returns the number of changes to the link's queues so far. It increases whenever a chunk is
+   * added or removed, or the end of the stream is marked.
    */
   public long moves() {
     return moves;

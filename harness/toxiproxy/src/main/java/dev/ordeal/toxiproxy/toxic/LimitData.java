@@ -2,8 +2,9 @@ package dev.ordeal.toxiproxy.toxic;
 
 /**
  * The {@code limit_data} toxic: forwards {@code bytes} bytes, counted from when it was added to the
- * link, and then closes the connection. An update keeps the count. With a limit of 0, the first
- * chunk closes the connection, and an idle connection stays open.
+ * link, and then closes the connection. Updating the toxic does not reset the count of forwarded
+ * bytes. With a limit of 0, the first chunk closes the connection, and an idle connection stays
+ * open.
  */
 final class LimitData implements Behaviour {
   static final ToxicType TYPE =

@@ -4,10 +4,10 @@ import java.util.SplittableRandom;
 
 /**
  * The {@code packet_loss} toxic: drops a chunk (one read of at most 32 KiB) with probability {@code
- * loss_rate}, or {@code loss_rate + correlation} if the previous chunk was dropped. Both are
- * clamped to the range 0 to 1. Unlike real TCP, it does not retransmit, so the stream has a gap.
- * Bursts follow a simplified form of Gilbert's two-state model (Capacity of a Burst-Noise Channel,
- * 1960).
+ * loss_rate}, or {@code loss_rate + correlation} if the previous chunk was dropped. Both settings
+ * are clamped to the range 0 to 1. Unlike real TCP, it does not retransmit, so the stream has a
+ * gap. Bursts follow a simplified form of Gilbert's two-state model (Capacity of a Burst-Noise
+ * Channel, 1960).
  */
 final class PacketLoss implements Behaviour {
   static final ToxicType TYPE =

@@ -5,9 +5,10 @@ import java.util.Optional;
 /**
  * The {@code reset_peer} toxic: resets both sides of the connection (RST) {@code timeout}
  * milliseconds after the first chunk or the end of the stream arrives. That chunk is discarded, and
- * nothing after it is read. An idle connection is unaffected. Unlike in Toxiproxy, it also resets
- * connections that were opened before it was added, and removing it during the timeout resets the
- * connection immediately instead of blocking the API.
+ * nothing after it is read. An idle connection is unaffected. There are two differences from the
+ * original Toxiproxy. This toxic also resets connections that were opened before it was added.
+ * Removing it during the timeout resets the connection immediately, instead of blocking the API
+ * call.
  */
 final class ResetPeer implements Behaviour {
   static final ToxicType TYPE =

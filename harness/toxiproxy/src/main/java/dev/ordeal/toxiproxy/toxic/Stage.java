@@ -2,7 +2,10 @@ package dev.ordeal.toxiproxy.toxic;
 
 import java.util.SplittableRandom;
 
-/** One toxic on one link, with its input queue. */
+/**
+ * One stage in a chain of toxics: a toxic that runs on one direction of a connection, together with
+ * its input queue.
+ */
 final class Stage {
   private final String name;
   private final ChunkQueue in;

@@ -14,11 +14,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A toxic of a proxy: its name and the settings that apply to every link.
+ * A toxic, which is Toxiproxy's term for a fault that a proxy applies to its connections, such as
+ * added latency. This record holds its name and its settings, which all connections share.
  *
  * @param streamText the direction as the request spelt it, which the API echoes
- * @param toxicity the probability that the toxic applies to a link: never at 0 or less, always at 1
- *     or more
+ * @param toxicity the probability that the toxic applies to a given connection: never at 0 or less,
+ *     always at 1 or more
  */
 public record Toxic(
     String name,

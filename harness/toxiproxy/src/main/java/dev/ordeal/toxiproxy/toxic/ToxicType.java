@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
  */
 public record ToxicType(
     String name, List<Attribute> attributes, int queueChunks, Factory factory, Check check) {
-  /** Starts a toxic on one link. */
+  /** Creates the running instance of a toxic for one direction of one connection. */
   @FunctionalInterface
   public interface Factory {
     /**
@@ -46,7 +46,10 @@ public record ToxicType(
     attributes = List.copyOf(attributes);
   }
 
-  /** Returns a type with a queue of one chunk that accepts any attribute values. */
+  /**
+   * Returns a toxic type that does not validate its attribute values, and whose input queue holds
+   * one chunk.
+   */
   static ToxicType of(String name, Factory factory, Attribute... attributes) {
     return new ToxicType(name, List.of(attributes), 1, factory, any -> {});
   }
@@ -59,7 +62,10 @@ public record ToxicType(
     return new ToxicType(name, attributes, queueChunks, factory, newCheck);
   }
 
-  /** Reads the settings of a request. Omitted ones are 0. */
+  /**
+   * Reads the attributes of a new toxic from an API request. Attributes that the request omits are
+   * 0.
+   */
   Attributes read(Fields given) {
     Map<String, Number> zeroes = new LinkedHashMap<>();
     attributes.forEach(attribute -> zeroes.put(attribute.name(), 0L));
@@ -67,7 +73,8 @@ public record ToxicType(
   }
 
   /**
-   * Reads the settings of a request. Omitted ones keep their current value.
+   * Reads the attributes of an existing toxic from an update request. Attributes that the request
+   * omits keep their current values.
    *
    * @throws Refusal with status 400 if a value has the wrong type, or validation fails
    */

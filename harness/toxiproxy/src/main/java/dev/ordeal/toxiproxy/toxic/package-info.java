@@ -1,4 +1,7 @@
-/** The toxics, their registry, and the chain of toxics that each direction of a connection runs. */
+/**
+ * The toxics (the faults that a proxy applies to its data, such as latency), the registry of their
+ * types, and the chain that applies them to each direction of a connection.
+ */
 @NullMarked
 package dev.ordeal.toxiproxy.toxic;
 

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Confirms disk faults from the counters of the nodes' disks. The counters record the I/O that a
- * fault actually affected, and not the request to inject it.
+ * Confirms that a disk fault took effect, by reading the I/O counters of the nodes' disks. The
+ * counters record the I/O that the fault actually affected, so merely requesting the fault does not
+ * change them.
  */
 public record DiskCounts(Disks disks, Map<Node, DiskEvidence> before) {
 

@@ -6,7 +6,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Records which injections of one nemesis disturb which links. Thread-safe. */
+/**
+ * Records which network links are affected by each fault that a nemesis has injected. Thread-safe.
+ */
 public final class DisturbedLinks {
   private final List<Claim> active = new ArrayList<>();
 

@@ -9,9 +9,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Watches a node whose memory or file descriptors are limited. A lower limit alone has no effect:
- * the node must grow until it reaches the limit, be held back by the kernel, stop responding, or
- * die. That can happen at any time before the heal.
+ * Watches a node whose memory or file descriptors have been limited, to confirm that this fault
+ * took effect. Lowering the limit is not enough. The fault counts only if the node reaches the
+ * limit, is throttled by the kernel, stops responding, or dies. That can happen at any time before
+ * the heal.
  */
 public final class LimitObserver {
   private static final Duration INTERVAL = Duration.ofMillis(100);

@@ -14,11 +14,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the evidence for one active network fault: first a probe, then the system's own traffic.
+ * Collects the evidence that an active network fault took effect. It first probes the affected
+ * links, and then checks that the system's own traffic uses them.
  *
- * <p>On real nodes it works in the background until it has a result, and the heal never waits for
- * it. Only observations made before {@link #end} count. In simulation a probe takes no time, so it
- * probes at the injection and again just before the heal.
+ * <p>On real nodes, the observer works in the background until it has a result, and the heal never
+ * waits for it. Only observations made before {@link #end} count. In simulation, a probe takes no
+ * time, so the observer probes at the injection and again just before the heal.
  */
 public final class LinkObserver {
   private static final Duration INTERVAL = Duration.ofMillis(100);

@@ -24,14 +24,17 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Probes links before and after a network fault is injected. Links that did not respond before are
- * ignored. All others must show the fault. One unaffected link is probed too, for comparison.
+ * Confirms that a network fault took effect, by probing the affected links before and after the
+ * injection. Links that did not respond to the first probe are ignored. All other affected links
+ * must show the fault in the second probe. One unaffected link is probed too, for comparison.
  *
- * <p>Another fault may kill or pause a node between the two probes. A link to that node then fails
- * regardless of this fault, so a link counts only if its node responds before and after the second
- * probe. A link also does not count if another fault affects it during the second probe.
+ * <p>Another fault may kill or pause a node between the two probes, which makes links to that node
+ * fail for an unrelated reason. A link therefore counts only if its destination node responds both
+ * before and after the second probe. A link also does not count if another fault affects it during
+ * the second probe.
  *
- * <p>If no link responds at first, the machine may be busy, so both probes use a longer timeout.
+ * <p>If no link responds at first, the machine may be busy, so both probes then use a longer
+ * timeout.
  */
 public final class LinkProbe {
   /** How long a bandwidth-limited link should delay a probe. */

@@ -12,8 +12,9 @@ import java.util.function.Supplier;
 
 /**
  * Checks that a network fault affects the system's own traffic. The system must use at least one of
- * the links shortly before or during the fault, and must not bypass any of them. A probe alone is
- * not enough, because it also crosses links that the system never uses.
+ * the affected links shortly before or during the fault, and its traffic must not bypass any of
+ * those links. A probe alone is not enough, because it also crosses links that the system never
+ * uses.
  */
 public final class LinkTraffic {
   /** Long enough to include a heartbeat. Earlier traffic may have been only a handshake. */

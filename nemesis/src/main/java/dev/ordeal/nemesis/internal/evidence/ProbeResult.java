@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Whether a probe, independently of the injecting code, confirmed that a fault took effect.
+ * The result of a probe that checks whether a fault took effect. The probe observes the target
+ * independently of the code that injected the fault.
  *
  * @param confirmed whether the fault took effect; stored in the history under the key {@code bit}
  * @param observation a description of what the probe observed

@@ -17,8 +17,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Confirms resource starvation from a node's responses and the kernel's counters, and not from the
- * limit that was requested.
+ * Confirms that a limit on a node's CPU, memory or file descriptors took effect. It relies on the
+ * node's responses and the kernel's counters, rather than assuming that the requested limit was
+ * applied.
  */
 public record StarvationProbe(Cluster cluster, Pressure pressure, Resource resource, Node node) {
   private static final int PROBES_MIN = 8;

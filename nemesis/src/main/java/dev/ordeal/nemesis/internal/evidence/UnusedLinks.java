@@ -11,7 +11,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Explains why a network fault affected none of the system's traffic, with node names and a hint.
+ * Builds the message that explains why a network fault affected none of the system's traffic. The
+ * message names the nodes involved and suggests a fix.
  */
 final class UnusedLinks {
   private static final int NAMED = 3;

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The registry of built-in fault kinds. To add a kind, declare it in the file of its family or in a
- * new file, and list it here. It is then available in plan text and to the nemesis, and {@code
- * SabotageTest} covers it.
+ * The registry of built-in fault kinds. To add a kind, declare it in the class for related faults,
+ * such as {@code DiskFaults}, or in a new class, and list it here. The kind is then available in
+ * plan text and to the nemesis, and {@code SabotageTest} tests it automatically.
  */
 public final class FaultKinds {
   /** All kinds, in the order in which error messages list them. */

@@ -20,11 +20,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A mechanism that kills or stops nodes. Follow-up actions run as {@link BackgroundTask}s, so the
- * injection returns after the first action. The heal ends these tasks and starts the nodes that are
- * still down.
+ * The implementation of the faults that kill or stop nodes. Some of these faults have follow-up
+ * actions, such as restarting a node. Those run as {@link BackgroundTask}s, so the injection
+ * returns after the first action. The heal cancels these tasks and starts the nodes that are still
+ * down.
  *
- * @param deed how nodes are ended
+ * @param deed whether nodes are killed or stopped gracefully
  * @param support rejects a cluster that lacks another required capability
  * @param strike performs the first action, schedules the follow-ups, and returns the probe result
  */

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Faults that end nodes and restart them without waiting for the heal. */
+/** Faults that kill or stop nodes and restart them without waiting for the heal. */
 public final class RestartFaults {
   /** Kills nodes and restarts them immediately. */
   public static final FaultKind BOUNCE =

@@ -1,6 +1,6 @@
 /**
- * The built-in fault kinds. Each is declared in the file of its family and listed in {@link
- * dev.ordeal.nemesis.internal.faults.FaultKinds}.
+ * The built-in fault kinds. Each is declared in a class with related faults, such as {@code
+ * DiskFaults}, and is listed in {@link dev.ordeal.nemesis.internal.faults.FaultKinds}.
  */
 @NullMarked
 package dev.ordeal.nemesis.internal.faults;

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The nodes that an injection affects, which are those of its targets that are alive.
+ * The nodes that one injection of a fault affects: the fault's targets, except for those that are
+ * already down.
  *
  * @param nodes the nodes, in the cluster's order
  * @param processes controls their processes

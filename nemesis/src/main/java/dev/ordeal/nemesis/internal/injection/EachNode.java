@@ -7,10 +7,11 @@ import java.util.ArrayList;
 import java.util.function.Consumer;
 
 /**
- * A mechanism that applies the same action to each target node. The fault is confirmed if it takes
- * effect on all of them.
+ * Implements a fault by applying the same action to each target node. The fault is confirmed if it
+ * takes effect on all of them.
  *
- * @param what the action, such as {@code stall nodes}, for the message that a backend cannot do it
+ * @param what a description of the action, such as {@code stall nodes}, for the error message if
+ *     the backend does not support it
  * @param support rejects a cluster that does not support the action
  * @param hit the action for one node
  */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The outcome of an injection.
+ * The outcome of injecting a fault: what was done, and whether it took effect.
  *
  * @param done what the injection did, as plain data for the history
  * @param probe whether the fault was confirmed

@@ -15,11 +15,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nemesis for one kind of fault. It tracks each injection by the {@code id} of its operation
- * until it is healed. A heal with an id undoes that injection, and a heal without one undoes all
- * injections of this kind.
+ * The nemesis for one kind of fault. Until an injected fault is healed, the nemesis tracks it by
+ * the {@code id} in the operation that injected it. A heal with an id undoes that injection, and a
+ * heal without one undoes all injections of this kind.
  *
- * <p>Thread-safe. A lock per injection orders its injection and its heals; others do not wait.
+ * <p>Thread-safe. Each injected fault has its own lock, so its injection and its heals run one at a
+ * time, while operations on other faults proceed concurrently.
  */
 public final class FaultNemesis implements Nemesis {
   private final FaultKind kind;

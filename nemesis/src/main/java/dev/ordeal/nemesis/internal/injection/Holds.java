@@ -5,7 +5,10 @@ import dev.ordeal.nemesis.internal.evidence.DisturbedLinks;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Records which injections of one nemesis hold which nodes down, and which links. Thread-safe. */
+/**
+ * Records, for one nemesis, which active faults keep which nodes from running, and which network
+ * links they affect. Thread-safe.
+ */
 public final class Holds {
   private final Set<Hold> holds = ConcurrentHashMap.newKeySet();
 

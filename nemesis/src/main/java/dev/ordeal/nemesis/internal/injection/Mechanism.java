@@ -3,7 +3,8 @@ package dev.ordeal.nemesis.internal.injection;
 import dev.ordeal.harness.cluster.Cluster;
 
 /**
- * Injects and probes one kind of fault. The nemesis operation determines the time and the targets.
+ * The implementation of one kind of fault: it injects the fault, and probes whether the fault took
+ * effect. The nemesis operation determines when the fault is injected and which nodes it targets.
  */
 public interface Mechanism {
 

@@ -7,8 +7,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The nodes that one injection holds down. Every fault starts nodes through this class, so that
- * they start together, and no fault starts a node that another one still holds down.
+ * The nodes that one injected fault keeps from running. Every fault restarts its nodes through this
+ * class. This ensures that the nodes start together, and that healing one fault does not restart a
+ * node that another active fault still keeps down.
  */
 public final class Outage {
   private final Holds holds;

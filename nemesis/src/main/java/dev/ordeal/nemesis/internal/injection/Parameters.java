@@ -14,7 +14,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters in the value of a nemesis operation, including the seed for its random choices.
+ * The parameters of one fault injection, read from the value of its nemesis operation. They include
+ * the seed for the injection's random choices.
  *
  * @param values the value of the operation
  * @param selector resolves targets and shapes

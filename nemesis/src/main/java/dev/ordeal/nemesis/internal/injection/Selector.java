@@ -6,7 +6,10 @@ import dev.ordeal.harness.cluster.Node;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Resolves the targets and shapes in a fault's parameters to nodes and links. */
+/**
+ * Resolves the selectors in a fault's parameters to actual nodes and network links. Examples are
+ * the targets {@code minority} and the partition shape {@code halves}.
+ */
 public interface Selector {
 
   /** Returns the nodes that targets such as {@code minority} or {@code n1,n2} currently select. */

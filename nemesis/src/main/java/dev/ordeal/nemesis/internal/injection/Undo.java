@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The steps that heal one injection. They run in reverse order, and a step that fails is kept for
- * the next attempt.
+ * The steps that undo one injected fault when it is healed. They run in the reverse of the order in
+ * which they were added. A step that fails is kept, and is retried by the next heal.
  */
 public final class Undo {
   private final Deque<Step> steps = new ArrayDeque<>();

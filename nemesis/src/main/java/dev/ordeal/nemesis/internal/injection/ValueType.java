@@ -8,9 +8,10 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The type of a fault's value. Normalizing converts any accepted spelling to one that the fault's
- * mechanism reads. A spelling that the mechanism already reads is kept, so that plans print as they
- * were written.
+ * The type of a fault parameter, such as a duration or a set of nodes. A type validates the
+ * parameter's text, and converts each accepted spelling to one that the fault's implementation can
+ * parse. Text that the implementation can already parse is left unchanged, so that plans print as
+ * they were written.
  */
 public enum ValueType {
   /** Nodes; the plan parser checks them. */

@@ -4,7 +4,7 @@ import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
 
-/** Starts a schedule when the first operation of a client has succeeded. */
+/** A generator that delays a schedule of faults until the first client operation has succeeded. */
 public record AfterFirstSuccess(Generator schedule) implements Generator {
   @Override
   public Next next(Context context) {

@@ -10,11 +10,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Starts a schedule when each main function of the workload has succeeded. A cluster may serve
- * reads long before it accepts writes, and a crash in that time has nothing to lose.
+ * A generator that delays a schedule of faults until each common type of client operation, such as
+ * read and write, has succeeded. A type is common if it makes up at least 5 % of the invocations.
+ * The reason is that a cluster may serve reads long before it accepts writes, and a crash during
+ * that time could not lose any data.
  *
  * @param invocations how often each function has been invoked
- * @param firstSuccess in nanoseconds since the trial began; negative before it
+ * @param firstSuccess the time of the first successful operation, in nanoseconds since the trial
+ *     began; negative if there has been none
  */
 public record AfterMainSuccesses(
     Generator schedule, Map<String, Long> invocations, Set<String> succeeded, long firstSuccess)

@@ -13,9 +13,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The generator of a cycle. It alternately injects and heals one fault, at times that depend only
- * on the seed and its start time. Between turns, it retries a fault that was not confirmed; see
- * {@link Turn}.
+ * The generator of nemesis operations for a {@code Cycle} plan. It alternately injects and heals
+ * one fault, at times that depend only on the seed and on when the generator started. If a fault
+ * was not confirmed, the generator retries it before the next planned injection; see {@link Turn}.
  *
  * @param turns the faults and their times
  * @param place the position of the cycle in the whole plan

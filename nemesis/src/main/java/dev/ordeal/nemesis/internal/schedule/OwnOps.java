@@ -8,9 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders the ops of one part of a plan while the nemesis runs those of all parts concurrently. A
- * heal waits for its own injection, the part ends when its ops have completed, and it does not see
- * the completions of other parts.
+ * Wraps the generator for one part of a fault plan, to keep that part's operations in order while
+ * the nemesis runs all parts concurrently. A heal is held back until the matching injection has
+ * completed. The part ends only when all its operations have completed. The wrapped generator does
+ * not see the completions of other parts.
  *
  * @param open the function of each op that has not completed, by its id
  */

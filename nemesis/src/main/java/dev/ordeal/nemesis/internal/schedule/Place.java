@@ -1,7 +1,7 @@
 package dev.ordeal.nemesis.internal.schedule;
 
 /**
- * The position of a part within the whole plan.
+ * The position of a sub-plan within a fault plan that is composed of several plans.
  *
  * @param path the path from the whole plan to this part, which makes the ids of injections unique
  * @param isAwaited whether another part of the plan begins when this one ends

@@ -6,7 +6,10 @@ import dev.ordeal.history.Op;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the nemesis operations that only record a plan's progress in the history. */
+/**
+ * The nemesis for operations that inject no fault, and only record the progress of a fault plan in
+ * the history, such as the start of a phase.
+ */
 public final class ProgressMarks implements Nemesis {
   /** A phase begins. */
   public static final String PHASE = "phase";

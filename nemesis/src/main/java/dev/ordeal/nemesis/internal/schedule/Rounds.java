@@ -12,9 +12,11 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Rounds of faults that are paced by the system's recovery. The next round begins when every main
- * function of the workload has succeeded again. A system that was late then gets half of its delay
- * as fault-free time, in which it acknowledges data that the next round can lose.
+ * A generator that injects faults in rounds, and waits for the system to recover between rounds.
+ * The system has recovered when each common type of client operation, such as read and write, has
+ * succeeded again. If recovery takes longer than planned, the next round is postponed by a further
+ * half of that delay, at most 5 s. During this fault-free time, the system acknowledges new data
+ * that the next round can cause it to lose.
  *
  * @param rounds the rounds by their number, from 0
  * @param successes how often each function has succeeded so far

@@ -6,8 +6,9 @@ import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 
 /**
- * The generator of a swizzle. If no fault of a round was confirmed, the next round starts early,
- * without waiting for the end of the period.
+ * The generator of nemesis operations for a {@code Swizzle} plan, which in each round applies a
+ * fault to nodes one by one and then heals them in a different order. If no fault of a round was
+ * confirmed, the next round starts early, without waiting for the end of the period.
  *
  * @param steps the remaining operations
  * @param length the number of operations in a round

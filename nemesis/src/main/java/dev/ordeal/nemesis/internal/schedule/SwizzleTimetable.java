@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** The times and target nodes of a swizzle's injections and heals. */
+/**
+ * Computes the time and the target node of each injection and heal in a {@code Swizzle} plan, which
+ * applies a fault to nodes one by one and then heals them in a different order.
+ */
 record SwizzleTimetable(Swizzled swizzle, Place place) implements Timetable {
 
   /** Returns the number of nodes per round. It is constant, unlike the nodes and their order. */

@@ -6,7 +6,9 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * The targets and timing of a swizzle, in the form that {@link SwizzleSchedule} needs.
+ * The targets and timing of a {@code Swizzle} plan, which applies a fault to nodes one by one and
+ * then heals them in a different order. {@link SwizzleSchedule} generates the nemesis operations
+ * from these settings.
  *
  * @param hit selects the nodes of a round, possibly at random
  * @param fault returns the fault for one node

@@ -8,7 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Runs a generator for a fixed time, and then heals each of its injections that is still active.
+ * Runs a generator of faults for a fixed time, and then heals each fault that the generator
+ * injected and that is still active.
  *
  * @param generator the generator to limit
  * @param nanos the time limit

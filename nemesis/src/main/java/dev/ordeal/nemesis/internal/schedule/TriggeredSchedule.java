@@ -9,12 +9,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The generator of a triggered plan: it waits for the trigger, and then runs the plan.
+ * The generator of nemesis operations for a plan that starts on a trigger, such as a log line or a
+ * leader change. It waits for the trigger, and then runs the plan.
  *
- * <p>It first emits an operation {@code watch}, which starts a background watch in the nemesis and
- * completes immediately. The nemesis reports log lines and leaders with an operation {@code hit}.
- * This generator counts client operations itself, and then emits {@code hit}. The history thus
- * shows when each trigger was awaited and whether it fired.
+ * <p>The generator first emits an operation {@code watch}, which completes immediately and makes
+ * the nemesis watch for the trigger in the background. An operation {@code hit} records that the
+ * trigger fired. For log lines and leaders, the nemesis emits {@code hit}. For a trigger that
+ * counts client operations, this generator does the counting and emits {@code hit} itself. The
+ * history thus shows when the wait for each trigger began, and whether the trigger fired.
  *
  * @param plan the trigger and the plan
  * @param place the position in the whole plan

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The state of one turn of a cycle: one fault and its retries.
+ * The state of one turn of a {@code Cycle} plan. A turn is one planned injection of a fault and its
+ * heal, plus any retries if the fault was not confirmed.
  *
  * @param number the number of the turn, from 0
  * @param planned the time span that the rhythm planned

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** The turns of a cycle: which fault is injected in each turn, and when. */
+/**
+ * Determines which fault a {@code Cycle} plan injects in each turn, and when. A turn is one
+ * injection and its heal.
+ */
 public interface Turns {
 
   /**

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * Formats and parses durations in plan text, such as {@code 2 s} and {@code 1200 ms}. {@code
- * PlanParser} parses the timing of plans itself.
+ * PlanParser} does not use this class for the timing of a plan, such as its period, but parses
+ * those durations itself.
  */
 public final class TimeText {
   private static final Pattern TEXT = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?) ?([a-z]+)");

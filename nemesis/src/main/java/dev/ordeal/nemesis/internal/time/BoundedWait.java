@@ -8,7 +8,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Runs a task, but blocks the nemesis only for a limited time. */
+/** Runs a task for the nemesis, and waits only a limited time for the task to finish. */
 public final class BoundedWait {
   private BoundedWait() {}
 

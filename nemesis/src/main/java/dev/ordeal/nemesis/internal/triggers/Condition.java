@@ -2,7 +2,10 @@ package dev.ordeal.nemesis.internal.triggers;
 
 import dev.ordeal.harness.cluster.Cluster;
 
-/** An event in a cluster that the nemesis can watch for. */
+/**
+ * An event in a cluster, such as a log line or a leader change, that the nemesis can watch for in
+ * order to start a fault plan.
+ */
 public interface Condition {
   /**
    * The condition for triggers on client operations. The plan's schedule detects those, so it does

@@ -13,7 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The nemesis that watches for triggers in the background, and signals when one fires. */
+/**
+ * The nemesis that watches in the background for events that start a fault plan (triggers), such as
+ * a log line or a leader change, and signals when one occurs.
+ */
 public final class TriggerNemesis implements Nemesis {
   private final Function<String, Condition> conditions;
   private final Map<Object, Watch> open = new ConcurrentHashMap<>();

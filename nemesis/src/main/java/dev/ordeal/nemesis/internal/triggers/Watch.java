@@ -4,7 +4,10 @@ import dev.ordeal.harness.cluster.Node;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A wait for one trigger. It fires at most once, and can be closed from any thread. */
+/**
+ * A pending wait for one trigger, an event that starts a fault plan. A watch fires at most once,
+ * and can be closed from any thread.
+ */
 public final class Watch {
   private final Teller teller;
   private final List<Runnable> closing = new ArrayList<>();
