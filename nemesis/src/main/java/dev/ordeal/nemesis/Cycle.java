@@ -79,7 +79,9 @@ public record Cycle(Choice what, Rhythm rhythm) implements Plan {
       return new Cycle(what, new Rhythm.Flapping(steady, on, off));
     }
     throw new IllegalArgumentException(
-        "flapping requires a periodic cycle, set with every(...), but the cycle was: " + text());
+        "flapping(...) requires a fault cycle with a fixed period, set with every(...), but the"
+            + " cycle was: "
+            + text());
   }
 
   /**

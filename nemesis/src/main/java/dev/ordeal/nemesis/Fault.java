@@ -218,7 +218,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    */
   public static Fault flipBytes(Targets targets, int count) {
     if (count < 1) {
-      throw new IllegalArgumentException("count must be positive, but was " + count);
+      throw new IllegalArgumentException(
+          "the count of bytes to flip must be positive, but was " + count);
     }
     return of(DiskFaults.FLIP_BYTES, targets.word(), "" + count);
   }
@@ -240,7 +241,7 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    */
   public static Fault slowSync(Targets targets, Duration time) {
     if (time.isNegative() || time.isZero()) {
-      throw new IllegalArgumentException("time must be positive, but was " + time);
+      throw new IllegalArgumentException("the fsync delay must be positive, but was " + time);
     }
     return of(DiskFaults.SLOW_SYNC, targets.word(), TimeText.of(time));
   }
@@ -269,7 +270,7 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   public static Fault starveCpu(Targets targets, double share) {
     if (!(share > 0 && share < 1)) {
       throw new IllegalArgumentException(
-          "share must be greater than 0 and less than 1, but was " + share);
+          "the CPU share must be greater than 0 and less than 1, but was " + share);
     }
     return of(StarvationFaults.STARVE_CPU, targets.word(), Double.toString(share));
   }

@@ -89,6 +89,7 @@ public record Mix(List<Part> parts) implements Choice {
         return part.fault;
       }
     }
-    throw new IllegalStateException("the random number exceeds the total weight of " + words());
+    throw new IllegalStateException(
+        "cannot pick a fault: the random number exceeds the total weight of the mix " + words());
   }
 }

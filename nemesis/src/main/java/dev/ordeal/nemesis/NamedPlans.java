@@ -48,7 +48,10 @@ final class NamedPlans {
   private static void requireKnown(List<String> exempt, List<String> nodes) {
     if (!nodes.containsAll(exempt) || exempt.containsAll(nodes)) {
       throw new SetupFailure(
-          "exempting must name some, but not all, of the nodes " + nodes + ", but was " + exempt);
+          "the nodes exempted from faults must be some, but not all, of the nodes "
+              + nodes
+              + ", but was "
+              + exempt);
     }
   }
 

@@ -293,7 +293,8 @@ final class PlanParser {
       if (op.isNemesis() && op.type() == Op.Type.INVOKE) {
         return faults.step(at, op);
       }
-      throw scanner.failure(at, "expected a nemesis invocation, but found " + op);
+      throw scanner.failure(
+          at, "a script step must be an invocation by the nemesis, but found " + op);
     } catch (MalformedHistoryException | IndexOutOfBoundsException malformed) {
       throw scanner.failure(at, String.valueOf(malformed.getMessage()));
     }

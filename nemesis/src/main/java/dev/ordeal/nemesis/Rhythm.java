@@ -69,7 +69,8 @@ public sealed interface Rhythm {
       requireTime("the initial delay", calm);
       if (lasting.compareTo(period) >= 0 || lasting.isNegative()) {
         throw new IllegalArgumentException(
-            "lasting must be at least 0 and shorter than the period of "
+            "the fault duration, set with lasting(...), must be at least 0 and shorter than the"
+                + " period of "
                 + TimeText.of(period)
                 + ", but was "
                 + TimeText.of(lasting));
@@ -131,7 +132,7 @@ public sealed interface Rhythm {
     public Flapping {
       if (on.toNanos() < 1 || off.toNanos() < 1) {
         throw new IllegalArgumentException(
-            "the flapping times must be positive, but were "
+            "the on and off times of a flapping fault must be positive, but were "
                 + TimeText.of(on)
                 + " on and "
                 + TimeText.of(off)

@@ -21,7 +21,9 @@ public record Rolling(Fault fault) implements Choice {
   public Rolling {
     if (!fault.goesThroughAll()) {
       throw new IllegalArgumentException(
-          "a rolling fault must target all, named nodes or isolate-one, but was " + fault.words());
+          "a rolling fault affects one node after another, so it must target 'all', a list of node"
+              + " names or 'isolate-one', but was "
+              + fault.words());
     }
   }
 

@@ -29,7 +29,8 @@ public record Swizzle(Fault fault, Duration step, Duration calm, Duration period
   public Swizzle {
     if (!fault.isOfNodes()) {
       throw new IllegalArgumentException(
-          "a swizzled fault must target isolate-one or nodes other than 'leader', but was "
+          "a swizzled (staggered) fault must be an 'isolate-one' network fault or a node fault"
+              + " whose target is not 'leader', but was "
               + fault.words());
     }
     if (step.toNanos() < 1 || period.toNanos() < 1 || calm.isNegative()) {

@@ -18,7 +18,9 @@ public record Together(List<Plan> plans) implements Plan {
     plans = List.copyOf(plans);
     if (plans.size() == 1) {
       throw new IllegalArgumentException(
-          "Together must not wrap a single plan; use it directly: " + plans.get(0).text());
+          "a parallel composition of plans (Together) must not contain exactly one plan; use that"
+              + " plan directly: "
+              + plans.get(0).text());
     }
   }
 

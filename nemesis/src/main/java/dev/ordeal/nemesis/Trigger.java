@@ -115,7 +115,8 @@ public sealed interface Trigger {
     public OnLog {
       if (nodes != Targets.Share.ALL && !(nodes instanceof Targets.Named)) {
         throw new IllegalArgumentException(
-            "a log trigger must watch all or named nodes, but was " + nodes.word());
+            "a trigger on log lines must watch 'all' or a list of node names, but its target was "
+                + nodes.word());
       }
       var unused = Pattern.compile(pattern);
     }

@@ -123,7 +123,8 @@ public final class Stores {
    */
   public Stores hot(int keys) {
     if (keys < 1) {
-      throw new IllegalArgumentException("keys must be at least 1, but was " + keys);
+      throw new IllegalArgumentException(
+          "the number of hot keys must be at least 1, but was " + keys);
     }
     return with(stores -> stores.hot = keys);
   }

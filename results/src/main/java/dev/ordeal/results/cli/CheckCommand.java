@@ -66,7 +66,8 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
       names = "--rename",
       paramLabel = "FROM=TO",
       description =
-          "Treat the function FROM in the history as the model's function TO. May be repeated.")
+          "Rename the function (operation name) FROM in the history to TO, the name that the model"
+              + " expects. May be repeated.")
   private Map<String, String> renamed = Map.of();
 
   @Option(

@@ -48,8 +48,9 @@ abstract class FileArgument {
       names = "--order",
       paramLabel = "BY",
       description =
-          "How to order the ops of another tool's history: lines or times (default: line order,"
-              + " unless the times or indexes decrease).")
+          "How to order the ops of another tool's history: 'lines' (as in the file) or 'times' (by"
+              + " timestamp). The default is line order, unless the timestamps or indexes in the"
+              + " file decrease.")
   private @Nullable String order;
 
   @Option(

@@ -41,7 +41,8 @@ import picocli.CommandLine.ScopeType;
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "RUN is latest, TRIAL, TRIAL/latest, TRIAL/TIME, or the path of a run directory.",
+      "RUN selects a run: 'latest' (the newest run), TRIAL or TRIAL/latest (the newest run of that"
+          + " trial), TRIAL/TIME (its run with that timestamp), or the path of a run directory.",
       "FILE is a history in jsonl, notation, edn (Jepsen), jepsen-log or porcupine-kv.",
       "Exit codes:",
       "  0  valid",

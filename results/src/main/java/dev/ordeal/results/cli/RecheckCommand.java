@@ -75,7 +75,10 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     out().println(comparison(stored, now.outcome()));
     leftOut(info, stored, verdict).ifPresent(out()::println);
     if (write && missing.isPresent()) {
-      out().println("not stored: the stored verdict covers more of the history");
+      out()
+          .println(
+              "not stored: the history is now incomplete, so the earlier verdict, which covers more"
+                  + " of it, is kept");
     } else if (write) {
       run.conclude(now, reading.history());
       out().println("stored in verdict.json and verdict.txt");

@@ -16,7 +16,10 @@ abstract class RunArgument {
 
   @Parameters(
       paramLabel = "RUN",
-      description = "latest, TRIAL, TRIAL/latest, TRIAL/TIME, or the path of a run directory.")
+      description =
+          "The run: 'latest' (the newest run), TRIAL or TRIAL/latest (the newest run of that"
+              + " trial), TRIAL/TIME (its run with that timestamp), or the path of a run"
+              + " directory.")
   private String run = "";
 
   StoredRun run() {

@@ -133,8 +133,8 @@ final class EvidenceText {
                   + " periods; a crash lasts until its node is ready again");
       case NO_TARGET ->
           Optional.of(
-              "make sure that such nodes exist; to target the leader, configure .leader(...) on the"
-                  + " backend");
+              "make sure that the nodes that the fault targets exist; to target the leader,"
+                  + " configure .leader(...) on the backend");
       case FAILED_STEP ->
           Optional.of("fix the injection or heal that failed; the plan cannot continue without it");
       case INTERRUPTED, OTHER -> Optional.empty();

@@ -39,8 +39,11 @@ final class Guarantees {
     ALL.put(
         "election-exclusive",
         "there is at most one leader at a time, and all nodes eventually agree on it");
-    ALL.put("election-terms", "no term has two leaders, and all nodes eventually agree on one");
-    ALL.put("detector-", "a crashed node is suspected, and eventually no other node is");
+    ALL.put(
+        "election-terms", "no term has two leaders, and all nodes eventually agree on one leader");
+    ALL.put(
+        "detector-",
+        "the failure detector suspects every crashed node, and eventually no live node");
     ALL.put("routes-", "every node reaches every other node over working links");
     ALL.put("set-linearizable", IN_ORDER);
     ALL.put("log-linearizable", IN_ORDER);

@@ -22,7 +22,9 @@ public final class IncompleteText {
   public static String render(
       RunInfo info, History history, Conclusion conclusion, String flaw, Path dir) {
     if (conclusion.outcome() == Outcome.INVALID) {
-      var problems = new ArrayList<>(List.of(flaw + ": the witness comes from the stored verdict"));
+      var problems =
+          new ArrayList<>(
+              List.of(flaw + ": the counterexample shown comes from the stored verdict"));
       problems.addAll(conclusion.suppressed());
       return FailureText.render(info, history, conclusion.withSuppressed(problems), dir);
     }

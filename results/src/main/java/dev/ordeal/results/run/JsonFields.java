@@ -29,7 +29,7 @@ final class JsonFields {
     long found = fields.plain("version") == null ? 1 : fields.number("version");
     if (found < 1 || found > newest) {
       throw new IllegalArgumentException(
-          "its version is %d, but this Ordeal reads versions 1 to %d%s"
+          ("its version is %d, but this release of Ordeal reads only format versions 1 to %d%s")
               .formatted(found, newest, found > newest ? ": use a newer Ordeal" : ""));
     }
     return fields;

@@ -26,7 +26,8 @@ public record FinalRead(Op op, Predicate<List<Op>> isSettled) {
    */
   public FinalRead {
     if (op.type() != Op.Type.INVOKE) {
-      throw new IllegalArgumentException("a read must be created with Op.invoke, but was " + op);
+      throw new IllegalArgumentException(
+          "a final read must be an invocation, created with Op.invoke, but was " + op);
     }
   }
 

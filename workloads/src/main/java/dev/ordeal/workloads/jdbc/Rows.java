@@ -102,7 +102,7 @@ final class Rows implements Transaction {
         }
         default ->
             throw new IllegalArgumentException(
-                "a step must be r, w, append or add, but was " + step);
+                "a transaction step must be r (read), w (write), append or add, but was " + step);
       }
       done.add(Arrays.asList(step.get(0), key, value));
     }

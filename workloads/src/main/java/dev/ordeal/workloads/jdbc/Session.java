@@ -102,7 +102,8 @@ final class Session implements Client {
     Work known = works.get(op.f());
     if (known == null) {
       throw new ClientContractException(
-          "this database has no transaction for %1$s, only for %2$s; add .on(\"%1$s\", ...)"
+          ("the JDBC client defines no transaction for the function %1$s, only for %2$s; add"
+                  + " .on(\"%1$s\", ...)")
               .formatted(op.f(), new TreeSet<>(works.keySet())));
     }
     return known;

@@ -24,7 +24,8 @@ public record JvmProbe(Cluster cluster, Node node) {
   /** Confirms a stall if the node responded before, and now does not, or only after the stall. */
   public ProbeResult stalled(Optional<Reply> before, Duration time) {
     if (before.isEmpty()) {
-      return new ProbeResult(false, "the backend has no probe for " + node.name());
+      return new ProbeResult(
+          false, "cannot confirm the stall: the backend has no probe for " + node.name());
     }
     var was = before.get();
     if (was.answer() != Answer.ANSWERED) {

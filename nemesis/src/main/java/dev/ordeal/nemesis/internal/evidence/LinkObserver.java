@@ -29,7 +29,8 @@ public final class LinkObserver {
   private static final ProbeResult MASKED =
       new ProbeResult(
           false,
-          "when probed, another fault disturbed these links, or their nodes were down or paused");
+          "the probe is inconclusive: another fault disturbed these links at the time, or their"
+              + " nodes were down or paused");
 
   private final Cluster cluster;
   private final Optional<VirtualTime> virtual;

@@ -56,7 +56,8 @@ public final class NodeProbe {
           false,
           "cannot detect whether "
               + node.name()
-              + " is down; set .readyWhen(...) on the backend to a check that fails while it is");
+              + " is down; set .readyWhen(...) on the backend to a check that fails while the node"
+              + " is down");
     }
     if (probes.isEmpty()) {
       return new ProbeResult(!isAlive && !leavesProcess, process);

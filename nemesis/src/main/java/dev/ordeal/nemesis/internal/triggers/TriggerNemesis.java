@@ -45,7 +45,9 @@ public final class TriggerNemesis implements Nemesis {
   public @Nullable Object invoke(Op op, Cluster cluster) {
     if (!(op.value() instanceof Map<?, ?> value) || value.get("id") == null) {
       throw new IllegalArgumentException(
-          op.f() + " must have an id in its value, but the value was " + op.value());
+          op.f()
+              + " must have a map with the trigger's \"id\" as its value, but the value was "
+              + op.value());
     }
     Object id = value.get("id");
     close(id);
