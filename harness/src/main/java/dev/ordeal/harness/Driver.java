@@ -338,7 +338,8 @@ final class Driver {
     try {
       nodes.beginFinalHeal(Duration.ZERO);
     } catch (RuntimeException unreachable) {
-      problems.add("the state of the nodes is unknown: " + unreachable);
+      problems.add(
+          "could not determine which nodes were running before the final heal: " + unreachable);
     }
     // If the simulation is stalled, running the interpreter again would stall too.
     if (guard == null || !guard.hasFired()) {

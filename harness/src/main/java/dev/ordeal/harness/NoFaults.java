@@ -40,7 +40,8 @@ final class NoFaults implements FaultPlan, Nemesis {
 
   @Override
   public Object invoke(Op op, Cluster cluster) {
-    throw new IllegalArgumentException("a plan without faults has no function " + op.f());
+    throw new IllegalArgumentException(
+        "the fault plan is empty, so the nemesis cannot perform the operation " + op.f());
   }
 
   @Override

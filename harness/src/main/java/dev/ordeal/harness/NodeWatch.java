@@ -124,7 +124,7 @@ final class NodeWatch implements AutoCloseable {
     for (String name : trial.fragileNodes().orElse(List.of())) {
       if (!names.contains(name)) {
         throw new SetupFailure(
-            "expectsFailedRestarts names " + name + ", but the nodes are " + names);
+            "expectsFailedRestarts was given the node " + name + ", but the nodes are " + names);
       }
     }
   }

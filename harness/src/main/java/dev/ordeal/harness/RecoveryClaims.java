@@ -64,7 +64,7 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
         throw unclear(
             story(pending.get())
                 + node.getKey()
-                + " was still failing at its last request, after only "
+                + " was still failing when it was last observed, and had been observed for only "
                 + RecoveryText.words(pending.get().length()));
       }
     }
@@ -85,7 +85,7 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
     if (calm.isEmpty() || inMain.isEmpty()) {
       throw unclear(
           calm.isEmpty()
-              ? "the baseline needs a fault-free period of "
+              ? "measuring the baseline throughput requires a fault-free period of "
                   + RecoveryText.words(recovery.window())
                   + ", but there was none"
               : "no fault was healed before the final heal");

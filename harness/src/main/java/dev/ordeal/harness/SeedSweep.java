@@ -46,7 +46,8 @@ final class SeedSweep {
   SeedSweep run(List<Long> some) {
     if (some.isEmpty()) {
       throw new TestAbortedException(
-          trial.name() + ": this shard has no seeds, so nothing was run");
+          trial.name()
+              + ": nothing was run, because none of the seeds belongs to this machine's shard");
     }
     isOne = some.size() == 1;
     for (long seed : some) {

@@ -173,7 +173,10 @@ final class TrialRun {
       return open;
     } catch (Throwable failure) {
       close(open);
-      throw harnessFailure("the description of the run could not be created", failure, NOTHING);
+      throw harnessFailure(
+          "the metadata of the run (its cluster, faults and settings) could not be recorded",
+          failure,
+          NOTHING);
     }
   }
 

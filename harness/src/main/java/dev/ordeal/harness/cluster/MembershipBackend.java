@@ -20,7 +20,9 @@ final class MembershipBackend extends ForwardingBackend {
     } catch (RuntimeException failure) {
       opened.close();
       throw new SetupFailure(
-          "cannot create the Membership of the cluster: " + failure.getMessage(), failure);
+          "the factory for the cluster's Membership (which adds and removes nodes) failed: "
+              + failure.getMessage(),
+          failure);
     }
   }
 

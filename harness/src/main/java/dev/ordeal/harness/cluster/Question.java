@@ -36,7 +36,8 @@ public record Question(String says, Optional<String> answer) {
   public Question {
     if (says.chars().anyMatch(c -> c > 0xff)) {
       throw new IllegalArgumentException(
-          "a probe request consists of bytes, so it must not have a character above 255");
+          "a probe request is sent as one byte per character, so it must not contain a character"
+              + " above U+00FF");
     }
     if (answer.filter(String::isEmpty).isPresent()) {
       throw new IllegalArgumentException(

@@ -160,7 +160,7 @@ public final class ProcessSet {
       throw new IllegalArgumentException(
           "successor "
               + successor
-              + " must have the same slot as the process that it replaces, "
+              + " must be equal, modulo the concurrency, to the process that it replaces, "
               + process);
     }
     int[] copy = numbers.clone();

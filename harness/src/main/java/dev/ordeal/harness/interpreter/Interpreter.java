@@ -152,7 +152,8 @@ public final class Interpreter implements AutoCloseable {
     int process = op.process();
     if (op.type() != Op.Type.INVOKE || !free.contains(process)) {
       throw new IllegalStateException(
-          "a generator must emit an invocation on a free process, but emitted %s; free: %s"
+          ("a generator must emit an invocation on a free process (one with no operation in"
+                  + " flight), but emitted %s; free processes: %s")
               .formatted(op, free));
     }
     Op invoke = journal(op, now);

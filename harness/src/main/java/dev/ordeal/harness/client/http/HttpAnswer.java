@@ -70,7 +70,8 @@ public final class HttpAnswer {
    */
   public String text() {
     if (isMissingData()) {
-      throw new IllegalStateException("missing data has no text; check isFound() first");
+      throw new IllegalStateException(
+          "cannot return the response body, because the read found no data; check isFound() first");
     }
     return body;
   }

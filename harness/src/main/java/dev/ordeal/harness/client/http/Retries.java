@@ -28,7 +28,9 @@ public record Retries(int times, Duration pause, boolean evenIfSent, Set<Integer
   public Retries {
     if (times < 0 || pause.isNegative()) {
       throw new IllegalArgumentException(
-          "times and pause must not be negative, but were %d and %s".formatted(times, pause));
+          ("the number of retries (times) and the pause between them must not be negative, but were"
+                  + " %d and %s")
+              .formatted(times, pause));
     }
     statuses = Set.copyOf(statuses);
   }

@@ -111,7 +111,7 @@ final class ContainerLog implements AutoCloseable {
     try (callback) {
       Waiting.uninterruptibly(PATIENCE.toNanos(), callback::awaitCompletion);
     } catch (IOException | RuntimeException lost) {
-      mark("the rest of the log was lost: " + lost);
+      mark("the rest of the container's log could not be read: " + lost);
     }
   }
 

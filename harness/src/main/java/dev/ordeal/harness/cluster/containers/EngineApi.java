@@ -36,7 +36,7 @@ record EngineApi(URI host, @Nullable SSLConfig tls) {
     JsonObject json() throws IOException {
       int start = body.indexOf('{');
       if (start < 0) {
-        throw new IOException("the response contains no JSON");
+        throw new IOException("the response of the container engine contains no JSON object");
       }
       var text = body.substring(start, body.lastIndexOf('}') + 1);
       return JsonParser.parseString(text).getAsJsonObject();

@@ -83,7 +83,10 @@ public final class Leftovers implements Cleanup {
     try (var there = SwarmEngine.connect(EngineAccess.of(access))) {
       return remove(List.of(there.engine()), cluster);
     } catch (RuntimeException away) {
-      LOG.log(Level.DEBUG, "the engine is not reachable yet", away);
+      LOG.log(
+          Level.DEBUG,
+          "cannot remove leftover containers yet, because their engine is not reachable",
+          away);
       return false;
     }
   }
@@ -199,7 +202,10 @@ public final class Leftovers implements Cleanup {
     try {
       removal.run();
     } catch (NotFoundException | ConflictException underWay) {
-      LOG.log(Level.TRACE, "already removed by another process", underWay);
+      LOG.log(
+          Level.TRACE,
+          "a leftover container or network is already being removed, or is gone",
+          underWay);
     } catch (DockerException failure) {
       LOG.log(Level.DEBUG, "not removed yet", failure);
     }

@@ -45,7 +45,8 @@ record LinkedRuntime(SortedSet<String> modules) {
       var release = Files.readString(JDK.resolve("release"));
       return String.join("\n", release, System.getProperty("os.arch"), modules.toString());
     } catch (IOException failure) {
-      throw new SetupFailure(cannot("it has no file named release"), failure);
+      throw new SetupFailure(
+          cannot("its 'release' file, which identifies the JDK version, cannot be read"), failure);
     }
   }
 

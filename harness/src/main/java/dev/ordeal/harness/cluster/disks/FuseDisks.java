@@ -110,7 +110,8 @@ public final class FuseDisks implements Disks, AutoCloseable {
   public int flip(Node node, String files, int bytes, long seed) {
     if (bytes < 1 || files.isBlank() || files.contains("\n")) {
       throw new IllegalArgumentException(
-          "bytes must be at least 1 and files must be one non-blank line, but they were "
+          "the number of bytes to corrupt must be at least 1 and the file glob must be one"
+              + " non-blank line, but they were "
               + bytes
               + " and '"
               + files

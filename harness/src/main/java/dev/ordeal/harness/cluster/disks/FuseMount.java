@@ -95,11 +95,13 @@ final class FuseMount implements AutoCloseable {
       answers =
           new BufferedReader(new InputStreamReader(line.getInputStream(), StandardCharsets.UTF_8));
       if (!token.equals(answers.readLine())) {
-        throw new IOException("another process connected instead of the disk server; try again");
+        throw new IOException(
+            "an unrelated process connected to the control port of the FUSE disk server; try"
+                + " again");
       }
       var said = answers.readLine();
       if (said == null || !said.startsWith(FuseMain.READY)) {
-        throw new IOException("the disk server exited before the kernel connected to it");
+        throw new IOException("the FUSE disk server exited before its file system was mounted");
       }
       line.setSoTimeout(ANSWER_MILLIS);
       mapsFiles = !said.equals(FuseMain.READY_UNMAPPED);

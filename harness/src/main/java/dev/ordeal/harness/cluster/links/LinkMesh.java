@@ -336,7 +336,10 @@ public final class LinkMesh implements Network, AutoCloseable {
       each("deleting the proxies", ofAll(proxies.links(link -> true)), LinkProxy::delete);
     } catch (IllegalStateException gone) {
       System.getLogger(LinkMesh.class.getName())
-          .log(System.Logger.Level.DEBUG, "the proxies were not deleted", gone);
+          .log(
+              System.Logger.Level.DEBUG,
+              "could not delete the Toxiproxy proxies while closing the cluster",
+              gone);
     } finally {
       control.close();
     }

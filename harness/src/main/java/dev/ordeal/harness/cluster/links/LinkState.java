@@ -54,7 +54,8 @@ record LinkState(boolean refused, Flow up, Flow down) {
       } else if (more instanceof Severed) {
         return new Flow(true, isReset, latencyMillis, jitterMillis, bytesPerSecond);
       }
-      throw new IllegalArgumentException("proxies do not support the disturbance " + more);
+      throw new IllegalArgumentException(
+          "Toxiproxy proxies do not support this network fault: " + more);
     }
 
     /**

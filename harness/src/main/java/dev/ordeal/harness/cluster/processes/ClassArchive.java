@@ -66,7 +66,10 @@ record ClassArchive(String classPath, Path file) {
       }
       return Optional.of(found);
     } catch (IOException | RuntimeException failure) {
-      LOG.log(System.Logger.Level.INFO, "starting nodes without a class archive: " + failure);
+      LOG.log(
+          System.Logger.Level.INFO,
+          "nodes will start more slowly, because no class data sharing (CDS) archive is available: "
+              + failure);
       return Optional.empty();
     }
   }

@@ -42,7 +42,9 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace 
     try (var free = new LoopbackPorts()) {
       train(place(free, folder), written);
       if (!Files.exists(written)) {
-        throw new IOException("the training JVM exited without writing an archive");
+        throw new IOException(
+            "the JVM that was started to create a class data sharing (CDS) archive exited without"
+                + " writing it");
       }
       Files.move(
           written,
@@ -89,7 +91,9 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace 
       ping(place);
       process.destroy();
       if (!Waiting.uninterruptibly(TimeUnit.SECONDS.toNanos(BOUND_SECONDS), process::waitFor)) {
-        throw new IOException("the training JVM did not exit on SIGTERM");
+        throw new IOException(
+            "the JVM that was started to create a class data sharing (CDS) archive did not exit on"
+                + " SIGTERM");
       }
     } finally {
       process.destroyForcibly();
@@ -105,7 +109,11 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace 
         return;
       } catch (IOException notYet) {
         if (System.nanoTime() - deadline > 0 || ends(process)) {
-          throw new IOException("the program exited or did not listen on " + listen, notYet);
+          throw new IOException(
+              "cannot create a class data sharing (CDS) archive: the node's program exited or did"
+                  + " not listen on "
+                  + listen,
+              notYet);
         }
       }
     }

@@ -139,7 +139,10 @@ final class RunningCluster implements Cluster {
 
     @Override
     public Optional<String> end(Node node) {
-      return harnessTrouble(node).map(any -> "had an error in its start action");
+      return harnessTrouble(node)
+          .map(
+              any ->
+                  "could not be started, because the start action given to RunningBackend failed");
     }
 
     /**

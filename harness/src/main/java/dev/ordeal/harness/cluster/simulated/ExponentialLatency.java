@@ -23,8 +23,8 @@ final class ExponentialLatency implements LatencyDistribution {
   ExponentialLatency(Duration least, Duration tail) {
     if (least.isNegative() || tail.isNegative() || tail.toHours() > 1) {
       throw new IllegalArgumentException(
-          ("least must not be negative and tail must be between 0 and 1 hour, but they were %s and"
-                  + " %s")
+          ("the minimum latency (least) must not be negative and the mean extra delay (tail) must"
+                  + " be between 0 and 1 hour, but they were %s and %s")
               .formatted(least, tail));
     }
     this.least = least.toNanos();

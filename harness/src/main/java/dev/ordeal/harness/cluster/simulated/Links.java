@@ -132,7 +132,7 @@ final class Links implements Network, Traffic {
       cuts[link] = Cut.REFUSE;
     } else {
       throw new IllegalArgumentException(
-          "simulated links do not support the disturbance " + disturbance);
+          "the simulated network does not support this fault: " + disturbance);
     }
   }
 

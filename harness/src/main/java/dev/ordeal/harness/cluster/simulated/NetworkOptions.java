@@ -24,7 +24,8 @@ record NetworkOptions(
     check("loss", loss);
     check("duplication", duplication);
     if (lateness.isNegative()) {
-      throw new IllegalArgumentException("late must not be negative, but was " + lateness);
+      throw new IllegalArgumentException(
+          "the maximum delay of a duplicate (late) must not be negative, but was " + lateness);
     }
   }
 

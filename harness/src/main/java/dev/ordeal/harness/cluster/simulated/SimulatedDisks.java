@@ -35,7 +35,8 @@ final class SimulatedDisks implements Disks {
   public int flip(Node node, String files, int bytes, long seed) {
     if (bytes < 1 || files.isBlank()) {
       throw new IllegalArgumentException(
-          "bytes must be at least 1 and files must not be blank, but they were "
+          "the number of bytes to corrupt must be at least 1 and the file glob must not be blank,"
+              + " but they were "
               + bytes
               + " and '"
               + files

@@ -28,7 +28,8 @@ final class SimulatedPressure implements Pressure {
   public Optional<String> obstacle(Resource resource, Node node) {
     return resource == Resource.CPU
         ? Optional.empty()
-        : Optional.of("its nodes are objects that share this process's " + resource.words());
+        : Optional.of(
+            "simulated nodes all run in the test's JVM, so they share its " + resource.words());
   }
 
   /**

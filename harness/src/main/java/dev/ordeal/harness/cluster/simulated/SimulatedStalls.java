@@ -20,7 +20,9 @@ final class SimulatedStalls implements Jvms {
   public Optional<String> obstacle(Deed deed, Node node) {
     return deed == Deed.STALL
         ? Optional.empty()
-        : Optional.of("its nodes are objects that share this process's heap");
+        : Optional.of(
+            "simulated nodes all run in the test's JVM, so they have no heap of their own to"
+                + " exhaust");
   }
 
   @Override

@@ -83,7 +83,8 @@ final class ClockFile {
       // Replace the file atomically: a partly written line would give a wrong time.
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException failure) {
-      throw new UncheckedIOException("cannot write the clock file " + file, failure);
+      throw new UncheckedIOException(
+          "cannot set a node's clock skew: cannot write the libfaketime file " + file, failure);
     }
   }
 }

@@ -42,10 +42,15 @@ record Immunity(Optional<String> reason) {
     for (String line : output.lines().toList()) {
       String name = line.substring(line.indexOf(' ') + 1);
       if (line.startsWith("go ")) {
-        reasons.add(name + " is a Go program, which reads the clock without the C library");
+        reasons.add(
+            name
+                + " is a Go program, which bypasses the C library, so libfaketime cannot skew its"
+                + " clock");
       } else if (line.startsWith("missing ")) {
         reasons.add(
-            name + " has not loaded libfaketime: it is static, uses musl, or lost LD_PRELOAD");
+            name
+                + " has not loaded libfaketime: it is statically linked, uses musl, or was started"
+                + " without LD_PRELOAD");
       }
       isLoaded |= line.startsWith("loaded ");
     }

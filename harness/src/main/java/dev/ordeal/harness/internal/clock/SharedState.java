@@ -121,7 +121,8 @@ public final class SharedState {
         Files.setPosixFilePermissions(files.get(at), permissions);
       }
     } catch (IOException failure) {
-      throw new UncheckedIOException("cannot create libfaketime's state for " + node, failure);
+      throw new UncheckedIOException(
+          "cannot create libfaketime's shared memory files for " + node, failure);
     }
   }
 

@@ -155,7 +155,8 @@ final class AttachedJvm {
   private void wake(Path socket) throws IOException {
     if (!catchesQuit()) {
       throw new IOException(
-          "SIGQUIT would terminate the JVM: it is still starting, or runs with -Xrs");
+          "cannot attach to the JVM, because the attach signal (SIGQUIT) would terminate it: it is"
+              + " still starting, or runs with -Xrs");
     }
     var call = inside("/tmp/.attach_pid" + numberInside);
     Files.deleteIfExists(call);

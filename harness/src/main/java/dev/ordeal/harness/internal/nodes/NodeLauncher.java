@@ -77,7 +77,8 @@ public abstract class NodeLauncher implements Launcher {
   @Override
   public Optional<String> harnessTrouble(Node node) {
     if (cluster.haveDisksEnded()) {
-      return Optional.of("the file system of withDisks() has ended");
+      return Optional.of(
+          "the FUSE server behind the fault-injecting disks (withDisks()) has exited");
     } else if (!cluster.hint(logText(node)).isEmpty()) {
       return Optional.of(
           "the file system of withDisks() does not support an operation that the node needs");

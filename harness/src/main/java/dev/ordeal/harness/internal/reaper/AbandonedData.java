@@ -48,7 +48,9 @@ public final class AbandonedData implements Cleanup {
   public static void sweep(Collection<Path> folders) {
     for (Path folder : folders) {
       if (isAbandoned(folder)) {
-        LOG.log(Level.INFO, "deleting data left by a killed test: " + folder);
+        LOG.log(
+            Level.INFO,
+            "deleting node data left behind by an earlier test run that was killed: " + folder);
         try {
           delete(folder);
         } catch (IOException | UncheckedIOException failure) {

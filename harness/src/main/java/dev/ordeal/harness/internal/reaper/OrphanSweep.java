@@ -77,7 +77,9 @@ public final class OrphanSweep {
         .flatMap(ProcessIdentity::handle)
         .ifPresent(
             handle -> {
-              LOG.log(Level.INFO, "killing a process left by a killed test: process " + pid);
+              LOG.log(
+                  Level.INFO,
+                  "killing an orphan of an earlier test run that was killed: process " + pid);
               handle.destroyForcibly();
             });
     return identity;

@@ -127,7 +127,10 @@ public final class ReaperHandle {
       var process = builder.start();
       try (var answer = process.getInputStream()) {
         if (answer.read() != Reaper.READY) {
-          throw new IllegalStateException("the reaper process exited during its start: " + command);
+          throw new IllegalStateException(
+              "the reaper process, which cleans up if the test's JVM is killed, exited during"
+                  + " startup: "
+                  + command);
         }
       }
       return process;
