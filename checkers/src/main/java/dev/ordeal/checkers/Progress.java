@@ -187,7 +187,7 @@ public final class Progress implements Checker {
     remove(
             unserved,
             exemptions::isAtStandby,
-            "their nodes rejected the requests, as a standby does")
+            "their nodes rejected the requests, as a standby node would")
         .ifPresent(notes::add);
     if (kind == Kind.CONTENDED) {
       String why = "other processes were still acquiring it when the recovery time ended";

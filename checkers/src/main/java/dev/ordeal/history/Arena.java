@@ -79,7 +79,9 @@ final class Arena {
       case LIST -> list(cursor, isView);
       case MAP -> map(cursor, isView);
       case LONGS -> isView ? longs(cursor) : PlainData.list(longs(cursor).toArray());
-      default -> throw new AssertionError("unknown tag in the packed values of a history");
+      default ->
+          throw new AssertionError(
+              "internal error: a stored value of the history has an unknown type tag");
     };
   }
 

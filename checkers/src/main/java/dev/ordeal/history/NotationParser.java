@@ -135,7 +135,8 @@ final class NotationParser {
     put(entries, key);
     while (!atTopEnd()) {
       if (line.charAt(at) == '"' || !(any() instanceof String next)) {
-        throw wrong("a key is not a bare word: write {...} around a map with such keys");
+        throw wrong(
+            "a map without braces may only have bare words as keys: write {...} around the map");
       }
       put(entries, next);
     }

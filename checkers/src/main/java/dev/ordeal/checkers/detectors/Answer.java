@@ -33,7 +33,8 @@ record Answer(String node, Set<String> suspects, Op asked, Op told) {
       return new Answer(String.valueOf(value.get("node")), suspects, asked, told);
     }
     throw new IllegalStateException(
-        "a suspects response must be a map with a list of suspects, but was " + told);
+        "the response to a suspects request must be a map with a list of suspected nodes, but was "
+            + told);
   }
 
   boolean suspects(String other) {

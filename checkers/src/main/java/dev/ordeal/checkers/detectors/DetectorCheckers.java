@@ -60,7 +60,8 @@ public final class DetectorCheckers {
   private static Verdict judge(Reading reading, long within) {
     List<Answer> answers = Answer.in(reading);
     if (answers.isEmpty()) {
-      return Verdict.unknown("no suspects request ever succeeded");
+      return Verdict.unknown(
+          "no request for the nodes that a failure detector suspects ever succeeded");
     }
     var seen = Observations.of(reading.plain(), answers);
     var stranger = seen.stranger();

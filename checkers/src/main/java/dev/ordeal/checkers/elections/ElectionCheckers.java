@@ -101,7 +101,7 @@ public final class ElectionCheckers {
       Reading reading, long within, Function<List<Answer>, Verdict> safety) {
     List<Answer> answers = Answer.in(reading);
     if (answers.isEmpty()) {
-      return Verdict.unknown("no leader request ever succeeded");
+      return Verdict.unknown("no request for the current leader ever succeeded");
     }
     var parts = new LinkedHashMap<String, Verdict>();
     parts.put("safety", safety.apply(answers));

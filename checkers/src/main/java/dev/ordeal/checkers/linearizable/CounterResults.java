@@ -36,9 +36,10 @@ final class CounterResults {
     return unchecked == 0
         ? Evidence.none()
         : Evidence.noting(
-            "The numbers that updates returned are not checked, and no read follows the last "
+            "The counter values that updates returned are not checked, and no read follows the last"
+                + " "
                 + unchecked
-                + " of them: end the history with a read.");
+                + " of these updates: end the history with a read.");
   }
 
   private static @Nullable Object unkeyed(@Nullable Object value) {

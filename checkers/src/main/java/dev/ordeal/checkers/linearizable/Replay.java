@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * next begins. An instance is used once, by one thread.
  */
 final class Replay<S> {
-  static final String PRECEDES = " is placed after an operation that it precedes";
+  static final String PRECEDES = " is placed after an operation that it precedes in real time";
 
   /** The number of ops that fit into a CPU cache. */
   private static final int WINDOW = 1 << 15;
@@ -145,7 +145,7 @@ final class Replay<S> {
   }
 
   private Optional<String> strangerAt(int index) {
-    return Optional.of(history.get(index) + " is in the order of another key");
+    return Optional.of(history.get(index) + " is placed in the linearization of another key");
   }
 
   private Optional<String> look(int order, int to) {

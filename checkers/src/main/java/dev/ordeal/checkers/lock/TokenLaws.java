@@ -79,7 +79,7 @@ final class TokenLaws {
           op);
     }
     if (earlier != null && follows(op, earlier) && number(op) < number(earlier)) {
-      var because = "token %d was granted after token %d";
+      var because = "token %d was granted after token %d, but fencing tokens must increase";
       return anomaly(
           "token-not-growing", because.formatted(number(op), number(earlier)), earlier, op);
     }

@@ -104,7 +104,9 @@ public final class Bank extends StandardModel<Map<String, Long>> {
     long left = balances.getOrDefault(from, 0L) - amount;
     if (left < 0) {
       return Step.illegal(
-          "negative-balance", "a transfer of %d leaves %s with %d".formatted(amount, from, left));
+          "negative-balance",
+          "a transfer of %d leaves account %s with a negative balance of %d"
+              .formatted(amount, from, left));
     }
     var after = new HashMap<>(balances);
     after.put(from, left);
@@ -120,7 +122,7 @@ public final class Bank extends StandardModel<Map<String, Long>> {
     for (var held : balances.entrySet()) {
       if (accounts.isEmpty() && held.getValue() != 0 && !answer.containsKey(held.getKey())) {
         return Step.illegal(
-            "a read of all accounts omits %s, which has %d"
+            "a read of all accounts omits %s, whose balance is %d"
                 .formatted(held.getKey(), held.getValue()));
       }
     }
@@ -128,7 +130,7 @@ public final class Bank extends StandardModel<Map<String, Long>> {
       long held = balances.getOrDefault(String.valueOf(entry.getKey()), 0L);
       if (number(entry.getValue()) != held) {
         return Step.illegal(
-            "%s is read from account %s while its balance is %d"
+            "a read returns %s for account %s, but its balance is %d"
                 .formatted(entry.getValue(), entry.getKey(), held));
       }
     }

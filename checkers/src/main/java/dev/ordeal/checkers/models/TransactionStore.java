@@ -105,7 +105,7 @@ public final class TransactionStore extends StandardModel<Map<Object, Object>> {
     boolean isEmptyList = held == null && List.of().equals(parts.get(2));
     return isEmptyList || Objects.equals(held, parts.get(2))
         ? null
-        : "%s is read from key %s while it holds %s".formatted(parts.get(2), key, held);
+        : "a read returns %s for key %s, but the key holds %s".formatted(parts.get(2), key, held);
   }
 
   private static @Nullable String put(Draft store, Object key, @Nullable Object value) {
@@ -129,7 +129,7 @@ public final class TransactionStore extends StandardModel<Map<Object, Object>> {
     }
     long sum = more + (held instanceof Long number ? number : 0L);
     if (sum < 0) {
-      return "key %s would go below zero, to %d".formatted(key, sum);
+      return "an add would make the value of key %s negative (%d)".formatted(key, sum);
     }
     store.put(key, sum);
     return null;

@@ -76,8 +76,8 @@ record Reachability(Mesh mesh, long within) {
     }
     return isDoubtful
         ? Verdict.unknown(
-            ("attempts failed after the time bound, but too few to distinguish from the %.1f %%"
-                    + " that fail at random: use longer faults")
+            ("some attempts to reach a node failed after routes should have converged, but too few"
+                    + " to distinguish from the %.1f %% that fail at random: use longer faults")
                 .formatted(100 * loss))
         : evidence(rests, attempts);
   }

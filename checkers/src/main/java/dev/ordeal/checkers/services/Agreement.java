@@ -49,7 +49,8 @@ final class Agreement {
       return undecided;
     }
     return findings.isEmpty() && !isAskedTwice
-        ? Verdict.unknown("no slot's decision was returned twice, so agreement was not tested")
+        ? Verdict.unknown(
+            "the decided value of a slot was never returned twice, so agreement was not tested")
         : findings.verdict();
   }
 

@@ -81,7 +81,8 @@ final class LostJobs {
       var undrained = undrained(overdue, unseen, empty.get());
       if (undrained.isPresent()) {
         return Verdict.unknown(
-            "cannot decide %s: they may be on %s, which was not drained after the final heal"
+            ("cannot decide %s: the jobs may still be queued on %s, which was not drained after the"
+                    + " final heal")
                 .formatted(question(outstanding.size()), undrained.get()));
       }
       overdue.forEach(

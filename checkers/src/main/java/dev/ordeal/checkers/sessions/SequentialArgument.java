@@ -48,7 +48,9 @@ final class SequentialArgument {
     var program = new Program(observed);
     var saturation = new Saturation(program);
     if (saturation.run(Long.MAX_VALUE) != Saturation.Outcome.CYCLE) {
-      throw new IllegalStateException("expected a cycle, but saturation found none in " + observed);
+      throw new IllegalStateException(
+          "internal error: expected a cycle among the ordering constraints, but found none in "
+              + observed);
     }
     var argument = new SequentialArgument(observed, saturation);
     for (Step step : argument.shortestCycle()) {

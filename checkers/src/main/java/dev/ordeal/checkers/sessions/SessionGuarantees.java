@@ -189,7 +189,9 @@ public final class SessionGuarantees extends RegisterChecker {
             .orElseThrow(
                 () ->
                     new IllegalStateException(
-                        "no key violates the guarantees with bit mask " + conflict));
+                        "internal error: a violation was detected, but no key violates the session"
+                            + " guarantees with bit mask "
+                            + conflict));
     cycle = smaller(cycle, conflict);
     var name = NAMING.stream().filter(cycle.guarantees()::contains).findFirst().orElseThrow();
     return cycle.anomaly(name.kebab());

@@ -71,7 +71,9 @@ record VersionCycle(RegisterObservations observed, List<Hop> hops) {
     }
     if (best.isEmpty()) {
       throw new IllegalStateException(
-          "expected a cycle, but versions " + Arrays.toString(versions) + " can be ordered");
+          "internal error: expected a cycle in the version order, but versions "
+              + Arrays.toString(versions)
+              + " can be ordered");
     }
     return new VersionCycle(observed, List.copyOf(best));
   }

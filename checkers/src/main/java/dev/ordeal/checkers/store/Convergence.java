@@ -71,7 +71,8 @@ public final class Convergence implements Checker {
         .flatMap(op -> Holding.of(op).stream())
         .forEach(holding -> last.put(holding.node, holding));
     if (last.isEmpty()) {
-      return Verdict.unknown("no holds request succeeded after the final heal");
+      return Verdict.unknown(
+          "no request for a replica's contents (holds) succeeded after the final heal");
     }
     var stats = new LinkedHashMap<String, @Nullable Object>();
     stats.put("nodes", (long) last.size());

@@ -121,7 +121,7 @@ final class KeyPlacement implements Checker {
   public Verdict check(History history) {
     var views = history.oks("placement").flatMap(op -> ReportedRing.of(op).stream()).toList();
     if (views.isEmpty()) {
-      return Verdict.unknown("no placement request ever succeeded");
+      return Verdict.unknown("no request for the placement of keys on nodes ever succeeded");
     }
     var changes = changes(views).filter(Change::isJudged).toList();
     var stats = new LinkedHashMap<String, @Nullable Object>();

@@ -141,7 +141,8 @@ public final class TransactionCheckers {
     if (total.isEmpty()) {
       return Verdict.unknown(
           ledger.isOpened()
-              ? "the accounts were not always opened with the same total"
+              ? "the expected total is unknown, because the accounts were not always opened with"
+                  + " the same total"
               : "the accounts were never opened, and no read returned all of them");
     }
     var laws = new BankLaws(history, ledger, total.get());
@@ -228,7 +229,7 @@ public final class TransactionCheckers {
       History history, List<Txn> txns, Optional<Version> twice, Laws laws) {
     Optional<Txn> malformed = txns.stream().filter(Txn::isOk).filter(Txn::isMalformed).findFirst();
     if (malformed.isPresent()) {
-      String because = "the steps in the response differ from the steps in the request";
+      String because = "the steps in a transaction's response differ from the steps in its request";
       return Verdict.of(List.of(Witness.of(history, "malformed-answer", because, malformed.get())));
     }
     if (twice.isPresent()) {

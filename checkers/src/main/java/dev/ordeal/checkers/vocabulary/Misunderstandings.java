@@ -64,7 +64,7 @@ final class Misunderstandings {
     String ignored = other == null ? fs.iterator().next() : other;
     String ignore = "--ignore " + ignored + ", or .ignoring(\"" + ignored + "\")";
     return options.length() == 0
-        ? "use a checker that knows the function; or, to skip it, use "
+        ? "use a checker that supports the function; or, to skip the function, use "
             + ignore
             + " on the workload"
         : "use %s, or %s on the workload; to skip a function, use %s"
@@ -89,7 +89,7 @@ final class Misunderstandings {
   private static String usualCure(Unclear unclear) {
     return unclear.isAnswer()
         ? "convert the system's response to that form in the client, or use another model"
-        : "give the operation such an input, or use another model";
+        : "change the operation's input to that form, or use another model";
   }
 
   /** Describes operations that name different objects, although the model has only one. */

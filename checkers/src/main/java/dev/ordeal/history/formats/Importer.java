@@ -164,7 +164,8 @@ final class Importer {
     if (op.type() == Type.INVOKE && retired.remove(process)) {
       if (fresh < 0) {
         throw new MalformedHistoryException(
-            "no process number is left for a client that continues after an info");
+            "a client that continues after an indeterminate (info) operation needs a new process"
+                + " number, but none is left");
       }
       aliases.put(process, fresh++);
     }

@@ -87,8 +87,8 @@ final class LineOrder {
     if (restart >= 0 && clock.at(ops.get(restart)) == Clock.NONE) {
       throw refused(
           ops.get(restart),
-          "the indexes restart here, so the file contains several histories, and they have no times"
-              + " by which to order their ops");
+          "the indexes restart here, so the file contains several histories; they cannot be merged,"
+              + " because their ops have no times");
     }
     return Optional.empty();
   }

@@ -74,7 +74,7 @@ class LostJobsTest {
 
   private void assertUndrained() {
     assertThat(verdict().validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict().reason()).contains("they may be on n2, which was not drained");
+    assertThat(verdict().reason()).contains("be queued on n2, which was not drained");
   }
 
   private Verdict verdict() {

@@ -61,7 +61,7 @@ public final class FailedRestarts {
               .formatted(start.node(), String.join(", ", others), reasonAndLog(start));
       evidence = evidence.and(Evidence.missing(List.of(new Gap(Gap.Cause.OTHER, text))));
     } else if (!start.exited() && failed.stream().anyMatch(FailedStart::exited)) {
-      note(start, "perhaps because another node exits");
+      note(start, "perhaps because it needs another node, which exits on startup");
     } else {
       anomalies.add(anomaly(start));
     }

@@ -42,7 +42,8 @@ public final class ByIntervals {
     }
     String reason =
         strong instanceof Refuted
-            ? "the verdict depends on consecutive operations of one process that share a timestamp"
+            ? "the verdict depends on the order of consecutive operations of one process, which"
+                + " have the same timestamp"
             : ((Undecided) strong).reason();
     return new Undecided(reason, steps);
   }

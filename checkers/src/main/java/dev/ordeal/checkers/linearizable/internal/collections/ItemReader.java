@@ -63,7 +63,9 @@ final class ItemReader {
       if (role instanceof Role.Put one) {
         int value = numbers.of(one.value());
         if (put[value] != Items.NOBODY) {
-          return new Undecided("a value is inserted twice", problem.size());
+          return new Undecided(
+              "the algorithm for collections needs unique values, but a value is inserted twice",
+              problem.size());
         }
         put[value] = i;
       } else if (role instanceof Role.Take && order.isOptional(i)) {
@@ -77,7 +79,10 @@ final class ItemReader {
       } else if (role instanceof Role.TakeNothing) {
         empties[emptiesSize++] = i;
       } else {
-        return new Undecided("an operation neither inserts nor removes a value", problem.size());
+        return new Undecided(
+            "the algorithm for collections does not apply: an operation neither inserts nor removes"
+                + " a value",
+            problem.size());
       }
     }
     return twice != null ? twice : impossibleTake();

@@ -39,7 +39,10 @@ public final class TakeCounts implements Algorithm {
       } else if (role instanceof Role.Take take && !order.isOptional(i)) {
         uses(values, take.value()).takes.add(i);
       } else if (role == Role.OTHER) {
-        return new Undecided("an operation neither inserts nor removes a value", i);
+        return new Undecided(
+            "inserts and removals cannot be counted: an operation neither inserts nor removes a"
+                + " value",
+            i);
       }
     }
     return values.entrySet().stream()
@@ -47,7 +50,11 @@ public final class TakeCounts implements Algorithm {
             value -> excess(problem, order, value.getKey().orElse(null), value.getValue()).stream())
         .min(Comparator.comparingInt(found -> found.operations().length))
         .<Decision>map(found -> found)
-        .orElse(new Undecided("every removed value had been inserted", problem.size()));
+        .orElse(
+            new Undecided(
+                "every removed value had been inserted, but that alone does not prove"
+                    + " linearizability",
+                problem.size()));
   }
 
   /** The operations on one value, in the order of their invocations. */

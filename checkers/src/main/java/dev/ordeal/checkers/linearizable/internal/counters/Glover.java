@@ -63,7 +63,8 @@ public final class Glover implements Algorithm {
   @Override
   public Decision decide(Problem problem, Intervals order, Model<?> model) {
     if (!(model.structure() instanceof Structure.Counter counter)) {
-      return new Undecided("the model declares no counter", 0);
+      return new Undecided(
+          "the algorithm for counters does not apply: the model is not a counter", 0);
     }
     int[] counts = new int[order.size()];
     long[] answers = new long[order.size()];
@@ -79,12 +80,16 @@ public final class Glover implements Algorithm {
         counts[i] = order.isOptional(i) ? UNSEEN : 0;
         answers[i] = read.value() instanceof Long answer ? answer : Long.MAX_VALUE;
       } else {
-        return new Undecided("the increments have different amounts", i);
+        return new Undecided(
+            "the algorithm for counters does not apply: the increments have different amounts", i);
       }
     }
     long unit = increments == 0 ? 1 : amount;
     if (!isFit(unit, LARGEST_AMOUNT) || !isFit(counter.initial() | 1, LARGEST_SUM >> 8)) {
-      return new Undecided("the increment is zero, or the numbers are too large", order.size());
+      return new Undecided(
+          "the algorithm for counters does not apply: the increment is zero, or the numbers are too"
+              + " large",
+          order.size());
     }
     for (int i = 0; i < counts.length; i++) {
       if (counts[i] == 0) {

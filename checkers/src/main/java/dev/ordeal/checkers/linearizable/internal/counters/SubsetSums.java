@@ -45,11 +45,19 @@ public final class SubsetSums implements Algorithm {
   public Decision decide(Problem problem, Intervals order, Model<?> model) {
     if (!(model.structure() instanceof Structure.Accounts
         || model.structure() instanceof Structure.Counter)) {
-      return new Undecided("a " + model.name() + " has no sums", 0);
+      return new Undecided(
+          "a "
+              + model.name()
+              + " is neither a counter nor a set of accounts, so the subset-sums algorithm does not"
+              + " apply",
+          0);
     }
     var amounts = Amounts.of(problem, model);
     return amounts.isForeign()
-        ? new Undecided("an operation neither adds to the sums nor reads them", 0)
+        ? new Undecided(
+            "the subset-sums algorithm does not apply: an operation does not add to, set or read a"
+                + " counter or a balance",
+            0)
         : new Books<>(problem, order, model, amounts).decide();
   }
 
@@ -87,7 +95,9 @@ public final class SubsetSums implements Algorithm {
           return refuted(operation);
         } else if (open.contains(operation) && !end(operation)) {
           return new Undecided(
-              "no subset of the pending operations explains a completed one", placed.size());
+              "the subset-sums algorithm cannot decide: it found no subset of the pending"
+                  + " operations that makes a completed operation legal",
+              placed.size());
         }
       }
       return new Ordered(placed.stream().mapToInt(i -> i).toArray(), problem.size());
@@ -178,7 +188,10 @@ public final class SubsetSums implements Algorithm {
         int[] both = {opening.getAsInt(), read};
         return new Refuted("wrong-total", because, both, true, placed.size());
       }
-      return new Undecided("no subset of the pending operations explains a read", placed.size());
+      return new Undecided(
+          "the subset-sums algorithm cannot decide: it found no subset of the pending operations"
+              + " that adds up to the result of a read",
+          placed.size());
     }
   }
 }

@@ -28,7 +28,8 @@ public final class Argument {
     var argument = new ArrayList<>(cycle.orElseGet(() -> CaseByCase.of(few, names)));
     if (few.size() <= CaseByCase.MOST_NAMED) {
       for (int one : names.unmentioned()) {
-        argument.add(names.name(one) + " does not affect this, whenever it took effect.");
+        argument.add(
+            names.name(one) + " does not affect this contradiction, whenever it took effect.");
       }
     }
     return argument;

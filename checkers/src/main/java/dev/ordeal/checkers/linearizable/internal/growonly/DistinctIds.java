@@ -34,7 +34,8 @@ public final class DistinctIds implements Algorithm {
     int size = 0;
     for (int i = 0; i < order.size(); i++) {
       if (!(model.role(problem.call(i)) instanceof Role.Issue issue)) {
-        return new Undecided("an operation does not generate an id", i);
+        return new Undecided(
+            "the algorithm for unique ids does not apply: an operation does not generate an id", i);
       }
       if (order.isOptional(i)) {
         continue;

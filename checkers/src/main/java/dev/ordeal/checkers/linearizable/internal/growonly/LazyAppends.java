@@ -219,7 +219,8 @@ final class LazyAppends {
 
   private Refuted notBegun(int operation) {
     String because =
-        ("when %s ended, too few appends had begun to explain the entries of %s up to that point")
+        ("when %s ended, too few appends had begun to explain the entries that %s returned up to"
+                + " that point")
             .formatted(phrases.operation(operation), phrases.operation(longest));
     return refuted("unexpected-element", because, new int[] {operation, longest});
   }

@@ -73,7 +73,10 @@ public final class LongestRead implements Algorithm {
         if (role instanceof Role.Put put) {
           appended[i] = put.value();
         } else if (!(role instanceof Role.Read read) || order.isOptional(i)) {
-          return new Undecided("an operation is neither an append nor a completed read", i);
+          return new Undecided(
+              "the algorithm for append-only lists does not apply: an operation is neither an"
+                  + " append nor a completed read",
+              i);
         } else if (!(read.value() instanceof List<?> list)) {
           return refuted("nonlinearizable", phrases.operation(i) + " does not return a list", i);
         } else if (!isPrefix(i, list)) {
@@ -190,7 +193,7 @@ public final class LongestRead implements Algorithm {
       boolean isEarly = length[later] != NONE && length[earlier] == NONE;
       Phrases times = phrases.apart(earlier, later, longest);
       String because =
-          "%s ended before %s began, but comes after it according to %s"
+          ("%s ended before %s began, but comes after it in the list returned by %s")
               .formatted(
                   times.operation(later), times.operation(earlier), times.operation(longest));
       String name = isEarly ? "unexpected-element" : "stale-read";

@@ -113,7 +113,10 @@ public final class ReadChain implements Algorithm {
           }
           lastAdd[element[i]] = i;
         } else if (!(role instanceof Role.Read read) || order.isOptional(i)) {
-          return new Undecided("an operation is neither an add nor a completed read", i);
+          return new Undecided(
+              "the algorithm for grow-only sets does not apply: an operation is neither an add nor"
+                  + " a completed read",
+              i);
         } else if (read.value() instanceof List<?> list) {
           lists[i] = list;
         } else {

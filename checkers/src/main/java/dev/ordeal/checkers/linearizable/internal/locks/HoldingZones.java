@@ -92,7 +92,10 @@ public final class HoldingZones implements Algorithm {
             unheld = unheld(i);
           }
         } else {
-          return new Undecided("an operation is neither an acquire nor a release", i);
+          return new Undecided(
+              "the algorithm for locks does not apply: an operation is neither an acquire nor a"
+                  + " release",
+              i);
         }
       }
       open.values().forEach(acquire -> zoneAt[order.end()[acquire]] = acquire);
@@ -150,7 +153,12 @@ public final class HoldingZones implements Algorithm {
     }
 
     private Refuted twice(int first, int second) {
-      return refuted("the process did not release it in between", first, second, first, second);
+      return refuted(
+          "the process acquired the lock twice without releasing it in between",
+          first,
+          second,
+          first,
+          second);
     }
 
     private Refuted unheld(int of) {

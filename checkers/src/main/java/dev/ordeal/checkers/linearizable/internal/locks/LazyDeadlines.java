@@ -56,14 +56,18 @@ public final class LazyDeadlines implements Algorithm {
   @Override
   public Decision decide(Problem problem, Intervals order, Model<?> model) {
     if (!(model.structure() instanceof Structure.Permits permits)) {
-      return new Undecided("the model declares no permits", 0);
+      return new Undecided(
+          "the algorithm for semaphores does not apply: the model has no permits", 0);
     }
     boolean[] isAcquire = new boolean[order.size()];
     for (int i = 0; i < isAcquire.length; i++) {
       Role role = model.role(problem.call(i));
       isAcquire[i] = role instanceof Role.Acquire;
       if (!isAcquire[i] && !(role instanceof Role.Release)) {
-        return new Undecided("an operation is neither an acquire nor a release", i);
+        return new Undecided(
+            "the algorithm for semaphores does not apply: an operation is neither an acquire nor a"
+                + " release",
+            i);
       }
     }
     return new Run(problem, order, permits, isAcquire).decide(model);

@@ -97,7 +97,10 @@ public final class TokenOrder implements Algorithm {
         } else if (roles[i] instanceof Role.TokenRead read) {
           token[i] = read.token();
         } else {
-          return new Undecided("an operation is not one of a fenced lock", i);
+          return new Undecided(
+              "the algorithm for fenced locks does not apply: an operation is not an acquire, a"
+                  + " release, a write or a read",
+              i);
         }
       }
       grants = sorted(i -> roles[i] instanceof Role.Grant && !order.isOptional(i));
@@ -142,7 +145,8 @@ public final class TokenOrder implements Algorithm {
     private String oddity() {
       for (int i = 0; i < grants.length; i++) {
         if (token[grants[i]] <= 0 || i > 0 && token[grants[i]] == token[grants[i - 1]]) {
-          return "a token is granted twice, or is not positive";
+          return "the algorithm for fenced locks does not apply: a token is granted twice, or is"
+              + " not positive";
         }
       }
       Map<Write, Integer> writes = new HashMap<>();
@@ -156,12 +160,14 @@ public final class TokenOrder implements Algorithm {
         boolean isHeld =
             source[i] != NONE && token[source[i]] == token[i] && process(source[i]) == process(i);
         if (!isHeld) {
-          return "a token is used by a process other than its holder";
+          return "the algorithm for fenced locks does not apply: a token is used by a process other"
+              + " than its holder";
         }
         if (isReturn && returned.put(token[i], i) != null
             || roles[i] instanceof Role.TokenWrite write
                 && writes.put(new Write(token[i], write.value()), i) != null) {
-          return "a token is released twice, or is used for two writes of the same value";
+          return "the algorithm for fenced locks does not apply: a token is released twice, or is"
+              + " used for two writes of the same value";
         }
       }
       return oddRead(writes);

@@ -60,7 +60,10 @@ public final class GibbonsKorach implements Algorithm {
     }
     var accesses = problem.accesses(model);
     return accesses.isForeign()
-        ? new Undecided("an operation is neither a read nor a write", 0)
+        ? new Undecided(
+            "the Gibbons-Korach algorithm does not apply: an operation is neither a read nor a"
+                + " write",
+            0)
         : new Clusters(problem, order, accesses, register.initial()).decide();
   }
 
@@ -111,7 +114,10 @@ public final class GibbonsKorach implements Algorithm {
       gather();
       int unclear = unclear();
       if (unclear != NOBODY) {
-        String reason = accesses.value(unclear) + " was read, but was not written exactly once";
+        String reason =
+            accesses.value(unclear)
+                + " was read, but was not written exactly once, so the write that the read observed"
+                + " is ambiguous";
         return new Undecided(reason, problem.size());
       }
       for (int cluster = 1; cluster < numbers.size(); cluster++) {

@@ -54,7 +54,10 @@ public final class ValueSources implements Algorithm {
     var pass = new Pass<>(problem, order, model);
     return pass.reads()
         ? pass.decide(register.initial())
-        : new Undecided("an operation is not a read, a write or a cas", 0);
+        : new Undecided(
+            "the algorithm for registers does not apply: an operation is not a read, a write or a"
+                + " cas",
+            0);
   }
 
   private static final class Pass<S> {
@@ -148,7 +151,10 @@ public final class ValueSources implements Algorithm {
           end(operation);
         }
       }
-      return new Undecided("every observed value has a source", finds.length);
+      return new Undecided(
+          "some write explains each value that was read, but that alone does not prove"
+              + " linearizability",
+          finds.length);
     }
 
     /** Returns the last operation to begin among those that left a different value. */

@@ -46,6 +46,8 @@ public final class SharedWork {
   /** Describes the limit that was reached. */
   @Override
   public String toString() {
-    return deadline.isOver() ? deadline.toString() : "exhausting the shared budget";
+    return deadline.isOver()
+        ? deadline.toString()
+        : "exhausting the step budget that all searches share";
   }
 }

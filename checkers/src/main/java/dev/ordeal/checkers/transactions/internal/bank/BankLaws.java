@@ -204,7 +204,8 @@ public final class BankLaws {
           lastRight < 0 ? Stream.empty() : Stream.of(reads.get(lastRight).operation());
       add(
           "wrong-total",
-          ("the total is %d from here on, but the accounts were opened with %d: %d %s%s")
+          ("the total balance is %d from this read on, but the accounts were opened with %d: %d"
+                  + " %s%s")
               .formatted(
                   last().total(),
                   total,

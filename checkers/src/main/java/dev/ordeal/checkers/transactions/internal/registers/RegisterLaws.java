@@ -128,7 +128,7 @@ public final class RegisterLaws {
                     other.key(),
                     seen.txn().who(),
                     later(txn, seen, read))
-            + " %s from %s, which the second overwrote"
+            + " %s from %s, a value that the second write overwrote"
                 .formatted(read.version().value(), other.key()),
         txn,
         seen.txn(),
