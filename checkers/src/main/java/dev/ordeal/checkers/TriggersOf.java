@@ -48,8 +48,9 @@ public final class TriggersOf {
   }
 
   /**
-   * Returns whether a nemesis function only logs the state of a trigger: that the fault plan began
-   * to wait for a condition, or that the condition occurred.
+   * Returns whether {@code f} is {@code watch} or {@code hit}, the nemesis operations that record a
+   * trigger and inject no fault. {@code watch} records that the fault plan began to wait for a
+   * condition, and {@code hit} that the condition occurred.
    */
   public static boolean isTrigger(String f) {
     return PlanMarks.isTrigger(f);

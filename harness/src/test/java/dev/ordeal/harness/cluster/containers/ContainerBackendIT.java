@@ -129,7 +129,7 @@ class ContainerBackendIT {
       }
       assertThat(deaths.broken())
           .hasValueSatisfying(
-              why -> assertThat(why).contains("exit code 137", "engine", "Run the trial again"));
+              why -> assertThat(why).contains("exit code 137", "engine", "run the trial again"));
     }
   }
 
