@@ -1,7 +1,5 @@
 package dev.ordeal.systems.sample;
 
-import static dev.ordeal.harness.cluster.Network.CLIENTS;
-
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
@@ -33,7 +31,8 @@ final class InboundBlock implements Nemesis {
     }
     var node = (String) input.get("node");
     var nodes = cluster.nodes().stream().map(Node::name);
-    var links = Grudge.oneWay(List.of(node), Stream.concat(nodes, Stream.of(CLIENTS)).toList());
+    var links =
+        Grudge.oneWay(List.of(node), Stream.concat(nodes, Stream.of(Network.CLIENTS)).toList());
     var network = cluster.capability(Network.class).orElseThrow();
     boolean before = responds(node, cluster);
     active.put(input.get("id"), network.cut(links, Network.Cut.BLACKHOLE));
@@ -48,7 +47,7 @@ final class InboundBlock implements Nemesis {
   }
 
   private static boolean responds(String node, Cluster cluster) {
-    var link = new Grudge.Link(CLIENTS, node);
+    var link = new Grudge.Link(Network.CLIENTS, node);
     var reply = cluster.capability(Probes.class).orElseThrow().links(List.of(link), 1).get(link);
     return reply != null && reply.answer() == Probes.Answer.ANSWERED;
   }

@@ -50,7 +50,9 @@ public final class NodeProbe {
 
   private ProbeResult look(Node node, boolean leavesProcess) {
     boolean isAlive = processes.alive(node);
-    var process = node.name() + (isAlive ? " has a process" : " has no process");
+    var state = isAlive ? " has a process" : " has no process";
+    var process =
+        node.name() + (processes.isObserved() ? state : " was hit by the backend's action");
     if (isBlind()) {
       return new ProbeResult(
           false,

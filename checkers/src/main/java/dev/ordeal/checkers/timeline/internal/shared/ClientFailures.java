@@ -6,11 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Confirms faults that the backend cannot probe, such as the kill of a library in the test's JVM.
  * Such a fault took effect if a client operation failed while it was active, with an error that did
- * not occur before the first fault.
+ * not occur before the first fault. An unrelated outage can coincide with a fault, so this must
+ * hold for more than half of the faults of its kind.
  */
 final class ClientFailures {
   private final History history;
@@ -29,9 +31,26 @@ final class ClientFailures {
       return faults;
     }
     var failures = new ClientFailures(history, faults.get(0).began().position());
-    return faults.stream()
-        .map(fault -> isUnverified(fault) ? fault.probed(failures.probe(fault)) : fault)
+    var probed =
+        faults.stream()
+            .map(fault -> isUnverified(fault) ? fault.probed(failures.probe(fault)) : fault)
+            .toList();
+    return IntStream.range(0, faults.size())
+        .mapToObj(
+            i ->
+                isUnverified(faults.get(i)) && !isMostlyConfirmed(faults.get(i).kind(), probed)
+                    ? faults.get(i).probed(unconfirmed(faults.get(i)))
+                    : probed.get(i))
         .toList();
+  }
+
+  private static boolean isMostlyConfirmed(String kind, List<AppliedFault> faults) {
+    var ofKind = faults.stream().filter(fault -> fault.kind().equals(kind)).toList();
+    return 2 * ofKind.stream().filter(AppliedFault::isConfirmed).count() > ofKind.size();
+  }
+
+  private static Probe unconfirmed(AppliedFault fault) {
+    return new Probe(Probe.Result.UNCONFIRMED, fault.probe().observation(), fault.applied());
   }
 
   private static boolean isUnverified(AppliedFault fault) {
@@ -46,7 +65,7 @@ final class ClientFailures {
         return new Probe(Probe.Result.CONFIRMED, failure.get(), Moment.at(history, at));
       }
     }
-    return new Probe(Probe.Result.UNCONFIRMED, fault.probe().observation(), fault.applied());
+    return unconfirmed(fault);
   }
 
   private Optional<String> failure(int at) {

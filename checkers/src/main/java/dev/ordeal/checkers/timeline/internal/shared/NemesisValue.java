@@ -22,7 +22,7 @@ public final class NemesisValue {
   private static final String PROBE = "probe";
   private static final String NODES = "nodes";
   private static final String DRAW = "draw";
-  private static final Set<String> BOOKKEEPING = Set.of(LATE, DRAW);
+  private static final Set<String> BOOKKEEPING = Set.of(LATE, DRAW, "unverified");
   private static final Pattern MILLIS = Pattern.compile("([0-9]{1,12}) ms");
   private static final long MAX_LATE_MILLIS = Duration.ofDays(365).toMillis();
 
