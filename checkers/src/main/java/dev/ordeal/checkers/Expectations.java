@@ -46,8 +46,9 @@ public record Expectations(
 
   /**
    * Returns the default expectations. Every function that clients invoke must succeed at least
-   * once, and must also succeed in the final phase if it is invoked there. Clients are assumed to
-   * hold no lease.
+   * once, and must also succeed in the final phase if it is invoked there. The default declares no
+   * lease. If clients hold one, such as an expiring lock, declare it with {@link #expects(Lease)},
+   * because faults must outlast the lease to test its expiry.
    */
   public static Expectations standard() {
     return STANDARD;
