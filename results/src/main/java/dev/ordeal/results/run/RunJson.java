@@ -17,8 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Writes and reads {@code run.json} and {@code verdict.json}. Files that are read may be untrusted.
  */
 public final class RunJson {
-  /** The format version of the run directory. Since version 2, nemesis ops may overlap. */
-  static final int VERSION = 2;
+  /**
+   * The format version of the run directory. Version 2 lets nemesis ops overlap, and version 3 adds
+   * node crashes and the kinds of notes.
+   */
+  static final int VERSION = 3;
 
   private static final int INFO_BYTES = 4 << 20;
   private static final int CONCLUSION_BYTES = 64 << 20;

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that runs stored by earlier releases in format version 1 can still be listed, shown,
- * rechecked and reported.
+ * Tests that runs stored by earlier releases in older formats can still be listed, shown, rechecked
+ * and reported.
  */
 class EarlierRunsTest {
   private static final Path STORED = Path.of("src/test/resources/stored/format-1");
@@ -30,13 +30,17 @@ class EarlierRunsTest {
   private final Terminal terminal = new Terminal(out, out);
 
   @BeforeEach
-  void copy() throws IOException {
-    try (var files = Files.walk(STORED)) {
+  void copyFormat1() throws IOException {
+    copy(STORED);
+  }
+
+  private void copy(Path runs) throws IOException {
+    try (var files = Files.walk(runs)) {
       files
           .filter(Files::isRegularFile)
           .forEach(
               file -> {
-                Path to = store.resolve(STORED.relativize(file).toString());
+                Path to = store.resolve(runs.relativize(file).toString());
                 try {
                   Files.createDirectories(to.getParent());
                   Files.copy(file, to);
@@ -88,6 +92,19 @@ class EarlierRunsTest {
   }
 
   @Test
+  void a_run_of_format_2_keeps_its_notes_and_is_migrated_by_a_recheck() throws IOException {
+    copy(STORED.resolveSibling("format-2"));
+    String run = "set/2026-12-26T04.55.29.628Z";
+    Path verdict = store.resolve(run).resolve("verdict.json");
+
+    assertThat(ordeal("show", run)).isZero();
+    assertThat(out.toString()).contains("Unsynced writes were not tested", "was in force");
+    assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
+    assertThat(verdict).content().contains("\"version\": 3,", "note_kinds");
+    assertThat(ordeal("report", run)).isZero();
+  }
+
+  @Test
   void a_missing_version_is_the_first_and_a_newer_one_is_rejected() throws IOException {
     Path file = store.resolve(SOUND).resolve("run.json");
     String stored = Files.readString(file);
@@ -96,9 +113,9 @@ class EarlierRunsTest {
     Files.writeString(file, stored.replace("\"version\": 1,", ""));
     assertThat(ordeal("show", SOUND)).isZero();
 
-    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 3,"));
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 4,"));
     assertThat(ordeal("show", SOUND)).isGreaterThan(1);
-    assertThat(out.toString()).contains("its version is 3", "versions 1 to 2: use a newer Ordeal");
+    assertThat(out.toString()).contains("its version is 4", "versions 1 to 3: use a newer Ordeal");
   }
 
   private int ordeal(String command, String... args) {
