@@ -222,6 +222,6 @@ class TcpProbesTest {
   void a_question_that_nothing_or_anything_would_answer_is_refused() {
     assertThatThrownBy(() -> PING.answered("")).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> Question.saying("")).hasMessageContaining("Question.none()");
-    assertThatThrownBy(() -> Question.saying("Ω")).hasMessageContaining("255");
+    assertThatThrownBy(() -> Question.saying("Ω")).hasMessageContaining("U+00FF");
   }
 }
