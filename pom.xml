@@ -24,7 +24,7 @@
     <module>harness</module>
     <module>nemesis</module>
     <module>workloads</module>
-    <module>.bundle</module>
+    <module>bundle</module>
     <module>systems</module>
     <module>systems/findings</module>
   </modules>
@@ -490,7 +490,7 @@
         <skipITs>true</skipITs>
       </properties>
       <modules>
-        <module>.projects</module>
+        <module>testing/projects</module>
       </modules>
     </profile>
     <profile>

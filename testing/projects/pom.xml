@@ -7,6 +7,7 @@
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ordeal-projects</artifactId>
   <name>Ordeal in projects</name>
