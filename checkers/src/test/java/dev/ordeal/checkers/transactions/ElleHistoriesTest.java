@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.history.Corpora;
 import dev.ordeal.history.formats.JepsenEdn;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that the isolation checkers agree with Elle, apart from the listed exceptions, on the
  * histories of Elle's own test suite.
  */
+@Corpora.ThirdParty
 class ElleHistoriesTest {
-  private static final Path CORPUS = Path.of("src/test/resources/corpora/elle");
   private static final Pattern KEYWORD = Pattern.compile(":([a-z][a-z-]+)");
 
   /**
@@ -34,9 +35,12 @@ class ElleHistoriesTest {
           "033", "Elle is told the order of the transactions (:transaction-order)",
           "035", "Elle is told the order of the transactions (:transaction-order)");
 
-  static List<String> rows() throws IOException {
-    List<String> rows = Files.readAllLines(CORPUS.resolve("VERDICTS.tsv"));
-    return rows.subList(1, rows.size());
+  private static Path corpus() {
+    return Corpora.thirdParty().resolve("elle-tests");
+  }
+
+  static List<List<String>> rows() throws IOException {
+    return Corpora.rows(corpus());
   }
 
   /** Returns the isolation levels for Elle's keywords, skipping those that Ordeal does not have. */
@@ -51,21 +55,19 @@ class ElleHistoriesTest {
 
   @ParameterizedTest
   @MethodSource("rows")
-  void keeps_what_elle_says_that_it_keeps_and_breaks_what_it_says_that_it_breaks(String line)
-      throws IOException {
+  void a_history_satisfies_the_same_levels_as_in_elle(List<String> row) throws IOException {
     // Columns: file, checker, options, validity, anomalies, violated levels, other levels violated
     // by implication.
-    String[] row = line.split("\t", -1);
-    boolean isValid = row[3].equals("true");
-    var history = JepsenEdn.parse(Files.readString(CORPUS.resolve(row[0])));
-    List<Isolation> levels = levels(isValid ? row[2] : row[5] + row[6]);
+    boolean isValid = row.get(3).equals("true");
+    var history = JepsenEdn.parse(Files.readString(corpus().resolve(row.get(0))));
+    List<Isolation> levels = levels(isValid ? row.get(2) : row.get(5) + row.get(6));
     List<Isolation> differently =
         levels.stream()
             .filter(level -> isKept(IsolationCheckers.any(level).check(history)) != isValid)
             .toList();
-    boolean mayDiffer = Arrays.stream(row[0].split("-")).anyMatch(DIFFERENT::containsKey);
+    boolean mayDiffer = Arrays.stream(row.get(0).split("-")).anyMatch(DIFFERENT::containsKey);
     assertThat(!differently.isEmpty())
-        .as("%s is judged differently at %s", row[0], differently)
+        .as("%s is judged differently at %s", row.get(0), differently)
         .isEqualTo(mayDiffer);
   }
 
