@@ -1,0 +1,58 @@
+package dev.ordeal.harness.internal.platform;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The Linux process file system, see proc(5). On other systems its paths do not exist.
+ *
+ * @param root the mount point; tests pass a folder of their own
+ */
+public record Proc(Path root) {
+  /** The process file system of this machine. */
+  public static final Proc LOCAL = new Proc(Path.of("/proc"));
+
+  /** A process file system that does not exist, as on macOS and Windows. */
+  public static final Proc ABSENT = new Proc(Path.of("/proc/absent"));
+
+  /** Returns whether the file system is mounted. */
+  public boolean exists() {
+    return Files.exists(path("self/status"));
+  }
+
+  /** Returns the folder of a process or thread. */
+  public Path of(long pid) {
+    return path(Long.toString(pid));
+  }
+
+  /** Returns the path of a file such as {@code self/mounts}. */
+  public Path path(String file) {
+    return root.resolve(file);
+  }
+
+  /** Returns the lines of a file such as {@code net/route}, or none if it cannot be read. */
+  public List<String> lines(String file) {
+    try {
+      return Files.readAllLines(path(file), StandardCharsets.ISO_8859_1);
+    } catch (IOException unreadable) {
+      return List.of();
+    }
+  }
+
+  /** Returns a kernel parameter such as {@code user.max_user_namespaces}, if it exists. */
+  public Optional<String> sysctl(String name) {
+    return lines("sys/" + name.replace('.', '/')).stream().findFirst().map(String::strip);
+  }
+
+  /** Returns a field of this process's status, such as {@code CapEff}, if it exists. */
+  Optional<String> status(String field) {
+    return lines("self/status").stream()
+        .filter(line -> line.startsWith(field + ":"))
+        .findFirst()
+        .map(line -> line.substring(field.length() + 1).strip());
+  }
+}
