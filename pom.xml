@@ -6,7 +6,7 @@
 
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Ordeal</name>
   <description>Jepsen-style chaos testing for the JVM.</description>
@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>testing/support</module>
     <module>checkers</module>
     <module>results</module>
     <module>harness/toxiproxy</module>
@@ -25,11 +26,16 @@
     <module>nemesis</module>
     <module>workloads</module>
     <module>bundle</module>
+    <module>bom</module>
     <module>systems</module>
     <module>systems/findings</module>
+    <module>testing/summary</module>
   </modules>
 
   <properties>
+    <revision>0.1.0-SNAPSHOT</revision>
+    <!-- The Automatic-Module-Name. Published modules use the name that Java derives from their file name. -->
+    <module.name>ordeal.unpublished</module.name>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
@@ -73,6 +79,18 @@
     <!-- JVMs that share a module's test classes: most of them wait more than they compute. -->
     <testForks>2</testForks>
     <trialForks>${testForks}</trialForks>
+
+    <!-- The optional test groups that run (see TestGroup), and the group of all tests of a module. -->
+    <tests.groups/>
+    <tests.moduleGroup/>
+    <!-- Skipped tests are recorded here. One whose reason does not match tests.maySkip fails the build. -->
+    <maven.build.timestamp.format>MMddHHmmss</maven.build.timestamp.format>
+    <tests.skipped>${maven.multiModuleProjectDirectory}/target/skipped-tests/${maven.build.timestamp}</tests.skipped>
+    <tests.maySkip>.*</tests.maySkip>
+
+    <!-- The seed is pinned, so that the build does not depend on luck. The profiles trials and real draw fresh ones. -->
+    <ordeal.seed>1</ordeal.seed>
+    <ordeal.seeds.first/>
 
     <!-- The tests that verify runs have neither tag; the profiles trials and real run the others. -->
     <trials.groups/>
@@ -125,6 +143,12 @@
         <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-workloads</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>ordeal-test-support</artifactId>
+        <version>${project.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
@@ -272,6 +296,38 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <configuration>
+            <archive>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
+            </archive>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
+        </plugin>
+        <plugin>
+          <!-- Replaces the property revision by its value in the poms that are installed. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.8.0</version>
+          <configuration>
+            <flattenMode>resolveCiFriendliesOnly</flattenMode>
+            <updatePomFile>true</updatePomFile>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+          </configuration>
+          <executions>
+            <execution>
+              <id>flatten</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -335,39 +391,8 @@
               <!-- processing, classfile: these warnings come from the annotations of libraries. -->
               <arg>-Xlint:all,-processing,-classfile</arg>
               <arg>-Werror</arg>
-              <!-- Reports the errors that would otherwise fail Javadoc generation in the install phase. -->
-              <arg>-Xdoclint:all,-missing</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs combine.self="override">
-                  <arg>-Xlint:all,-processing,-classfile</arg>
-                  <arg>-Werror</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -379,6 +404,11 @@
             <argLine>${testJvm} ${machineJvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <tests.groups>${tests.groups}</tests.groups>
+              <tests.moduleGroup>${tests.moduleGroup}</tests.moduleGroup>
+              <tests.skipped>${tests.skipped}</tests.skipped>
+              <ordeal.seed>${ordeal.seed}</ordeal.seed>
               <ordeal.results>${ordeal.results}</ordeal.results>
             </systemPropertyVariables>
           </configuration>
@@ -402,8 +432,14 @@
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             </environmentVariables>
             <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <tests.groups>${tests.groups}</tests.groups>
+              <tests.moduleGroup>${tests.moduleGroup}</tests.moduleGroup>
+              <tests.skipped>${tests.skipped}</tests.skipped>
+              <ordeal.seed>${ordeal.seed}</ordeal.seed>
               <ordeal.results>${ordeal.results}</ordeal.results>
               <ordeal.again>${ordeal.again}</ordeal.again>
+              <ordeal.seeds.first>${ordeal.seeds.first}</ordeal.seeds.first>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -463,8 +499,8 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -483,6 +519,74 @@
   </build>
   <profiles>
     <profile>
+      <!-- The format check, Error Prone and NullAway, for sources that this build compiles: mvn clean test-compile -Plint -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <!-- Reports the errors that would otherwise fail Javadoc generation in the install phase. -->
+                <arg>-Xdoclint:all,-missing</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.self="override">
+                    <arg>-Xlint:all,-processing,-classfile</arg>
+                    <arg>-Werror</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Runs every test group, and fails if a test is skipped. .ci/run installs what these tests need. -->
+      <id>ci</id>
+      <properties>
+        <tests.groups>all</tests.groups>
+        <tests.maySkip/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Builds a release into a Maven repository directory: mvn clean deploy -Prelease -Drevision=0.1.0 -->
+      <id>release</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <maven.install.skip>true</maven.install.skip>
+        <release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
+        <altDeploymentRepository>release::file:${release.directory}</altDeploymentRepository>
+      </properties>
+    </profile>
+    <profile>
       <!-- Ordeal in projects as users have them: mvn verify -Pprojects -Dprojects=boot-3.2.12 -->
       <id>projects</id>
       <properties>
@@ -498,6 +602,9 @@
       <id>trials</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>
+        <tests.groups>all</tests.groups>
+        <ordeal.seed/>
+        <ordeal.seeds.first>${maven.build.timestamp}</ordeal.seeds.first>
         <trials.groups>long</trials.groups>
         <trials.excludedGroups/>
         <ordeal.again>mvn verify -Ptrials -Dit.test=</ordeal.again>
@@ -508,6 +615,9 @@
       <id>real</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>
+        <tests.groups>all</tests.groups>
+        <ordeal.seed/>
+        <ordeal.seeds.first>${maven.build.timestamp}</ordeal.seeds.first>
         <trials.groups>real</trials.groups>
         <trials.excludedGroups/>
         <ordeal.again>mvn verify -Preal -Dit.test=</ordeal.again>

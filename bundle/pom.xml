@@ -6,11 +6,15 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ordeal</artifactId>
   <name>Ordeal</name>
   <description>The one test dependency of a user: the harness, the nemesis and the workloads.</description>
+
+  <properties>
+    <module.name>ordeal</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -6,11 +6,15 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ordeal-checkers</artifactId>
   <name>Ordeal checkers</name>
   <description>Histories, models, verdicts and the checkers: pure functions of a history.</description>
+
+  <properties>
+    <module.name>ordeal.checkers</module.name>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -20,6 +24,10 @@
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 </project>

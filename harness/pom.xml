@@ -6,13 +6,14 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ordeal-harness</artifactId>
   <name>Ordeal harness</name>
   <description>Trials, the JUnit 5 extension, generators, the interpreter and the clusters.</description>
 
   <properties>
+    <module.name>ordeal.harness</module.name>
     <!-- Its tests wait for nodes to start and end, and leave the processors idle. -->
     <testForks>3</testForks>
     <trialForks>4</trialForks>
@@ -60,6 +61,10 @@
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-testkit</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 

@@ -6,16 +6,24 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ordeal-nemesis</artifactId>
   <name>Ordeal nemesis</name>
   <description>Faults: partitions, crashes, pauses, their targets and their plans.</description>
 
+  <properties>
+    <module.name>ordeal.nemesis</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-harness</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -6,11 +6,15 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ordeal-results</artifactId>
   <name>Ordeal results</name>
   <description>The journal, the run store, the reports and the command line over stored runs.</description>
+
+  <properties>
+    <module.name>ordeal.results</module.name>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -41,6 +45,10 @@
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 

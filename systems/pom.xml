@@ -6,13 +6,14 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ordeal-systems</artifactId>
   <name>Ordeal systems under test</name>
   <description>Systems under test, correct and buggy, and their trials.</description>
 
   <properties>
+    <module.name>ordeal.systems</module.name>
     <!-- Its samples run in real time, and mostly wait. -->
     <testForks>3</testForks>
     <trialForks>2</trialForks>
@@ -60,6 +61,10 @@
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 

@@ -6,11 +6,15 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>ordeal-workloads</artifactId>
   <name>Ordeal workloads</name>
   <description>One file per workload: vocabulary, generator, checker, and of(connector).</description>
+
+  <properties>
+    <module.name>ordeal.workloads</module.name>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -22,6 +26,10 @@
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 </project>

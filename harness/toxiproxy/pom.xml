@@ -6,12 +6,16 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ordeal-toxiproxy</artifactId>
   <name>Ordeal Toxiproxy</name>
   <description>A Toxiproxy server that runs in the test's JVM or as a process. It can be used without Ordeal.</description>
+
+  <properties>
+    <module.name>ordeal.toxiproxy</module.name>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -28,6 +32,10 @@
       <artifactId>junit-jupiter-api</artifactId>
       <scope>compile</scope>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ordeal-findings</artifactId>
@@ -14,6 +14,9 @@
   <description>Trials of well-known software, which reproduce published violations.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <tests.moduleGroup>servers</tests.moduleGroup>
+
     <!-- The versions with the published violations, and their clients. Do not upgrade them. -->
     <curator.version>5.7.0</curator.version>
     <hazelcast.version>3.8.3</hazelcast.version>
@@ -145,6 +148,10 @@
       <artifactId>slf4j-simple</artifactId>
       <version>${slf4j.version}</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 

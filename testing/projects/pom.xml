@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ordeal-projects</artifactId>
@@ -14,6 +14,7 @@
   <description>Projects that take Ordeal as a test dependency, generated and tested.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <skipITs>false</skipITs>
     <projects/>
     <projects.jdk>${java.home}</projects.jdk>

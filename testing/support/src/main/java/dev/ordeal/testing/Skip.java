@@ -1,0 +1,23 @@
+package dev.ordeal.testing;
+
+/**
+ * Tests of one class that did not run.
+ *
+ * @param testClass the simple name of the class
+ * @param tests the number of test methods
+ * @param reason why they did not run, on one line
+ */
+record Skip(String testClass, long tests, String reason) {
+  Skip {
+    reason = reason.strip().replaceAll("\\s+", " ");
+  }
+
+  static Skip parse(String line) {
+    String[] fields = line.split("\t", 3);
+    return new Skip(fields[0], Long.parseLong(fields[1]), fields[2]);
+  }
+
+  String line() {
+    return testClass + "\t" + tests + "\t" + reason;
+  }
+}

@@ -1,0 +1,56 @@
+package dev.ordeal.testing;
+
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+
+/** A group of tests that {@code mvn verify} skips by default. A test joins it with a JUnit tag. */
+enum TestGroup {
+  SWARM("tests on a Docker swarm of two engines"),
+  FUSE("disk faults on a FUSE file system"),
+  ENGINE("the container backend's own tests"),
+  BROWSER("HTML reports in Chromium"),
+  SERVERS("trials of third-party servers"),
+  SLOW("slow tests");
+
+  private final String description;
+
+  TestGroup(String description) {
+    this.description = description;
+  }
+
+  /** Parses {@code all} or a comma-separated list of tags, which may be empty. */
+  static Set<TestGroup> parse(String tags) {
+    if (tags.strip().equals("all")) {
+      return EnumSet.allOf(TestGroup.class);
+    }
+    var groups = EnumSet.noneOf(TestGroup.class);
+    for (String tag : tags.split(",", -1)) {
+      if (!tag.isBlank()) {
+        groups.add(tagged(tag.strip()));
+      }
+    }
+    return groups;
+  }
+
+  private static TestGroup tagged(String tag) {
+    for (TestGroup group : values()) {
+      if (group.tag().equals(tag)) {
+        return group;
+      }
+    }
+    var known = Arrays.stream(values()).map(TestGroup::tag).toList();
+    throw new IllegalArgumentException(
+        "unknown test group '" + tag + "': set -Dtests.groups to all, or to some of " + known);
+  }
+
+  String tag() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the reason that is reported for a skipped test of this group. */
+  String skipReason() {
+    return description + ": optional; run them with -Dtests.groups=" + tag();
+  }
+}
