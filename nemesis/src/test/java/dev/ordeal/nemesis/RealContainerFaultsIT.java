@@ -7,7 +7,9 @@ import dev.ordeal.harness.cluster.containers.ContainerBackend;
 import dev.ordeal.harness.cluster.containers.ContainerEngine;
 import dev.ordeal.harness.cluster.containers.JavaImage;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
+@Tag("engine")
 class RealContainerFaultsIT extends RealFaults {
 
   @Override

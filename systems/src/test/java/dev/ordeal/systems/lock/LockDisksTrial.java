@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
+@Tag("fuse")
 class LockDisksTrial {
   private static final String SYSTEM = "lock-fenced";
 

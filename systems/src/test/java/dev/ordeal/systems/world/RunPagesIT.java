@@ -27,6 +27,7 @@ import org.openqa.selenium.logging.LogType;
  * Opens the HTML report of one simulated run of each family of systems in a real browser. It is
  * skipped if the browser is missing, unless {@code -Dordeal.browser=required} is set.
  */
+@Tag("browser")
 class RunPagesIT {
   private static final boolean IS_REQUIRED =
       "required".equals(System.getProperty("ordeal.browser"));

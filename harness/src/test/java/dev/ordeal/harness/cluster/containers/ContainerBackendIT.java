@@ -25,6 +25,7 @@ import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * startup failures.
  */
 @RequiresContainers
+@Tag("engine")
 class ContainerBackendIT {
   private static final String DIRECT = "ordeal.containers.direct";
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
@@ -22,6 +23,7 @@ import org.testcontainers.utility.MountableFile;
 /** Runs the clock conformance tests on the container backend. */
 @RequiresContainers
 @RequiresFaketime
+@Tag("engine")
 class ContainerClocksIT extends ClockConformance {
   private static final StandingCluster STANDING =
       new StandingCluster(TestNodes.backend(2).withClocks());

@@ -8,9 +8,11 @@ import dev.ordeal.harness.junit.RequiresContainers;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the disk conformance tests on the container backend. */
 @RequiresContainers
+@Tag("fuse")
 class ContainerDisksIT extends DisksConformance {
   private static final StandingCluster STANDING =
       new StandingCluster(TestNodes.backend(2).withDisks());

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
@@ -24,6 +25,7 @@ import org.testcontainers.utility.DockerImageName;
 
 /** Tests the images, user-defined containers and files from which container nodes are created. */
 @RequiresContainers
+@Tag("engine")
 class ContainerImagesIT {
   @TempDir private Path folder;
   private Site site;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 
 @RequiresContainers
 @Tag("long")
+@Tag("engine")
 class ContainerPortsIT extends PortsConformance {
 
   @Override

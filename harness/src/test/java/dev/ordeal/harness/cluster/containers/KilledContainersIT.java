@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Tests that a container trial with disk, clock and packet faults leaves nothing behind when a
  * signal ends it during a fault window.
  */
 @RequiresContainers
+@Tag("engine")
 class KilledContainersIT extends KilledTrials {
   @Override
   protected void assertNothingIsLeftAfter(String signal) throws Exception {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @RequiresContainers
 @ExtendWith(Alone.class)
+@Tag("engine")
 class LeftoversIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

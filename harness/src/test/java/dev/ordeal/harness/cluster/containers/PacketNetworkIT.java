@@ -4,9 +4,11 @@ import dev.ordeal.harness.cluster.PacketConformance;
 import dev.ordeal.harness.cluster.StandingCluster;
 import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the packet filter conformance tests on the container backend. */
 @RequiresContainers
+@Tag("engine")
 class PacketNetworkIT extends PacketConformance {
   private static final StandingCluster STANDING =
       new StandingCluster(TestNodes.backend(3).packets());

@@ -15,11 +15,13 @@ import dev.ordeal.harness.junit.RequiresContainers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests fault injection into a container that the user's project starts itself. */
 @RequiresContainers
+@Tag("engine")
 class RunningContainersIT {
 
   @Test

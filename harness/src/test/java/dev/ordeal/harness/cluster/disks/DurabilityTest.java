@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * before and after a power loss.
  */
 @Timeout(300)
+@Tag("fuse")
 class DurabilityTest {
   private static final int SEEDS = Integer.getInteger("ordeal.disks.seeds", 15);
   private static final int STEPS = 120;

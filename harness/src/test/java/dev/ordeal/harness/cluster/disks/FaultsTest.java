@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * it takes effect.
  */
 @Timeout(60)
+@Tag("fuse")
 class FaultsTest {
   private static final StandardOpenOption[] ANEW = {
     StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE

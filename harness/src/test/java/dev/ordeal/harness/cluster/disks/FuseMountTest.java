@@ -21,12 +21,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the FUSE mount behaves like an ordinary file system while no fault is active. */
 @Timeout(60)
+@Tag("fuse")
 class FuseMountTest {
   @TempDir private Path folder;
   private FuseMount mount;

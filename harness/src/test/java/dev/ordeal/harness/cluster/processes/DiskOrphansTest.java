@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that no FUSE mount or disk server is left behind, whichever process is killed. */
 @Timeout(180)
 @ExtendWith(Alone.class)
+@Tag("fuse")
 class DiskOrphansTest {
   @TempDir private Path folder;
 

@@ -4,10 +4,12 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.DisksConformance;
 import dev.ordeal.harness.cluster.disks.Fuse;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs the disk conformance tests on the process backend. */
 @Timeout(180)
+@Tag("fuse")
 class ProcessDisksTest extends DisksConformance {
 
   @BeforeAll
