@@ -65,6 +65,30 @@
         </configuration>
       </plugin>
       <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- JGraphT's jar lacks the text of its licence, the EPL 2.0. JUnit's jar has that text. -->
+            <id>eclipse-public-license</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.junit.jupiter</groupId>
+                  <artifactId>junit-jupiter-api</artifactId>
+                  <includes>META-INF/LICENSE.md</includes>
+                  <outputDirectory>${project.build.directory}/epl</outputDirectory>
+                  <overWrite>true</overWrite>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -94,6 +118,22 @@
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                  <file>${project.basedir}/../LICENSE</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/THIRD-PARTY.txt</resource>
+                  <file>${project.basedir}/src/main/licenses/THIRD-PARTY.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/apfloat.txt</resource>
+                  <file>${project.basedir}/src/main/licenses/apfloat.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/EPL-2.0.md</resource>
+                  <file>${project.build.directory}/epl/META-INF/LICENSE.md</file>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.ordeal.results.cli.Main</mainClass>
                   <manifestEntries>
@@ -122,6 +162,16 @@
                 <artifact>
                   <file>${project.build.directory}/ordeal.jar</file>
                   <classifier>cli</classifier>
+                </artifact>
+                <artifact>
+                  <file>${project.basedir}/../bin/ordeal</file>
+                  <classifier>cli</classifier>
+                  <type>sh</type>
+                </artifact>
+                <artifact>
+                  <file>${project.basedir}/../bin/ordeal.cmd</file>
+                  <classifier>cli</classifier>
+                  <type>cmd</type>
                 </artifact>
               </artifacts>
             </configuration>

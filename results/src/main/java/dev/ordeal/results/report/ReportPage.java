@@ -13,7 +13,7 @@ public final class ReportPage {
   /** The file name of the report in a run directory. */
   public static final String FILE = "report.html";
 
-  private static final String PLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot";
+  private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/";
 
   /** The scripts in load order: later ones depend on earlier ones. */
   static final List<String> SCRIPTS =
@@ -31,9 +31,17 @@ public final class ReportPage {
 
   private static final HtmlPage PAGE =
       HtmlPage.of("page.html", SCRIPTS)
-          .with(HtmlPage.resource(PLOT + ".min.css"), HtmlPage.resource(PLOT + ".iife.min.js"));
+          .with(HtmlPage.resource(UPLOT + "dist/uPlot.min.css"), uplotScript());
 
   private ReportPage() {}
+
+  /** Returns uPlot's script with its licence, which must accompany every copy. */
+  private static String uplotScript() {
+    return "/*! uPlot\n"
+        + HtmlPage.resource(UPLOT + "LICENSE")
+        + "\n*/\n"
+        + HtmlPage.resource(UPLOT + "dist/uPlot.iife.min.js");
+  }
 
   /**
    * Returns the HTML report of a run.

@@ -76,9 +76,7 @@ public final class VerdictText {
       screen.line(INDENT + "last ops:");
       screen.all(OpLines.columns(last));
     }
-    screen.command(
-        "to check:    ",
-        "java -jar results/target/ordeal.jar recheck " + Shell.quote(dir.toString()));
+    screen.command("to check:    ", "ordeal recheck " + Shell.quote(dir.toString()));
     screen.command("reproduce:   ", info.again());
     where(screen, info, dir, "history.jsonl  run.json");
     return screen.text();

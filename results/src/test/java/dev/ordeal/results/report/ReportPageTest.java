@@ -53,6 +53,13 @@ class ReportPageTest {
   }
 
   @Test
+  void the_report_includes_the_licence_of_uplot() {
+    History history = History.parse(Samples.VIOLATION);
+    assertThat(page(history, Samples.judge(history)))
+        .contains("Leon Sorokin", "Permission is hereby granted");
+  }
+
+  @Test
   void a_broken_promise_is_told_with_the_operations_that_prove_it() throws Exception {
     History history = History.parse(Samples.VIOLATION);
     var data = dataOf(page(history, Samples.judge(history)));

@@ -1,0 +1,62 @@
+@echo off
+rem Runs Ordeal's command line, from a checkout or beside a released jar.
+rem JAVA_HOME selects the JVM, and JAVA_OPTS passes options to it, such as -Xmx8g.
+rem The exit code 127 cannot be mistaken for a verdict.
+setlocal DisableDelayedExpansion
+
+rem If this file is a symbolic link, dir prints its target in brackets.
+set "script=%~f0"
+:follow
+set "target="
+for /f "tokens=2 delims=[]" %%L in ('dir /a:l "%script%" 2^>nul ^| findstr /c:"<SYMLINK>"') do set "target=%%L"
+for %%F in ("%script%") do set "here=%%~dpF"
+if not defined target goto find
+pushd "%here%"
+for %%F in ("%target%") do set "script=%%~fF"
+popd
+goto follow
+
+:find
+set "jar=%here%ordeal.jar"
+if exist "%jar%" goto java
+set "jar="
+set "several="
+for %%F in ("%here%ordeal-results-*-cli.jar") do (
+  if defined jar set "several=yes"
+  set "jar=%%~fF"
+)
+if defined several goto several
+if defined jar goto java
+for %%F in ("%here%..") do set "root=%%~fF"
+if not exist "%root%\results\pom.xml" goto nojar
+set "jar=%root%\results\target\ordeal.jar"
+if not exist "%jar%" goto notbuilt
+
+:java
+if not defined JAVA_HOME goto path
+set "java=%JAVA_HOME:"=%\bin\java.exe"
+if not exist "%java%" goto badhome
+goto run
+:path
+set "java=java.exe"
+where /q java.exe || goto nojava
+
+:run
+"%java%" %JAVA_OPTS% -jar "%jar%" %*
+exit /b %ERRORLEVEL%
+
+:several
+>&2 echo ordeal: "%here%" has several ordeal-results-*-cli.jar files. Keep only one.
+exit /b 127
+:nojar
+>&2 echo ordeal: "%here%" has no ordeal.jar or ordeal-results-*-cli.jar. Put the jar beside this script.
+exit /b 127
+:notbuilt
+>&2 echo ordeal: "%jar%" is not built. Run this in "%root%": mvn -q package -DskipTests -pl results -am
+exit /b 127
+:badhome
+>&2 echo ordeal: JAVA_HOME is "%JAVA_HOME:"=%", which has no bin\java.exe. Set it to Java 17 or later.
+exit /b 127
+:nojava
+>&2 echo ordeal: java is not on the PATH. Install Java 17 or later, or set JAVA_HOME.
+exit /b 127
