@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * How many client operations were attempted, and how many succeeded, while each fault was active.
@@ -21,7 +22,9 @@ import java.util.Map;
  * may already have been in flight.
  *
  * @param spells one entry per applied fault, in order
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record Availability(List<Spell> spells) {
 
   /** Creates an instance with a copy of the list. */

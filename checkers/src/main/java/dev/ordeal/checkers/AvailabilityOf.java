@@ -4,8 +4,14 @@ import dev.ordeal.checkers.internal.recovery.AvailabilityMeter;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import java.util.Map;
+import org.apiguardian.api.API;
 
-/** Computes from a history how available a system was while faults were active. */
+/**
+ * Computes from a history how available a system was while faults were active.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class AvailabilityOf {
   private AvailabilityOf() {}
 

@@ -14,8 +14,14 @@ import dev.ordeal.history.History;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
-/** Derives {@link Evidence} from a history: which operations ran, and under which faults. */
+/**
+ * Derives {@link Evidence} from a history: which operations ran, and under which faults.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class EvidenceOf {
   private EvidenceOf() {}
 

@@ -4,8 +4,14 @@ import dev.ordeal.checkers.internal.recovery.RecoveryMeter;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import java.util.Map;
+import org.apiguardian.api.API;
 
-/** Measures from a history how a system behaved during its faults, and how it recovered. */
+/**
+ * Measures from a history how a system behaved during its faults, and how it recovered.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class RecoveryOf {
   private RecoveryOf() {}
 

@@ -1,9 +1,14 @@
 package dev.ordeal.checkers;
 
+import org.apiguardian.api.API;
+
 /**
  * Recognises one message in older stored runs: the evidence gap that reports that no operation
  * succeeded after a fault.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Standstill {
   private Standstill() {}
 

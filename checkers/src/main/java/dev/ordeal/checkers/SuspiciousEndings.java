@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  * change the verdict, but such mistakes can: an operation that is recorded as {@code fail} although
  * it took effect makes a correct system look buggy, and one that is recorded as {@code info}
  * although it was never sent can hide a bug.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class SuspiciousEndings {
   /** Fewer indeterminate operations than this may be a coincidence. */
   private static final int ENOUGH = 3;

@@ -9,13 +9,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * Finds the triggers of a fault plan in a history, and when they fired. A trigger is a condition
  * that the plan waits for before it starts a nested plan. The nemesis op {@code watch} records the
  * condition and the nested plan, under the keys {@code when} and {@code plan}. A later op {@code
  * hit} with the same {@code id} records that the trigger fired.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class TriggersOf {
 
   private TriggersOf() {}

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  * keys are bare words, and a top-level nil is omitted. The error follows {@code !}, and a comment
  * follows {@code #}. Times have nanosecond precision. An op without a time is placed one
  * millisecond after the previous op, or at 0 if it is the first.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Notation {
   private static final long SECOND = 1_000_000_000L;
 

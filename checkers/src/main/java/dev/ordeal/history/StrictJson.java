@@ -6,6 +6,7 @@ import com.google.gson.stream.MalformedJsonException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A project may pin an older Gson than Ordeal uses. Gson has had a strict mode since 2.11 and a
  * nesting limit since 2.12. Older versions accept {@code TRUE}, {@code \'} and line feeds in
  * strings, and recurse until the stack overflows. This class therefore validates the text first.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class StrictJson {
   private static final String ESCAPED = "\"\\/bfnrtu";
 

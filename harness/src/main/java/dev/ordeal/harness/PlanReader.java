@@ -7,11 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import org.apiguardian.api.API;
 
 /**
  * Parses the text of a fault plan. The implementation is found by {@link ServiceLoader}, so {@code
  * -Dordeal.plan} works whenever {@code ordeal-nemesis} is on the class path.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public interface PlanReader {
 
   /** The system property that holds the text of a plan, or {@code @} followed by a file name. */

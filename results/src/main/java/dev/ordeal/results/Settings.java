@@ -3,13 +3,17 @@ package dev.ordeal.results;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads Ordeal's settings from system properties ({@code -Dordeal.seed=7}) or environment variables
  * ({@code ORDEAL_SEED=7}). The variables are for build tools, such as Gradle, that do not pass
  * system properties on to the test JVM.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Settings {
 
   private Settings() {}

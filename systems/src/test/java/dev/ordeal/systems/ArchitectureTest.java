@@ -125,7 +125,11 @@ class ArchitectureTest {
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(
-            "dev.ordeal.toxiproxy..", "java..", "com.google.gson..", "org.jspecify.annotations..")
+            "dev.ordeal.toxiproxy..",
+            "java..",
+            "com.google.gson..",
+            "org.apiguardian.api..",
+            "org.jspecify.annotations..")
         .check(CLASSES);
   }
 

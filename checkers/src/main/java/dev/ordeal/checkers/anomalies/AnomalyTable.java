@@ -14,10 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The catalogue of anomalies that the built-in checkers report, loaded from {@code anomalies.txt}.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class AnomalyTable {
   private static final String FILE = "anomalies.txt";
   private static final String TOPIC = "# ";

@@ -13,6 +13,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * Searches the whole history for the cause of an anomaly. The anomaly thus gets the same name
@@ -22,7 +23,10 @@ import java.util.Optional;
  * read of an unexplained value. This class determines why that read is impossible. The value may
  * never have been written, or only by a failed operation, or only after the read. It may also have
  * been written fewer times than it appears.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Diagnosis {
   private Diagnosis() {}
 

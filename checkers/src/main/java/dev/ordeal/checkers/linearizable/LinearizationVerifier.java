@@ -13,12 +13,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * Verifies a linearization by replaying it in linear time. The verifier shares no code with the
  * algorithms that find linearizations, so a bug in one of them cannot produce a false valid
  * verdict.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class LinearizationVerifier<S> {
   /** Histories with more ops than this are verified in parallel. */
   private static final int LARGE = 50_000;

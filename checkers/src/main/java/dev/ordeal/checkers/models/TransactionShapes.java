@@ -8,12 +8,16 @@ import dev.ordeal.checkers.vocabulary.Word;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The accepted formats of transactions. The input is a list of steps {@code [f key value]}, and the
  * result is the same list with the values that were read.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class TransactionShapes {
   private static final int STEP_LENGTH = 3;
   private static final Map<String, String> LONG_NAMES =

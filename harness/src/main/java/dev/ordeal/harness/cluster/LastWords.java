@@ -2,8 +2,14 @@ package dev.ordeal.harness.cluster;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
-/** Formats the message for a node that died unexpectedly, including the end of its log. */
+/**
+ * Formats the message for a node that died unexpectedly, including the end of its log.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class LastWords {
   /** The number of lines to read from the end of a log. */
   public static final int TAIL_LINES = 100;

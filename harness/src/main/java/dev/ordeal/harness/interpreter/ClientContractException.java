@@ -1,9 +1,14 @@
 package dev.ordeal.harness.interpreter;
 
+import org.apiguardian.api.API;
+
 /**
  * Thrown when a client or a connector violates its contract, for example by returning null. Unlike
  * other exceptions from a client, it aborts the trial instead of being recorded as an outcome.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class ClientContractException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #run} may be called once for each phase of a trial. The clock, the log of events, the
  * processes and the open clients carry over between calls. Only {@link #progress} is thread-safe.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Interpreter implements AutoCloseable {
   private static final int PROBLEMS = 2;
 

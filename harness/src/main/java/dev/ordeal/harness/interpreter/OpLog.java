@@ -1,8 +1,14 @@
 package dev.ordeal.harness.interpreter;
 
 import dev.ordeal.history.Op;
+import org.apiguardian.api.API;
 
-/** Receives the events that an interpreter records. Called on the interpreter's thread. */
+/**
+ * Receives the events that an interpreter records. Called on the interpreter's thread.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 @FunctionalInterface
 public interface OpLog {
 

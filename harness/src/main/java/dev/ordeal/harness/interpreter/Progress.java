@@ -1,5 +1,7 @@
 package dev.ordeal.harness.interpreter;
 
+import org.apiguardian.api.API;
+
 /**
  * A snapshot of the operation counts of an interpreter.
  *
@@ -9,7 +11,9 @@ package dev.ordeal.harness.interpreter;
  * @param fail the number of those that definitely did not take effect
  * @param info the number of those that are indeterminate
  * @param faults the number of nemesis operations that were invoked
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record Progress(long time, long invoked, long ok, long fail, long info, long faults) {
 
   /** Returns the number of client operations in flight. */

@@ -6,6 +6,7 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param nemesis executes nemesis operations; if empty, there is no nemesis process
  * @param stragglers how long operations may stay in flight after their generator is exhausted, and
  *     how long closing may take
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record Setup(
     Client.Connector connector,
     List<Node> nodes,

@@ -14,11 +14,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * Formats the console text for a run with an invalid verdict. The text fits in 25 lines of 110
  * columns, but takes more lines if the explanations of the anomalies need them.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class FailureText {
   /** The maximum number of lines of a verdict, unless the explanations of a failure need more. */
   public static final int LINES = 25;

@@ -8,8 +8,14 @@ import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 
-/** Formats a run that has a stored verdict, but whose history is now missing or truncated. */
+/**
+ * Formats a run that has a stored verdict, but whose history is now missing or truncated.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class IncompleteText {
   private IncompleteText() {}
 

@@ -5,11 +5,15 @@ import dev.ordeal.results.run.Phase.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * Formats how long the phases of the nodes' work took, such as prepare or recovery, as a summary or
  * as a table. The timings come from the nodes' logs.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class PhaseText {
   private static final int NAME_WIDTH = 40;
   private static final int LINES = 4;

@@ -12,8 +12,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
-/** Formats the availability, latency and recovery metrics of a verdict. */
+/**
+ * Formats the availability, latency and recovery metrics of a verdict.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class RecoveryText {
   private static final int NAME_WIDTH = 30;
 

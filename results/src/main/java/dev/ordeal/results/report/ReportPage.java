@@ -7,8 +7,14 @@ import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
-/** Renders a run as a self-contained HTML report that needs no other file and no network. */
+/**
+ * Renders a run as a self-contained HTML report that needs no other file and no network.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class ReportPage {
   /** The file name of the report in a run directory. */
   public static final String FILE = "report.html";

@@ -3,8 +3,14 @@ package dev.ordeal.results.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
-/** Quotes and splits commands for a POSIX shell. */
+/**
+ * Quotes and splits commands for a POSIX shell.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class Shell {
   private static final Pattern PLAIN =
       Pattern.compile("[A-Za-z0-9_./:%+,-][A-Za-z0-9_./:=@%+,#-]*");

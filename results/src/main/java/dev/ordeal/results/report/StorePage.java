@@ -6,11 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Renders the runs of a store as an HTML index that links to their reports, or as Markdown for CI.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class StorePage {
   /** The file name of the index in the store's root directory. */
   public static final String FILE = "index.html";

@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Formats the values of operations in the text notation of histories. A long value is shortened to
  * fit on a line, and shows how many elements were omitted.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class ValueText {
   private static final int HEAD = 8;
   private static final int TAIL = 2;

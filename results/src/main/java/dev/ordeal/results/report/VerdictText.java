@@ -17,11 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Formats the outcome of a run as the one-screen text that is printed and stored in verdict.txt.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class VerdictText {
   /** The maximum width of a trial name in a headline. */
   static final int TRIAL_WIDTH = 60;

@@ -7,8 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.apiguardian.api.API;
 
-/** Reads small text files that may be untrusted. */
+/**
+ * Reads small text files that may be untrusted.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class BoundedFiles {
 
   private BoundedFiles() {}

@@ -3,8 +3,14 @@ package dev.ordeal.results.run;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
-/** Thrown when a checker fails without a verdict. The message gives the cause and a remedy. */
+/**
+ * Thrown when a checker fails without a verdict. The message gives the cause and a remedy.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class BrokenChecker extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final long MEBIBYTE = 1 << 20;

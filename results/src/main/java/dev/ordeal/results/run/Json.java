@@ -9,9 +9,15 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between JSON text and plain data. Parsing is strict and limits the nesting depth. */
+/**
+ * Converts between JSON text and plain data. Parsing is strict and limits the nesting depth.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class Json {
 
   private static final int MAX_DEPTH = 200;

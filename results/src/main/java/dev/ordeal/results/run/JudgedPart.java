@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * did, so only the operations up to then are checked.
  *
  * @param until the time up to which operations were checked, in nanoseconds since the run began
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record JudgedPart(long until) {
   private static final String UNTIL = "judged-until";
 

@@ -10,13 +10,17 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * Reads node logs and gives each line a time relative to the start of the run, so that log lines
  * can be compared with the history. A line may begin with the seconds since the run began ({@code
  * 1.250 elected}), as simulated nodes print them, or with a UTC timestamp ({@code
  * 2026-12-23T22:23:37.441Z elected}). A line without a time gets that of the line before it.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class NodeLines {
   private static final Pattern SECONDS = Pattern.compile("(\\d{1,9}\\.\\d{1,9})\\s+(.*)");
   private static final Pattern INSTANT =

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * Aggregates the timings that nodes log for the phases of their work. A node reports a timing with
@@ -18,7 +19,10 @@ import java.util.regex.Pattern;
  * <p>Other lines are ignored. Logs are untrusted, so limits apply: overlong lines are skipped, only
  * the first {@value #PHASES} phase names are kept, and only the first {@value #BYTES} bytes of each
  * log are read.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class PhaseLog {
   /** The maximum number of distinct phase names for which timings are collected from node logs. */
   public static final int PHASES = 64;

@@ -11,11 +11,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads {@code run.json} and {@code verdict.json}. Files that are read may be untrusted.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class RunJson {
   /**
    * The format version of the run directory. Version 2 lets nemesis ops overlap, and version 3 adds

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.apiguardian.api.API;
 
 /**
  * Translates the operation names in a history, such as {@code get}, to the names that the checker
@@ -17,7 +18,9 @@ import java.util.Set;
  *
  * @param renamed maps a function name in the history to the checker's name for it
  * @param ignored the functions whose operations the checker ignores
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record Wording(Map<String, String> renamed, Set<String> ignored) {
   private static final String RENAME = "rename ";
   private static final String IGNORE = "ignore ";

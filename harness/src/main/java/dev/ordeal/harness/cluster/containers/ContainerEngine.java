@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
@@ -33,7 +34,10 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
  * The container engine that Testcontainers finds. Every call to the engine has a timeout and
  * completes even if the calling thread is interrupted, because faults must still be healed and
  * clusters closed after an interrupt.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class ContainerEngine {
   private static final Duration BOUND = Duration.ofSeconds(90);
   private static final String DIRECT = "ordeal.containers.direct";

@@ -23,12 +23,16 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Removes the containers and networks that a test JVM left behind when it exited, and finds them by
  * their Docker labels. This cleanup runs when the next cluster starts. If the test JVM is killed,
  * it also runs in the reaper, a companion process that outlives that JVM.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Leftovers implements Cleanup {
   private static final System.Logger LOG = System.getLogger(Leftovers.class.getName());
   private static final int ROUNDS = 5;

@@ -11,12 +11,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The fault-injecting disks of real nodes. Each node has one volume in a FUSE file system that is
  * mounted for the cluster.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class FuseDisks implements Disks, AutoCloseable {
   /** The capacity of each disk: 256 MiB. Data is held in memory, which is allocated as needed. */
   public static final long CAPACITY_BYTES = 256L << 20;

@@ -5,8 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
-/** Checks whether this process can mount a FUSE file system, which disk faults require. */
+/**
+ * Checks whether this process can mount a FUSE file system, which disk faults require.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class FuseSupport {
   private static final Path DEVICE = Path.of("/dev/fuse");
   private static final Path STATUS = Path.of("/proc/self/status");

@@ -7,11 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
 
 /**
  * A cleanup task that unmounts one of Ordeal's FUSE file systems, whether or not the process that
  * serves it is still running. The argument of {@code clean} is the mount point.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Unmount implements Cleanup {
   static final String TYPE = "fuse.ordeal";
   private static final Path MOUNTS = Path.of("/proc/self/mounts");

@@ -2,11 +2,15 @@ package dev.ordeal.harness.cluster.links;
 
 import dev.ordeal.harness.cluster.HostPort;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * Defines the listen and upstream addresses of the proxies of a {@link LinkMesh}, as seen from the
  * proxy server.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public interface LinkLayout {
   /** The name of a node's main port, which is the empty string. */
   String FIRST = "";

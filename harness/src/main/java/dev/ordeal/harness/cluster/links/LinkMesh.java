@@ -20,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * A network made of Toxiproxy proxies: one for each one-way link between two nodes, and one for the
@@ -43,7 +44,10 @@ import java.util.stream.Stream;
  *
  * <p>Healing closes the connections that were cut, because they have lost bytes, so nodes must
  * reconnect. The proxy {@code clients->n1} carries the traffic between the clients and n1.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class LinkMesh implements Network, AutoCloseable {
 
   private static final Duration BOUND = Duration.ofSeconds(10);

@@ -13,13 +13,17 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * The network of a cluster that spans several machines. It combines one {@link LinkMesh} (a set of
  * proxies on one Toxiproxy server) for each machine. A machine's mesh has the proxies for the links
  * that start at its nodes, and for the clients of those nodes. A fault is applied to all meshes in
  * parallel, so it is not atomic as it is on a single server.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class LinkMeshes implements Network, AutoCloseable {
   private final List<LinkMesh> meshes;
 

@@ -26,11 +26,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /**
  * Probes links and nodes by opening a TCP connection, sending a request and waiting for the
  * response. A node that is paused or unreachable does not respond.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class TcpProbes implements Probes {
   private final Question question;
   private final Function<Link, Optional<HostPort>> links;

@@ -14,11 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * Implements the endpoints of the Toxiproxy API. Requests are decoded and listen addresses are
  * resolved on the caller's thread. Each change runs as one task on the event loop, so it is atomic.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Api {
   private static final Logger LOG = System.getLogger(Api.class.getName());
 

@@ -5,8 +5,14 @@ import dev.ordeal.toxiproxy.model.Refusal;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
-/** Runs each API call as one task on the event loop, and waits for its result. */
+/**
+ * Runs each API call as one task on the event loop, and waits for its result.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class Calls {
   private static final Duration TIMEOUT = Duration.ofSeconds(25);
 

@@ -14,12 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /**
  * A small HTTP/1.1 server with one daemon thread per connection, which is enough for a control API.
  * The JDK's server is not used because on JDK 17 it takes 44 ms to respond to a POST unless a
  * system property is set before its classes load, and a library should not set system properties.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class HttpServer implements AutoCloseable {
   private static final Logger LOG = System.getLogger(HttpServer.class.getName());
   private static final int MAX_CONNECTIONS = 512;

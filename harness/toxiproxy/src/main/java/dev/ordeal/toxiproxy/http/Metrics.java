@@ -7,12 +7,16 @@ import java.lang.management.RuntimeMXBean;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import org.apiguardian.api.API;
 
 /**
  * Renders the {@code /metrics} endpoint in the Prometheus text format (version 0.0.4). It reports
  * the byte counters of each proxy, under the metric names that Toxiproxy uses, and the resource
  * usage of this JVM.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Metrics {
   private static final String BYTES_IN = "toxiproxy_proxy_received_bytes_total";
   private static final String BYTES_OUT = "toxiproxy_proxy_sent_bytes_total";

@@ -21,11 +21,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /**
  * A selector loop on one daemon thread. Only this thread accesses the state of proxies, so no locks
  * are needed and each task is atomic.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class EventLoop implements AutoCloseable {
   /**
    * The maximum size of one socket read. It is small enough to fit in the L2 cache, and large

@@ -1,8 +1,14 @@
 package dev.ordeal.toxiproxy.loop;
 
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
-/** A task scheduled on an {@link EventLoop}. Use it only on the loop's thread. */
+/**
+ * A task scheduled on an {@link EventLoop}. Use it only on the loop's thread.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class Timer implements Comparable<Timer> {
   private final long due;
   private final Runnable task;

@@ -1,6 +1,13 @@
 package dev.ordeal.toxiproxy.model;
 
-/** Validates the names of proxies and toxics, which must be usable as a URL path segment. */
+import org.apiguardian.api.API;
+
+/**
+ * Validates the names of proxies and toxics, which must be usable as a URL path segment.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class Names {
   private Names() {}
 

@@ -2,6 +2,7 @@ package dev.ordeal.toxiproxy.model;
 
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The settings of a proxy, as given in a request to the Toxiproxy API. Fields that the request
@@ -9,7 +10,9 @@ import java.util.Optional;
  *
  * @param toxics the initial toxics. This field is Ordeal's extension; the original Toxiproxy
  *     ignores it
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record ProxySpec(
     String name,
     Optional<String> listen,

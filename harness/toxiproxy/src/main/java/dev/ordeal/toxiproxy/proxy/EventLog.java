@@ -7,12 +7,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The log of the last {@value #CAPACITY} events of the Toxiproxy server, such as the addition of a
  * toxic. Timestamps come from the event loop's monotonic clock, which is aligned with the wall
  * clock once. Use this class only on the loop's thread.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class EventLog {
   /** The maximum number of events that are kept. */
   public static final int CAPACITY = 8_192;

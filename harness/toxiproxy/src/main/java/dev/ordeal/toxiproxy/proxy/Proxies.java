@@ -17,12 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The registry of a Toxiproxy server's proxies, by name. Its methods implement the operations of
  * the HTTP API. Use it only on the event loop's thread. Each change is applied or rejected as a
  * whole, and no change waits for data to flow.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Proxies {
   private final Resources resources;
   private final Map<String, Proxy> proxies = new TreeMap<>();

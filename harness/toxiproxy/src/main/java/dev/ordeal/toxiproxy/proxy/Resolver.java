@@ -14,12 +14,16 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /**
  * Resolves a host name anew for each connection attempt, on separate threads because a lookup can
  * hang. Concurrent lookups of one name are merged, so a name that hangs occupies only one thread
  * and does not block other names.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Resolver implements AutoCloseable {
   private static final int THREADS = 8;
 

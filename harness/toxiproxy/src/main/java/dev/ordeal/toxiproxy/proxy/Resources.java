@@ -3,6 +3,7 @@ package dev.ordeal.toxiproxy.proxy;
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import dev.ordeal.toxiproxy.toxic.Holdings;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * The resources that all proxies of one server share.
@@ -10,7 +11,9 @@ import java.time.Duration;
  * @param events the event log
  * @param traffic the byte counters
  * @param settings the server-wide settings
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record Resources(
     EventLoop loop,
     Resolver resolver,

@@ -5,13 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.apiguardian.api.API;
 
 /**
  * The cumulative byte counters of the Toxiproxy server, labelled by direction, proxy, listen
  * address and upstream. A counter is kept after its proxy is deleted. Counters are updated as data
  * flows, whereas the original Toxiproxy updates them only when a connection ends. This class also
  * holds the source ports from which Ordeal's own probes connect.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Traffic {
   /** The labels of a byte counter. */
   public record Labels(Stream direction, String proxy, String listener, String upstream) {}

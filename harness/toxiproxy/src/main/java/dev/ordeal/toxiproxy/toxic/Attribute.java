@@ -1,11 +1,15 @@
 package dev.ordeal.toxiproxy.toxic;
 
+import org.apiguardian.api.API;
+
 /**
  * One setting of a toxic type.
  *
  * @param name the name in the API
  * @param fraction whether the value may have a fraction; otherwise it is a 64-bit integer
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record Attribute(String name, boolean fraction) {
   static Attribute whole(String name) {
     return new Attribute(name, false);

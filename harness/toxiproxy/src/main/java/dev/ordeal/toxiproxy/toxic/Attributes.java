@@ -4,8 +4,14 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
 
-/** The settings of a toxic: a number for every attribute of its type. */
+/**
+ * The settings of a toxic: a number for every attribute of its type.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public record Attributes(Map<String, Number> values) {
   /** Creates attributes from an order-preserving copy of the map. */
   public Attributes {

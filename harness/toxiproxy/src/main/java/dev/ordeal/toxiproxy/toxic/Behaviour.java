@@ -1,12 +1,16 @@
 package dev.ordeal.toxiproxy.toxic;
 
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The effect of one toxic, such as added latency, on one direction of a proxied connection. An
  * implementation buffers no bytes itself. Delayed data stays in the toxic's input queue, so no data
  * is lost when the toxic is removed.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public interface Behaviour {
   /**
    * The value that {@link #run} returns if the toxic needs no timer. The toxic then runs again only

@@ -3,12 +3,16 @@ package dev.ordeal.toxiproxy.toxic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.apiguardian.api.API;
 
 /**
  * The pipeline of toxics through which the data in one direction of a proxied connection passes.
  * Each toxic has an input queue, and the last toxic feeds the queue of the outgoing socket. Toxics
  * can be added and removed while data is in flight, without losing or reordering bytes.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Chain {
   private final Holdings holdings;
   private final ChunkQueue outbox;

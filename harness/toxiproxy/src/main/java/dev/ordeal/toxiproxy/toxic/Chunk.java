@@ -1,6 +1,7 @@
 package dev.ordeal.toxiproxy.toxic;
 
 import java.nio.ByteBuffer;
+import org.apiguardian.api.API;
 
 /**
  * A piece of data on its way through a proxy, in one direction of a connection.
@@ -8,7 +9,9 @@ import java.nio.ByteBuffer;
  * @param bytes the bytes that have not been forwarded yet; the buffer has only one owner at a time
  * @param time the time at which the data was read, plus all delays that toxics have added, in
  *     nanoseconds on the event loop's clock
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record Chunk(ByteBuffer bytes, long time) {
   /** Returns the number of remaining bytes. */
   public int size() {

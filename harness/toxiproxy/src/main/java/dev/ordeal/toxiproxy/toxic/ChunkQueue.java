@@ -2,12 +2,16 @@ package dev.ordeal.toxiproxy.toxic;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A queue of data inside a proxy, waiting to be processed by a toxic or written to a socket. It
  * holds chunks of bytes, optionally followed by an end-of-stream marker.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class ChunkQueue {
   private final Deque<Chunk> chunks = new ArrayDeque<>();
   private final Holdings holdings;

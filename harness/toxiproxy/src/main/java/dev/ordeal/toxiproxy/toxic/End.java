@@ -1,6 +1,13 @@
 package dev.ordeal.toxiproxy.toxic;
 
-/** How a stream of bytes ends. */
+import org.apiguardian.api.API;
+
+/**
+ * How a stream of bytes ends.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public enum End {
   /** The sender has closed its output (FIN). */
   FINISHED,

@@ -1,12 +1,17 @@
 package dev.ordeal.toxiproxy.toxic;
 
+import org.apiguardian.api.API;
+
 /**
  * Limits the memory that a proxy uses for buffering, by counting the buffered bytes of one link
  * (one direction of a connection). One link may buffer 32 MiB, and all links of a server together
  * may use a fixed share of the heap. A link stops reading when either limit is reached, but it may
  * always buffer its first 64 KiB. This class also counts the changes to the link's queues, which
  * shows whether a toxic made progress.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Holdings {
   /** The buffer limit of one link: 1,024 chunks of 32 KiB. */
   static final long LINK_BYTES = 32L << 20;

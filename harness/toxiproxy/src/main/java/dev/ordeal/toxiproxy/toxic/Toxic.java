@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 
 /**
  * A toxic, which is Toxiproxy's term for a fault that a proxy applies to its connections, such as
@@ -20,7 +21,9 @@ import java.util.function.Predicate;
  * @param streamText the direction as the request spelt it, which the API echoes
  * @param toxicity the probability that the toxic applies to a given connection: never at 0 or less,
  *     always at 1 or more
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record Toxic(
     String name,
     ToxicType type,

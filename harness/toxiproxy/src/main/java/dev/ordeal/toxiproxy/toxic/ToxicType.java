@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.apiguardian.api.API;
 
 /**
  * A type of toxic, such as {@code latency}.
@@ -15,7 +16,9 @@ import java.util.SplittableRandom;
  * @param queueChunks the capacity of its input queue, in chunks
  * @param factory creates the behaviour for a link
  * @param check validates the settings
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record ToxicType(
     String name, List<Attribute> attributes, int queueChunks, Factory factory, Check check) {
   /** Creates the running instance of a toxic for one direction of one connection. */

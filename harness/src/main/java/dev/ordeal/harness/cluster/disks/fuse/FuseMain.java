@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
 
 /**
  * The companion process that serves the file system: {@code FuseMain MOUNTPOINT PORT CAPACITY
@@ -19,7 +20,10 @@ import java.util.concurrent.TimeUnit;
  * {@linkplain Control commands}. It exits when the file system is unmounted. If the test JVM
  * disconnects, it unmounts the file system itself, so the mount is removed even if the reaper was
  * killed too.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class FuseMain {
   /**
    * The name of the environment variable that holds the token with which the FUSE server identifies
