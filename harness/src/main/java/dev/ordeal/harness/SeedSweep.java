@@ -23,6 +23,7 @@ final class SeedSweep {
   private static final int LISTED = 50;
 
   private final Trial trial;
+  private final int attempts;
   private final String expected;
   private final Predicate<Run> isExpected;
   private final Map<String, Integer> counts = new TreeMap<>();
@@ -34,10 +35,18 @@ final class SeedSweep {
   /**
    * Creates a sweep.
    *
+   * @param attempts how often a seed is run at most, if its runs are neither expected nor invalid
    * @param expected the expected outcome, for messages: "valid" or the names of anomalies
    */
-  SeedSweep(Trial trial, String expected, Predicate<Run> isExpected) {
+  SeedSweep(Trial trial, int attempts, String expected, Predicate<Run> isExpected) {
+    if (attempts > 1 && trial.cluster().isPresent()) {
+      throw new IllegalStateException(
+          "several attempts need a fresh cluster each, but trial "
+              + trial.name()
+              + " runs on an open one: use .on(backend)");
+    }
     this.trial = trial;
+    this.attempts = attempts;
     this.expected = expected;
     this.isExpected = isExpected;
   }
@@ -88,7 +97,7 @@ final class SeedSweep {
   private Optional<String> surprise(long seed) {
     try {
       Trial one = trial.seed(seed).observedOnlyBy(beginningsFor(trial.observer()));
-      Run run = (isOne ? one : one.quiet()).run();
+      Run run = lastAttempt(isOne ? one : one.quiet());
       if (!isExpected.test(run)) {
         return Optional.of(surprise(seed, words(run), run.text()));
       }
@@ -100,6 +109,21 @@ final class SeedSweep {
       var text = String.valueOf(failure.getMessage());
       return Optional.of(surprise(seed, failure.getClass().getSimpleName(), text));
     }
+  }
+
+  private Run lastAttempt(Trial seeded) {
+    Run run = seeded.run();
+    for (int attempt = 2; attempt <= attempts && !isFinal(run); attempt++) {
+      System.out.printf(
+          "%s seed %d: %s; attempt %d of %d%n",
+          trial.name(), seeded.seed(), words(run), attempt, attempts);
+      run = seeded.run();
+    }
+    return run;
+  }
+
+  private boolean isFinal(Run run) {
+    return run.outcome() == Outcome.INVALID || isExpected.test(run);
   }
 
   private String surprise(long seed, String what, String text) {

@@ -34,6 +34,9 @@ public final class Seeds {
    */
   public static final String SHARD = "ordeal.shard";
 
+  /** The system property that gives the seed at which a count of seeds begins. The default is 1. */
+  public static final String FIRST = "ordeal.seeds.first";
+
   /** The default number of seeds. */
   public static final int STANDARD = 20;
 
@@ -47,7 +50,10 @@ public final class Seeds {
   /** The number of seeds in all shards together. */
   private final int sweepSize;
 
-  private Seeds(List<Long> seeds, int sweepSize) {
+  private final int attempts;
+
+  private Seeds(List<Long> seeds, int sweepSize, int attempts) {
+    this.attempts = attempts;
     this.seeds = List.copyOf(seeds);
     this.sweepSize = sweepSize;
   }
@@ -55,7 +61,8 @@ public final class Seeds {
   /**
    * Returns the seeds that {@code -Dordeal.seeds} specifies: {@code 200} means the seeds 1 to 200,
    * and {@code 1-20,77} lists seeds and ranges. Without that property, returns the seed in {@code
-   * -Dordeal.seed}, or else the seeds 1 to {@value #STANDARD}.
+   * -Dordeal.seed}, or else the seeds 1 to {@value #STANDARD}. {@code -Dordeal.seeds.first} makes a
+   * count begin at another seed than 1.
    *
    * @throws IllegalArgumentException if a property is malformed
    */
@@ -71,11 +78,11 @@ public final class Seeds {
    * @throws IllegalArgumentException if a property is malformed
    */
   public static Seeds configured(int defaultCount) {
-    Seeds all =
-        of(
-            Settings.find(PROPERTY)
-                .or(() -> Settings.find(Trial.SEED_PROPERTY).map(one -> one + "-" + one))
-                .orElse(Integer.toString(defaultCount)));
+    String text =
+        Settings.find(PROPERTY)
+            .or(() -> Settings.find(Trial.SEED_PROPERTY).map(one -> one + "-" + one))
+            .orElse(Integer.toString(defaultCount));
+    Seeds all = of(text, Settings.find(FIRST).map(Seeds::parseFirst).orElse(1L));
     return Settings.find(SHARD).map(all::shard).orElse(all);
   }
 
@@ -119,7 +126,8 @@ public final class Seeds {
             .filter(at -> at % shards == shard - 1)
             .mapToObj(seeds::get)
             .toList(),
-        sweepSize);
+        sweepSize,
+        attempts);
   }
 
   /**
@@ -131,10 +139,15 @@ public final class Seeds {
    *     exceeds 1,000,000 seeds
    */
   public static Seeds of(String text) {
+    return of(text, 1);
+  }
+
+  private static Seeds of(String text, long first) {
     try {
-      var seeds = text.matches("\\d+") ? range(1, Long.parseLong(text)) : named(text);
+      var seeds =
+          text.matches("\\d+") ? range(first, first + Long.parseLong(text) - 1) : named(text);
       if (!seeds.isEmpty()) {
-        return new Seeds(seeds, seeds.size());
+        return new Seeds(seeds, seeds.size(), 1);
       }
     } catch (NumberFormatException tooLong) {
       // Reported below.
@@ -147,6 +160,14 @@ public final class Seeds {
             + " is not valid: use a count (200) or a list (1-20,77) of at most "
             + SEEDS_MAX
             + " seeds");
+  }
+
+  private static long parseFirst(String text) {
+    if (!text.matches("\\d{1,18}")) {
+      throw new IllegalArgumentException(
+          "-D" + FIRST + "=" + text + " is not valid: use a number of at most 18 digits");
+    }
+    return Long.parseLong(text);
   }
 
   private static List<Long> named(String text) {
@@ -171,6 +192,22 @@ public final class Seeds {
     return LongStream.rangeClosed(from, to).boxed().toList();
   }
 
+  /**
+   * Returns a copy that runs each seed up to {@code attempts} times. The default is once. Use it on
+   * real nodes, where timing decides whether a race occurs or a fault takes effect.
+   *
+   * <p>A seed is run again only if its run was inconclusive, or valid although an anomaly was
+   * expected. An invalid run is final, so repeating never hides a violation.
+   *
+   * @throws IllegalArgumentException if {@code attempts} is less than 1
+   */
+  public Seeds attempts(int attempts) {
+    if (attempts < 1) {
+      throw new IllegalArgumentException("attempts must be at least 1, but was " + attempts);
+    }
+    return new Seeds(seeds, sweepSize, attempts);
+  }
+
   /** Returns the seeds, in the order in which they are run. */
   public List<Long> list() {
     return seeds;
@@ -183,7 +220,9 @@ public final class Seeds {
    *     shows the first of their verdicts
    */
   public void assertValid(Trial trial) {
-    new SeedSweep(trial, "valid", run -> run.outcome() == Outcome.VALID).run(seeds).demand(0);
+    new SeedSweep(trial, attempts, "valid", run -> run.outcome() == Outcome.VALID)
+        .run(seeds)
+        .demand(0);
   }
 
   /**
@@ -268,7 +307,9 @@ public final class Seeds {
 
   private void assertFound(Trial trial, ExpectedAnomalies expected, double share) {
     int tolerated = toleratedMisses(share);
-    new SeedSweep(trial, expected.text(), expected::areMetBy).run(seeds).demand(tolerated);
+    new SeedSweep(trial, attempts, expected.text(), expected::areMetBy)
+        .run(seeds)
+        .demand(tolerated);
   }
 
   /** Returns how many of these seeds may miss the anomaly. */

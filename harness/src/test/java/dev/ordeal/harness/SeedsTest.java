@@ -3,6 +3,8 @@ package dev.ordeal.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.trials.NoBackend;
 import dev.ordeal.harness.trials.Registers;
@@ -11,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,8 +32,10 @@ import org.opentest4j.TestAbortedException;
 class SeedsTest {
   @TempDir private Path store;
 
+  @BeforeEach
   @AfterEach
-  void no_seeds_are_asked_for_any_more() {
+  void clear_the_settings() {
+    System.clearProperty(Seeds.FIRST);
     System.clearProperty(Seeds.PROPERTY);
     System.clearProperty(Trial.SEED_PROPERTY);
   }
@@ -171,6 +177,65 @@ class SeedsTest {
   void a_share_outside_its_range_is_rejected(double share) {
     assertThatThrownBy(() -> Seeds.of("1").assertAnomaly(trial(), "stale-read", share))
         .hasMessage("share must be from 0 to 1, but was " + share);
+  }
+
+  @Test
+  void a_count_begins_at_the_first_seed_but_a_list_or_a_single_seed_does_not() {
+    System.setProperty(Seeds.FIRST, "0100");
+    assertThat(Seeds.configured(2).list()).containsExactly(100L, 101L);
+    assertThat(Seeds.of("2").list()).containsExactly(1L, 2L);
+    System.setProperty(Trial.SEED_PROPERTY, "7");
+    assertThat(Seeds.configured(2).list()).containsExactly(7L);
+    System.setProperty(Seeds.PROPERTY, "4-5");
+    assertThat(Seeds.configured().list()).containsExactly(4L, 5L);
+    System.setProperty(Seeds.FIRST, "today");
+    assertThatThrownBy(Seeds::configured)
+        .hasMessageStartingWith("-Dordeal.seeds.first=today is not");
+  }
+
+  @Test
+  void a_run_without_the_expected_anomaly_is_repeated_up_to_the_limit() throws IOException {
+    assertThatThrownBy(() -> Seeds.of("1").attempts(3).assertAnomaly(trial(), "stale-read"))
+        .hasMessageContaining("1 (valid)");
+    assertThat(runs()).hasSize(3);
+  }
+
+  @Test
+  void an_inconclusive_run_is_repeated_until_one_is_valid() throws IOException {
+    var checks = new AtomicInteger();
+    Workload usual = trial().workload();
+    Checker secondDecides =
+        history ->
+            checks.incrementAndGet() == 1
+                ? Verdict.unknown("too little evidence")
+                : usual.checker().check(history);
+    var workload =
+        new Workload(
+            usual.name(),
+            usual.connector(),
+            usual.generator(),
+            usual.finalGenerator(),
+            usual.checkerName(),
+            secondDecides,
+            usual.expected());
+    Seeds.of("1").attempts(3).assertValid(trial().workload(workload));
+    assertThat(runs()).hasSize(2);
+  }
+
+  @Test
+  void an_invalid_run_is_never_repeated() throws IOException {
+    var buggy = trial().on(Registers.brokenBackend());
+    Seeds patient = Seeds.of("1").attempts(3);
+    assertThatThrownBy(() -> patient.assertValid(buggy)).hasMessageContaining("1 (invalid");
+    assertThatThrownBy(() -> patient.assertAnomaly(buggy, "lost-update"))
+        .hasMessageContaining("1 (invalid");
+    assertThat(runs()).hasSize(2);
+  }
+
+  @Test
+  void fewer_than_one_attempt_is_rejected() {
+    assertThatThrownBy(() -> Seeds.of("1").attempts(0))
+        .hasMessage("attempts must be at least 1, but was 0");
   }
 
   private Trial trial() {

@@ -96,7 +96,7 @@ class TcpRpcTest {
 
   @Test
   void answers_find_their_calls_in_any_order_and_any_size() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("ordeal.seed", 1);
     var random = new SplittableRandom(seed);
     server.answerShuffled(20, seed, request -> Map.of("echo", request.get("text")));
     var texts = new ArrayList<String>();
