@@ -580,6 +580,13 @@
       </build>
     </profile>
     <profile>
+      <!-- The lock, the hash ring and two-phase commit under faults (see systems/pom.xml): mvn -q -Pdemo -->
+      <id>demo</id>
+      <build>
+        <defaultGoal>compile</defaultGoal>
+      </build>
+    </profile>
+    <profile>
       <!-- Runs every test group, and fails if a test is skipped. .ci/run installs what these tests need. -->
       <id>ci</id>
       <properties>

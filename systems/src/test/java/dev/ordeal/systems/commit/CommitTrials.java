@@ -66,7 +66,7 @@ public final class CommitTrials {
    * For the variant without a log: kills the coordinator while slow links keep many transactions
    * between the two phases.
    */
-  static Trial forgetful(Trial trial) {
+  public static Trial forgetful(Trial trial) {
     return trial
         .workload(Appends.lists(CLIENT))
         .faults(
