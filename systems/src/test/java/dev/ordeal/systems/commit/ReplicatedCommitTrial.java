@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,7 @@ class ReplicatedCommitTrial extends SimulatedSoundCommit {
   @Test
   @RequiresContainers
   void containers(Trial trial) {
-    acquit(trial.on(Clusters.containers(SYSTEM)), "bank");
+    RealNodes.seed().assertValid(CommitTrials.sound(trial.on(Clusters.containers(SYSTEM)), "bank"));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.ordeal.systems.commit;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
+import dev.ordeal.systems.RealNodes;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +30,8 @@ class UnlockedCommitTrial extends ConvictedInEveryWorld {
   @Test
   @Override
   protected void processes(Trial trial) {
-    CommitTrials.unlocked(trial.on(Clusters.processes(SYSTEM)))
-        .run()
-        .assertAnomaly(Set.of("lost-update", "read-skew", "stale-read", "aborted-read"));
+    var anomalies = Set.of("lost-update", "read-skew", "stale-read", "aborted-read");
+    RealNodes.seed()
+        .assertAnomaly(CommitTrials.unlocked(trial.on(Clusters.processes(SYSTEM))), anomalies, 1);
   }
 }

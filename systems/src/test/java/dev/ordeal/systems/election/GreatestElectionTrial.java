@@ -1,7 +1,9 @@
 package dev.ordeal.systems.election;
 
 import dev.ordeal.harness.Trial;
+import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -9,8 +11,10 @@ import org.junit.jupiter.api.Test;
  * elects its own greatest node.
  */
 class GreatestElectionTrial extends ConvictedInEveryWorld {
+  private static final String SYSTEM = "election-greatest";
+
   GreatestElectionTrial() {
-    super("election-greatest");
+    super(SYSTEM);
   }
 
   @Override
@@ -22,6 +26,7 @@ class GreatestElectionTrial extends ConvictedInEveryWorld {
   @Test
   @Override
   protected void processes(Trial trial) {
-    super.processes(trial);
+    var processes = trial.on(Clusters.processes(SYSTEM));
+    RealNodes.seed().assertAnomaly(ElectionTrials.greatest(processes), "split-brain");
   }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.systems.ClusterFaults;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,11 +39,8 @@ class FencedLockTrial {
     // On a busy machine the other faults can leave no leader to pause, so one pause runs alone
     // first.
     var plan = Fault.pause(Targets.leader()).once(ofSeconds(1)).then(ClusterFaults.crashes());
-    LockTrials.fenced(trial.on(Clusters.containers(SYSTEM)))
-        .faults(plan)
-        .time(ofSeconds(14))
-        .run()
-        .assertValid();
+    var fenced = LockTrials.fenced(trial.on(Clusters.containers(SYSTEM)));
+    RealNodes.seed().assertValid(fenced.faults(plan).time(ofSeconds(14)));
   }
 
   private static void acquit(Trial trial) {

@@ -1,7 +1,9 @@
 package dev.ordeal.systems.lock;
 
 import dev.ordeal.harness.Trial;
+import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
+import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -9,8 +11,10 @@ import org.junit.jupiter.api.Test;
  * each node has its own mutex.
  */
 class LocalLockTrial extends ConvictedInEveryWorld {
+  private static final String SYSTEM = "lock-local";
+
   LocalLockTrial() {
-    super("lock-local");
+    super(SYSTEM);
   }
 
   @Override
@@ -22,6 +26,7 @@ class LocalLockTrial extends ConvictedInEveryWorld {
   @Test
   @Override
   protected void processes(Trial trial) {
-    super.processes(trial);
+    var processes = trial.on(Clusters.processes(SYSTEM));
+    RealNodes.seed().assertAnomaly(LockTrials.local(processes), "mutual-exclusion");
   }
 }

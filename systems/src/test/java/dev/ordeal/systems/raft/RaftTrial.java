@@ -4,6 +4,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import dev.ordeal.systems.ring.RingTrials;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class RaftTrial {
 
   @Test
   void processes_that_crash(Trial trial) {
-    RaftTrials.crashes(trial.on(Clusters.processes(SYSTEM))).run().assertValid();
+    RealNodes.seed().assertValid(RaftTrials.crashes(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test

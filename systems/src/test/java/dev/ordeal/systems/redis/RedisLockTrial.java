@@ -14,6 +14,7 @@ import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
+import dev.ordeal.systems.RealNodes;
 import dev.ordeal.workloads.Locks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,6 @@ class RedisLockTrial {
 
   @Test
   void loses_its_holder_with_the_primary(Trial trial) {
-    trial(trial).run().assertAnomaly("mutual-exclusion");
+    RealNodes.seed().assertAnomaly(trial(trial), "mutual-exclusion");
   }
 }

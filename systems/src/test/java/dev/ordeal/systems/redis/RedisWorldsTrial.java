@@ -16,6 +16,7 @@ import dev.ordeal.harness.cluster.containers.ContainerBackend;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
+import dev.ordeal.systems.RealNodes;
 import dev.ordeal.workloads.Locks;
 import java.util.List;
 import java.util.stream.Stream;
@@ -51,7 +52,7 @@ class RedisWorldsTrial {
 
   @Test
   void one_redis_that_syncs_keeps_its_holder(Trial trial) {
-    sound(trial).run().assertValid();
+    RealNodes.seed().assertValid(sound(trial));
   }
 
   @Test

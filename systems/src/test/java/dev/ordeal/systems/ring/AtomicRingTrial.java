@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import dev.ordeal.systems.WholeMachine;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -46,10 +47,8 @@ class AtomicRingTrial {
                 Fault.slow(Shape.MAJORITIES_RING, Duration.ofMillis(200))
                     .once(Duration.ofMillis(500)))
             .then(RingTrials.overlappingFaults());
-    RingTrials.atomic(trial.on(RingTrials.changing(Clusters.containers(SYSTEM))), plan)
-        .time(Duration.ofSeconds(22))
-        .run()
-        .assertValid();
+    var ring = trial.on(RingTrials.changing(Clusters.containers(SYSTEM)));
+    RealNodes.seed().assertValid(RingTrials.atomic(ring, plan).time(Duration.ofSeconds(22)));
   }
 
   @Test

@@ -18,6 +18,7 @@ import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.systems.Clusters;
+import dev.ordeal.systems.RealNodes;
 import dev.ordeal.systems.WholeMachine;
 import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.workloads.Appends;
@@ -120,9 +121,10 @@ class MachinesTrial {
   @Test
   @EnabledIfSystemProperty(named = SWARM, matches = ".+")
   @ExtendWith(WholeMachine.class)
+  @Tag("swarm")
   void containers(Trial trial) {
     var ring = Clusters.containers(Kind.RING.sound).on(Swarm.of(System.getProperty(SWARM)));
-    Seeds.configured(1).assertValid(under(trial.on(ring).time(ofSeconds(12)), Kind.RING));
+    RealNodes.seed().assertValid(under(trial.on(ring).time(ofSeconds(12)), Kind.RING));
   }
 
   @ParameterizedTest

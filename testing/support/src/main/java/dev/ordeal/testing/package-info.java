@@ -1,6 +1,6 @@
 /**
- * Support for Ordeal's own build. JUnit loads {@link dev.ordeal.testing.GroupCondition} and {@link
- * dev.ordeal.testing.SkipRecorder} as services, so a test needs only a tag to join a group.
+ * Support for Ordeal's own build. JUnit loads these extensions and listeners as services, so a test
+ * needs only a tag to join an optional group.
  */
 @NullMarked
 package dev.ordeal.testing;
