@@ -11,7 +11,7 @@ ordeal_engine_answers() { timeout 10 docker info --format '{{.ServerVersion}}' >
 # Installs the engine from the distribution's own packages; a machine that has one is left alone.
 ordeal_install_engine() {
   if command -v dockerd >/dev/null 2>&1 && command -v docker >/dev/null 2>&1; then return 0; fi
-  ordeal_install docker dockerd "install a Docker engine by hand" docker.io iptables iproute2
+  ordeal_install docker.io iptables iproute2
 }
 
 # Starts dockerd in a session of its own and waits, at most a minute, until it answers.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs packages of the distribution; to be sourced, and quiet until it is called.
+# Functions that install packages of the distribution. Source this file.
 
 ordeal_as_root() {
   if [ "$(id -u)" -eq 0 ]; then "$@"
@@ -8,20 +8,18 @@ ordeal_as_root() {
   fi
 }
 
-# `ordeal_install WHO WHAT CURE PACKAGE...`: in the name of WHO, as WHAT is not here; where there is no apt-get, CURE
-# says what else to do.
+# `ordeal_install PACKAGE...` installs Debian packages, and prints the cause if that fails.
 ordeal_install() {
-  local who="$1" what="$2" cure="$3" log
-  shift 3
+  local log
   if ! command -v apt-get >/dev/null 2>&1; then
-    printf '%s: no %s here and no apt-get to install one with: %s.\n' "$who" "$what" "$cure" >&2
+    printf 'ci: apt-get is missing; install the equivalents of these packages yourself: %s\n' "$*" >&2
     return 1
   fi
   log="$(mktemp)"
   # Fetches the lists only where they are missing or too old: that takes longer than the packages.
   if ! { ordeal_apt_install "$@" ||
          { ordeal_as_root apt-get -o DPkg::Lock::Timeout=120 update && ordeal_apt_install "$@"; }; } >"$log" 2>&1; then
-    printf '%s: installing %s with apt-get failed; its last lines:\n' "$who" "$1" >&2
+    printf 'ci: apt-get could not install %s; its last lines:\n' "$*" >&2
     tail -n 5 "$log" >&2
     rm -f "$log"
     return 1

@@ -75,7 +75,7 @@ require() {
     say "two engines on one machine take Linux and root, for their network namespaces."
     return 1
   fi
-  command -v openssl >/dev/null || ordeal_install swarm openssl "install it by hand" openssl
+  command -v openssl >/dev/null || ordeal_install openssl
   for command in dockerd docker ip iptables nsenter unshare; do
     command -v "$command" >/dev/null || { say "there is no $command here: install it."; return 1; }
   done
