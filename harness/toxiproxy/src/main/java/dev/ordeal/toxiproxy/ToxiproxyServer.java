@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * An embedded TCP fault-injection proxy that implements the HTTP API of Toxiproxy, so that any
@@ -133,6 +134,7 @@ public final class ToxiproxyServer implements AutoCloseable {
     private boolean keepEnds;
     private boolean proxyMetrics;
     private boolean runtimeMetrics;
+    private Set<InetAddress> probeSources = Set.of();
 
     private Builder() {}
 
@@ -186,6 +188,16 @@ public final class ToxiproxyServer implements AutoCloseable {
     }
 
     /**
+     * Treats every connection from this address as a probe, which {@code /ordeal/traffic} does not
+     * count as use of a proxy. By default, only the ports of {@code /ordeal/probes} identify
+     * probes.
+     */
+    public Builder probeSource(InetAddress source) {
+      probeSources = Set.of(source);
+      return this;
+    }
+
+    /**
      * Starts the server.
      *
      * @throws IOException if the API's address cannot be bound
@@ -212,7 +224,7 @@ public final class ToxiproxyServer implements AutoCloseable {
               resolver,
               new Holdings.Total(Runtime.getRuntime().maxMemory() / 4),
               new EventLog(loop),
-              new Traffic(proxyMetrics),
+              new Traffic(proxyMetrics, probeSources),
               new Resources.Settings(seed, dialTimeout, keepEnds));
       Proxies proxies = new Proxies(resources);
       Calls calls = new Calls(loop);

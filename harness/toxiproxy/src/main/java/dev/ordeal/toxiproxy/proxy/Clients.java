@@ -81,7 +81,7 @@ final class Clients {
   }
 
   private boolean isProbe(SocketChannel client) {
-    return resources.traffic().isProbe(client.socket().getPort());
+    return resources.traffic().isProbe(client.socket().getInetAddress(), client.socket().getPort());
   }
 
   private void letIn(SocketChannel client, Use use) {

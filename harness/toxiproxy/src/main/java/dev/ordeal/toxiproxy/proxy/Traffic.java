@@ -1,6 +1,7 @@
 package dev.ordeal.toxiproxy.proxy;
 
 import dev.ordeal.toxiproxy.model.Stream;
+import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,7 @@ public final class Traffic {
 
   private final Map<Labels, Totals> totals = new LinkedHashMap<>();
   private final boolean kept;
+  private final Set<InetAddress> probeSources;
   private Set<Integer> probes = Set.of();
 
   /**
@@ -48,7 +50,18 @@ public final class Traffic {
    * @param kept whether counters are retained; if false, they use no memory and none are reported
    */
   public Traffic(boolean kept) {
+    this(kept, Set.of());
+  }
+
+  /**
+   * Creates empty counters.
+   *
+   * @param kept whether counters are retained; if false, they use no memory and none are reported
+   * @param probeSources the addresses from which only probes connect
+   */
+  public Traffic(boolean kept, Set<InetAddress> probeSources) {
     this.kept = kept;
+    this.probeSources = Set.copyOf(probeSources);
   }
 
   Totals of(Labels labels) {
@@ -60,8 +73,8 @@ public final class Traffic {
     probes = Set.copyOf(ports);
   }
 
-  boolean isProbe(int port) {
-    return probes.contains(port);
+  boolean isProbe(InetAddress source, int port) {
+    return probeSources.contains(source) || probes.contains(port);
   }
 
   /**

@@ -1,0 +1,86 @@
+package dev.ordeal.toxiproxy.internal.shared;
+
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The client end of a {@link Gateway}. It makes addresses behind the gateway available on local
+ * ports, so that programs that know nothing of the secret can connect to them.
+ */
+public final class GatewayClient implements AutoCloseable {
+  private static final Duration CONNECT = Duration.ofSeconds(10);
+
+  private final InetSocketAddress gateway;
+  private final Secret secret;
+  private final Sockets sockets = new Sockets();
+  private final List<LocalPort> ports = new ArrayList<>();
+  private boolean isClosed;
+
+  /** Creates a client of the gateway at this address. It does not connect yet. */
+  public GatewayClient(InetSocketAddress gateway, Secret secret) {
+    this.gateway = gateway;
+    this.secret = secret;
+  }
+
+  /** Returns whether the gateway accepts the secret and can connect to the target in time. */
+  public boolean reaches(Target target, Duration timeout) {
+    try (var framed = new Socket()) {
+      connect(framed, target, timeout);
+      framed.setSoTimeout((int) timeout.toMillis());
+      return new DataInputStream(framed.getInputStream()).readShort() == Tunnel.CONNECTED;
+    } catch (IOException unreachable) {
+      return false;
+    }
+  }
+
+  /**
+   * Opens a loopback port whose connections lead to the target. A connection is reset if the
+   * gateway or the target cannot be reached.
+   *
+   * @param port the local port, or 0 for a free one
+   * @throws IOException if the port cannot be bound, or this client is closed
+   */
+  public synchronized LocalPort forward(int port, Target target) throws IOException {
+    if (isClosed) {
+      throw new IOException("the connection to the gateway is closed");
+    }
+    var local = new LocalPort(sockets, port, plain -> sockets.run(() -> relay(plain, target)));
+    ports.add(local);
+    return local;
+  }
+
+  private void relay(Socket plain, Target target) {
+    var framed = sockets.add(new Socket());
+    try {
+      connect(framed, target, CONNECT);
+    } catch (IOException unreachable) {
+      sockets.release(framed);
+      sockets.reset(plain);
+      return;
+    }
+    new Tunnel(sockets, plain, framed).run();
+  }
+
+  private void connect(Socket framed, Target target, Duration timeout) throws IOException {
+    framed.connect(gateway, (int) timeout.toMillis());
+    var header = new DataOutputStream(new BufferedOutputStream(framed.getOutputStream()));
+    secret.write(header);
+    target.write(header);
+    header.flush();
+  }
+
+  /** Closes all local ports, and resets their connections. */
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    ports.forEach(LocalPort::close);
+    sockets.close();
+  }
+}

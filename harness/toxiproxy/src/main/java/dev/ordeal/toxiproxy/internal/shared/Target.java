@@ -1,0 +1,23 @@
+package dev.ordeal.toxiproxy.internal.shared;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+
+/**
+ * The destination of a tunnel, as seen from the {@link Gateway}.
+ *
+ * @param isProbe whether the gateway connects from {@link Gateway#PROBE_SOURCE}, so that a proxy
+ *     does not count the connection as traffic; the host must then be a loopback address
+ */
+public record Target(String host, int port, boolean isProbe) {
+  static Target read(DataInput in) throws IOException {
+    return new Target(in.readUTF(), in.readUnsignedShort(), in.readBoolean());
+  }
+
+  void write(DataOutput out) throws IOException {
+    out.writeUTF(host);
+    out.writeShort(port);
+    out.writeBoolean(isProbe);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.ordeal.toxiproxy.internal.shared;
+
+import org.jspecify.annotations.NullMarked;
