@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -47,6 +48,11 @@ public final class TcpProbes implements Probes {
   /** Whether each node sends a greeting before its response, by node name. */
   private final Map<String, Boolean> greets = new ConcurrentHashMap<>();
 
+  /** The names of the nodes that have sent data in response to a probe. */
+  private final Set<String> sendsData = ConcurrentHashMap.newKeySet();
+
+  private final boolean mayBeRelayed;
+
   /**
    * Creates probes that connect from this JVM.
    *
@@ -70,10 +76,29 @@ public final class TcpProbes implements Probes {
       Function<Link, Optional<HostPort>> links,
       Function<Node, HostPort> nodes,
       Consumer<Collection<Integer>> announcement) {
+    this(question, links, nodes, announcement, false);
+  }
+
+  private TcpProbes(
+      Question question,
+      Function<Link, Optional<HostPort>> links,
+      Function<Node, HostPort> nodes,
+      Consumer<Collection<Integer>> announcement,
+      boolean mayBeRelayed) {
     this.question = question;
     this.links = links;
     this.nodes = nodes;
     this.announcement = announcement;
+    this.mayBeRelayed = mayBeRelayed;
+  }
+
+  /**
+   * Returns probes for nodes that may be behind a relay, such as Docker's port mapper. A relay
+   * accepts and closes connections while its node is down. Once a node has responded with data, a
+   * connection that is closed without data therefore no longer counts as its response.
+   */
+  public TcpProbes behindRelay() {
+    return new TcpProbes(question, links, nodes, announcement, true);
   }
 
   @Override
@@ -139,8 +164,8 @@ public final class TcpProbes implements Probes {
     sockets.forEach(
         (link, socket) -> {
           var address = links.apply(link).orElseThrow();
-          boolean greeting = greets.getOrDefault(link.to(), false);
-          Runnable probe = () -> replies.put(link, ask(socket, address, greeting, bytes, patience));
+          var to = new Destination(link.to(), address, greets.getOrDefault(link.to(), false));
+          Runnable probe = () -> replies.put(link, ask(socket, to, bytes, patience));
           var thread = new Thread(probe, "ordeal-probe-" + link);
           thread.setDaemon(true);
           thread.start();
@@ -167,25 +192,26 @@ public final class TcpProbes implements Probes {
 
   @Override
   public Reply node(Node node) {
-    return ask(new Socket(), nodes.apply(node), false, 0, PATIENCE);
+    return ask(new Socket(), new Destination(node.name(), nodes.apply(node), false), 0, PATIENCE);
   }
 
-  private Reply ask(
-      Socket socket, HostPort address, boolean greeting, int bytes, Duration patience) {
+  /** The node that a probe is for, the address that leads to it, and whether to skip a greeting. */
+  private record Destination(String node, HostPort address, boolean greeting) {}
+
+  private Reply ask(Socket socket, Destination to, int bytes, Duration patience) {
     long start = System.nanoTime();
-    Answer answer = answer(socket, address, greeting, bytes, start + patience.toNanos());
+    Answer answer = answer(socket, to, bytes, start + patience.toNanos());
     return new Reply(answer, Duration.ofNanos(System.nanoTime() - start));
   }
 
-  private Answer answer(
-      Socket socket, HostPort address, boolean greeting, int bytes, long deadline) {
+  private Answer answer(Socket socket, Destination to, int bytes, long deadline) {
     boolean isConnected = false;
     try (socket) {
-      var to = new InetSocketAddress(address.host(), address.port());
-      socket.connect(to, millisUntil(deadline));
+      var address = new InetSocketAddress(to.address().host(), to.address().port());
+      socket.connect(address, millisUntil(deadline));
       isConnected = true;
       socket.setTcpNoDelay(true);
-      if (greeting && !Greeting.skip(socket, millisUntil(deadline))) {
+      if (to.greeting() && !Greeting.skip(socket, millisUntil(deadline))) {
         return Answer.RESET;
       }
       if (question.says().isEmpty()) {
@@ -193,7 +219,7 @@ public final class TcpProbes implements Probes {
       } else {
         socket.getOutputStream().write(said(bytes).getBytes(StandardCharsets.ISO_8859_1));
       }
-      return heard(socket, bytes, deadline) ? Answer.ANSWERED : Answer.RESET;
+      return heard(socket, to.node(), bytes, deadline) ? Answer.ANSWERED : Answer.RESET;
     } catch (SocketTimeoutException late) {
       return Answer.SILENT;
     } catch (ConnectException refused) {
@@ -220,7 +246,7 @@ public final class TcpProbes implements Probes {
   }
 
   /** Returns whether all expected responses arrived before the connection was closed. */
-  private boolean heard(Socket socket, int bytes, long deadline) throws IOException {
+  private boolean heard(Socket socket, String node, int bytes, long deadline) throws IOException {
     var answer = question.answer();
     int missing = times(bytes);
     var said = new StringBuilder();
@@ -229,7 +255,7 @@ public final class TcpProbes implements Probes {
       socket.setSoTimeout(millisUntil(deadline));
       int read = socket.getInputStream().read(buffer);
       if (answer.isEmpty()) {
-        return true;
+        return isResponse(node, read >= 0);
       } else if (read < 0) {
         return false;
       }
@@ -239,6 +265,13 @@ public final class TcpProbes implements Probes {
       }
     }
     return true;
+  }
+
+  private boolean isResponse(String node, boolean hasData) {
+    if (hasData) {
+      sendsData.add(node);
+    }
+    return hasData || !mayBeRelayed || !sendsData.contains(node);
   }
 
   private static int millisUntil(long deadline) throws SocketTimeoutException {

@@ -100,13 +100,14 @@ final class ClientLinks implements Network, AutoCloseable {
 
   Probes probes(Question question) {
     return new TcpProbes(
-        question,
-        link ->
-            link.from().equals(CLIENTS)
-                ? Optional.of(mesh.listening(CLIENTS, link.to()))
-                : Optional.empty(),
-        node -> home(node.name()),
-        mesh::probesComeFrom);
+            question,
+            link ->
+                link.from().equals(CLIENTS)
+                    ? Optional.of(mesh.listening(CLIENTS, link.to()))
+                    : Optional.empty(),
+            node -> home(node.name()),
+            mesh::probesComeFrom)
+        .behindRelay();
   }
 
   Optional<Traffic> traffic() {

@@ -41,12 +41,18 @@ public final class Listening {
   public static boolean behind(HostPort proxy) {
     try (var probe = new Socket()) {
       probe.connect(new InetSocketAddress(proxy.host(), proxy.port()), CONNECT_MILLIS);
-      probe.setSoTimeout(HANGS_UP_MILLIS);
+      return staysOpen(probe);
+    } catch (IOException notYet) {
+      return false;
+    }
+  }
+
+  private static boolean staysOpen(Socket probe) throws IOException {
+    probe.setSoTimeout(HANGS_UP_MILLIS);
+    try {
       return probe.getInputStream().read() >= 0;
     } catch (SocketTimeoutException stillOpen) {
       return true;
-    } catch (IOException notYet) {
-      return false;
     }
   }
 }

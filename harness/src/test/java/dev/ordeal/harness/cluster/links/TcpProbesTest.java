@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -126,6 +127,26 @@ class TcpProbesTest {
     assertThat(ofNode(PING.answered("PING"), echo.listen())).isEqualTo(Answer.ANSWERED);
     assertThat(echo.heard().poll(10, TimeUnit.SECONDS)).isEqualTo("PING");
     assertThat(echo.heard()).isEmpty();
+  }
+
+  @Test
+  void a_relay_that_hangs_up_is_no_response_of_a_node_that_has_sent_data() throws IOException {
+    var probes =
+        new TcpProbes(PING, link -> Optional.of(mesh.listening("n1", "n2")), node -> echo.listen())
+            .behindRelay();
+    var timeout = Duration.ofSeconds(20);
+    assertThat(probes.links(List.of(LINK), 1, timeout).get(LINK).answer())
+        .isEqualTo(Answer.ANSWERED);
+
+    try (var mapper = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+      mesh.moveTo("n2", new HostPort("127.0.0.1", mapper.getLocalPort()));
+      var reply = CompletableFuture.supplyAsync(() -> probes.links(List.of(LINK), 1, timeout));
+      try (var accepted = mapper.accept()) {
+        accepted.getInputStream().readNBytes(PING.says().length());
+      }
+
+      assertThat(reply.join().get(LINK).answer()).isEqualTo(Answer.RESET);
+    }
   }
 
   @Test
