@@ -116,6 +116,15 @@ class ArchitectureTest {
   }
 
   @Test
+  void no_class_uses_the_libraries_that_testcontainers_shades() {
+    ArchRuleDefinition.noClasses()
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.testcontainers.shaded..")
+        .check(CLASSES);
+  }
+
+  @Test
   void the_toxiproxy_server_can_be_used_alone() {
     ArchRuleDefinition.classes()
         .that()

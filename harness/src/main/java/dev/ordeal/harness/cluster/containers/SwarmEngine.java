@@ -13,7 +13,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
-import org.testcontainers.shaded.com.github.dockerjava.core.LocalDirectorySSLConfig;
 
 /**
  * A connection to the Docker engine on one machine of a Docker Swarm. It is independent of the
@@ -42,7 +41,7 @@ record SwarmEngine(
   }
 
   private static SwarmEngine connect(EngineAccess access, URI address, Optional<SshTunnel> tunnel) {
-    var tls = access.certificates().map(folder -> certificates(folder.toString())).orElse(null);
+    var tls = access.certificates().<SSLConfig>map(CertificateFolder::new).orElse(null);
     diagnose(access, address, tls);
     var transport = TransportConfig.builder().dockerHost(address).sslConfig(tls).build();
     var client = DockerClientProviderStrategy.getClientForConfig(transport);
@@ -50,10 +49,6 @@ record SwarmEngine(
     var host = info.getSwarm() == null ? "" : String.valueOf(info.getSwarm().getNodeAddr());
     return new SwarmEngine(
         access, ContainerEngine.inSwarm(client, new EngineApi(address, tls), host), info, tunnel);
-  }
-
-  private static SSLConfig certificates(String folder) {
-    return new LocalDirectorySSLConfig(folder)::getSSLContext;
   }
 
   /** Fails early with a clear message if the engine is not usable, and selects the API version. */
