@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster;
 
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.InParallel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -75,8 +76,8 @@ public final class StandingCluster implements AutoCloseable {
       standing.capability(Disks.class).ifPresent(disks -> disks.heal(node));
       standing.capability(Clocks.class).ifPresent(clocks -> clocks.heal(node));
       processes.resume(node);
-      processes.start(node);
     }
+    InParallel.run("restarting", standing.nodes(), processes::start);
   }
 
   @Override

@@ -51,15 +51,20 @@ final class ClusterLinks implements AutoCloseable {
       servers.put(machine, server);
     }
     var meshes = new ConcurrentLinkedQueue<LinkMesh>();
-    InParallel.run(
-        "starting the proxy containers",
-        servers.keySet(),
-        machine -> {
-          var server = Objects.requireNonNull(servers.get(machine));
-          server.start();
-          fleet.measure(machine, server.control());
-          meshes.add(LinkMesh.open(server.control(), nodes, server));
-        });
+    try {
+      InParallel.run(
+          "starting the proxy containers",
+          servers.keySet(),
+          machine -> {
+            var server = Objects.requireNonNull(servers.get(machine));
+            server.start();
+            fleet.measure(machine, server.access().gateway());
+            meshes.add(LinkMesh.open(server.access().control(), nodes, server));
+          });
+    } catch (RuntimeException failure) {
+      servers.values().forEach(LinksContainer::disconnect);
+      throw failure;
+    }
     return new ClusterLinks(fleet, servers, new LinkMeshes(meshes));
   }
 
@@ -76,14 +81,16 @@ final class ClusterLinks implements AutoCloseable {
     return Optional.ofNullable(servers.get(fleet.of(node))).orElseThrow();
   }
 
-  /** Returns the address of a link's proxy, or empty if this JVM cannot reach containers. */
-  Optional<HostPort> linkFromHere(String from, String to) {
-    return of(from.equals(LinkMesh.CLIENTS) ? to : from).linkFromHere(from, to);
+  /** Returns the address at which a probe from this JVM reaches a link's proxy. */
+  HostPort probedLink(String from, String to) {
+    return of(from.equals(LinkMesh.CLIENTS) ? to : from).probedLink(from, to);
   }
 
-  /** Returns whether this machine can reach all node containers at their own addresses. */
-  boolean direct() {
-    return servers.values().stream().allMatch(LinksContainer::direct);
+  /** Registers the source ports of probes. In indirect mode, the gateway marks probes instead. */
+  void probesComeFrom(Collection<Integer> ports) {
+    if (servers.values().stream().anyMatch(server -> server.access().isDirect())) {
+      mesh.probesComeFrom(ports);
+    }
   }
 
   /** Describes how a proxy container exited, or returns empty if all are running. */
@@ -91,8 +98,10 @@ final class ClusterLinks implements AutoCloseable {
     return servers.values().stream().flatMap(server -> server.ended().stream()).findFirst();
   }
 
+  /** Disconnects first: the proxies end with their containers, which may no longer respond. */
   @Override
   public void close() {
+    servers.values().forEach(LinksContainer::disconnect);
     mesh.close();
   }
 }

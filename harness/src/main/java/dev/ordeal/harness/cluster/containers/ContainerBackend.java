@@ -292,6 +292,11 @@ public final class ContainerBackend implements Backend {
     return with(settings.nodes().with(Option.CLOCKS));
   }
 
+  /** Returns a copy that behaves as with {@code -Dordeal.containers.direct=false}. */
+  ContainerBackend indirect() {
+    return new ContainerBackend(settings.indirect());
+  }
+
   @Override
   public String name() {
     return ContainerCluster.BACKEND;

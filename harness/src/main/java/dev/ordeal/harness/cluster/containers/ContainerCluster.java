@@ -297,9 +297,9 @@ final class ContainerCluster extends RealCluster {
     var direct =
         new TcpProbes(
             question,
-            link -> links().linkFromHere(link.from(), link.to()),
+            link -> Optional.of(links().probedLink(link.from(), link.to())),
             this::home,
-            mesh()::probesComeFrom);
+            links()::probesComeFrom);
     return packets == null
         ? direct
         : new PacketProbes(
@@ -309,12 +309,12 @@ final class ContainerCluster extends RealCluster {
             name -> address(name).map(at -> new HostPort(at, settings.program().port())));
   }
 
-  /** Returns a node's own address if this JVM can reach it, and otherwise its client proxy. */
+  /** Returns an address that leads to a node directly, or its client proxy if the node is down. */
   private HostPort home(Node node) {
+    var server = links().of(node.name());
     return address(node.name())
-        .filter(address -> links().direct())
-        .map(address -> new HostPort(address, settings.program().port()))
-        .orElseGet(() -> links().of(node.name()).clients(node.name()));
+        .map(address -> server.access().node(new HostPort(address, settings.program().port())))
+        .orElseGet(() -> server.probedLink(Network.CLIENTS, node.name()));
   }
 
   private Optional<NetworkNamespace> namespace(String name) {

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.platform.Architecture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -176,6 +177,21 @@ public final class ContainerEngine {
     return lost != null;
   }
 
+  /**
+   * Returns the architecture of the engine's machine.
+   *
+   * @throws SetupFailure if the engine does not run Linux containers
+   */
+  Architecture architecture() {
+    var info = call("reading its description", () -> client.infoCmd().exec());
+    if ("windows".equalsIgnoreCase(info.getOsType())) {
+      throw new SetupFailure(
+          "the container engine runs Windows containers, but Ordeal needs Linux containers: choose"
+              + " \"Switch to Linux containers\" in Docker Desktop");
+    }
+    return Architecture.named(String.valueOf(info.getArchitecture()));
+  }
+
   /** Returns the host on which the engine publishes container ports. */
   String host() {
     return host;
@@ -192,15 +208,13 @@ public final class ContainerEngine {
   }
 
   /**
-   * Returns whether this machine is attached to a bridge network of the engine and can reach its
-   * containers directly. A closed port then refuses connections, whereas the engine's port mapper
-   * would accept and drop them. {@code -Dordeal.containers.direct=false} forces the result to
-   * false.
+   * Returns whether this machine is attached to a bridge network of the engine, and so may reach
+   * its containers directly. {@code -Dordeal.containers.direct=false} forces the result to false.
    *
    * <p>The bridge is identified by its interface name, which the engine derives from the network
    * id. Its address is not unique: a remote or rootless engine may use the same one.
    */
-  boolean reachesDirectly(String network) {
+  boolean isAttachedTo(String network) {
     if ("false".equals(System.getProperty(DIRECT))) {
       return false;
     }

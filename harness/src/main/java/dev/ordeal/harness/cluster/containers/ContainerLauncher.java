@@ -5,7 +5,6 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeLauncher;
 import dev.ordeal.harness.internal.packets.PacketNetwork;
-import dev.ordeal.harness.internal.ports.Listening;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,13 +23,9 @@ final class ContainerLauncher extends NodeLauncher {
 
   @Override
   protected void spawn(Node node) {
-    boolean isDirect = cluster.links().of(node.name()).direct();
     clocks.ifPresent(clock -> clock.starting(node.name()));
     cluster.process(node).start();
     cluster.packets().ifPresent(PacketNetwork::restarted);
-    if (!isDirect) {
-      admitClients(node);
-    }
   }
 
   @Override
@@ -38,20 +33,14 @@ final class ContainerLauncher extends NodeLauncher {
     return cluster.process(node).exitCode();
   }
 
-  /**
-   * Returns whether the node accepts connections. If this JVM cannot reach the node's container
-   * directly, the check goes through the proxy that clients use.
-   */
   @Override
   public boolean listens(Node node) {
-    var server = cluster.links().of(node.name());
-    return server.direct()
-        ? cluster
-            .process(node)
-            .address()
-            .filter(host -> Listening.at(new HostPort(host, port)))
-            .isPresent()
-        : Listening.behind(server.clients(node.name()));
+    var access = cluster.links().of(node.name()).access();
+    return cluster
+        .process(node)
+        .address()
+        .filter(host -> access.isListening(new HostPort(host, port)))
+        .isPresent();
   }
 
   @Override

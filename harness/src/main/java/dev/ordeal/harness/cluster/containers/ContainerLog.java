@@ -3,7 +3,9 @@ package dev.ordeal.harness.cluster.containers;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
+import dev.ordeal.harness.cluster.containers.Transfer.Timeouts;
 import dev.ordeal.harness.internal.Waiting;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -17,6 +19,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  * arrives, so that the log survives if the test JVM is killed.
  */
 final class ContainerLog implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration SILENCE = Duration.ofSeconds(5);
+
+  /** Limits the wait for a container that is still running and printing. */
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
   private static final int TAIL_BYTES = 16 * 1024;
 
@@ -33,7 +40,9 @@ final class ContainerLog implements AutoCloseable {
   private final OutputStream out;
   private String last = "";
   private String known = "";
-  private ResultCallback.@Nullable Adapter<Frame> following;
+  private @Nullable Following following;
+
+  private record Following(Transfer transfer, Closeable stream) {}
 
   ContainerLog(Path file) {
     this.file = file;
@@ -64,14 +73,14 @@ final class ContainerLog implements AutoCloseable {
   void follow(DockerClient client, String container) {
     finish();
     rememberWhatIsKnown();
-    var callback =
-        new ResultCallback.Adapter<Frame>() {
-          @Override
-          public void onNext(Frame frame) {
-            take(frame.getPayload());
-          }
-        };
-    following = callback;
+    var transfer = new Transfer();
+    ResultCallback.Adapter<Frame> callback =
+        transfer.callback(
+            frame -> {
+              take(frame.getPayload());
+              return true;
+            });
+    following = new Following(transfer, callback);
     client
         .logContainerCmd(container)
         .withStdOut(true)
@@ -101,17 +110,32 @@ final class ContainerLog implements AutoCloseable {
     }
   }
 
-  /** Waits up to five seconds for the remaining output of a container that has exited. */
+  /** Waits for the remaining output of a container that has exited, for as long as it arrives. */
   void finish() {
-    var callback = following;
+    var rest = following;
     following = null;
-    if (callback == null) {
+    if (rest == null) {
       return;
     }
-    try (callback) {
-      Waiting.uninterruptibly(PATIENCE.toNanos(), callback::awaitCompletion);
+    var stream = rest.stream();
+    try (stream) {
+      if (!Waiting.uninterruptibly(
+          LONGEST_WAIT.toNanos(), (time, unit) -> await(rest, time, unit))) {
+        mark("the rest of the container's log did not arrive in time");
+      }
     } catch (IOException | RuntimeException lost) {
       mark("the rest of the container's log could not be read: " + lost);
+    }
+  }
+
+  private static boolean await(Following rest, long time, TimeUnit unit)
+      throws InterruptedException {
+    rest.transfer().advance();
+    var limit = Duration.ofNanos(unit.toNanos(time));
+    try {
+      return rest.transfer().await(new Timeouts(SILENCE, SILENCE, limit), rest.transfer()::abandon);
+    } catch (ExecutionException failure) {
+      throw new IllegalStateException(failure.getCause());
     }
   }
 

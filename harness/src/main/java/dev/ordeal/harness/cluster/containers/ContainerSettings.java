@@ -20,6 +20,7 @@ import org.testcontainers.containers.GenericContainer;
  * @param program the program that runs in each container
  * @param proxies the server that runs the links' proxies
  * @param swarm the machines to use; if empty, the engine that Testcontainers finds is used
+ * @param mayBeDirect whether this JVM may use the containers' own addresses if it can reach them
  */
 record ContainerSettings(
     NodeSettings nodes,
@@ -27,7 +28,8 @@ record ContainerSettings(
     Source containers,
     Program program,
     ProxyServer proxies,
-    Optional<Swarm> swarm) {
+    Optional<Swarm> swarm,
+    boolean mayBeDirect) {
 
   /** Pulls or builds the image on an engine, and returns a factory for the nodes' containers. */
   interface Source {
@@ -90,7 +92,8 @@ record ContainerSettings(
         new Program(
             7000, place -> List.of(), place -> Map.of(), "/data", new TreeMap<>(), Map.of()),
         ProxyServer.embedded(),
-        Optional.empty());
+        Optional.empty(),
+        true);
   }
 
   /** Returns the engines that will run the named nodes. */
@@ -100,19 +103,24 @@ record ContainerSettings(
         .orElseGet(() -> Fleet.of(ContainerEngine.find(), names));
   }
 
+  ContainerSettings indirect() {
+    return new ContainerSettings(nodes, what, containers, program, proxies, swarm, false);
+  }
+
   ContainerSettings with(Swarm swarm) {
-    return new ContainerSettings(nodes, what, containers, program, proxies, Optional.of(swarm));
+    return new ContainerSettings(
+        nodes, what, containers, program, proxies, Optional.of(swarm), mayBeDirect);
   }
 
   ContainerSettings with(NodeSettings nodes) {
-    return new ContainerSettings(nodes, what, containers, program, proxies, swarm);
+    return new ContainerSettings(nodes, what, containers, program, proxies, swarm, mayBeDirect);
   }
 
   ContainerSettings with(Program program) {
-    return new ContainerSettings(nodes, what, containers, program, proxies, swarm);
+    return new ContainerSettings(nodes, what, containers, program, proxies, swarm, mayBeDirect);
   }
 
   ContainerSettings with(ProxyServer proxies) {
-    return new ContainerSettings(nodes, what, containers, program, proxies, swarm);
+    return new ContainerSettings(nodes, what, containers, program, proxies, swarm, mayBeDirect);
   }
 }

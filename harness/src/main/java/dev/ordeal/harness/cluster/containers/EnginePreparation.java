@@ -3,7 +3,6 @@ package dev.ordeal.harness.cluster.containers;
 import dev.ordeal.harness.cluster.SetupFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,6 @@ import org.testcontainers.DockerClientFactory;
  * @param hostKnown whether Testcontainers knows the host on which container ports are published
  */
 record EnginePreparation(Images images, Map<String, String> environment, boolean hostKnown) {
-  private static final Duration PULL = Duration.ofSeconds(90);
 
   /** Ryuk, Testcontainers' clean-up container. */
   private static final Wanted RYUK =
@@ -66,7 +64,7 @@ record EnginePreparation(Images images, Map<String, String> environment, boolean
   void prepare() {
     var missing = new ArrayList<Wanted>();
     for (Wanted wanted : wanted()) {
-      if (!wanted.image().map(image -> images.obtain(image, PULL)).orElse(true)) {
+      if (!wanted.image().map(images::obtain).orElse(true)) {
         missing.add(wanted);
       }
     }

@@ -1,20 +1,26 @@
 package dev.ordeal.harness.cluster.containers;
 
-import com.github.dockerjava.api.command.BuildImageResultCallback;
-import com.github.dockerjava.api.command.PullImageResultCallback;
+import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.BuildResponseItem;
 import com.github.dockerjava.api.model.Image;
+import com.github.dockerjava.api.model.PullResponseItem;
+import com.github.dockerjava.api.model.ResponseItem;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.containers.Transfer.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.RemoteDockerImage;
 import org.testcontainers.utility.DockerImageName;
@@ -25,20 +31,36 @@ import org.testcontainers.utility.ImageNameSubstitutor;
  * Ordeal built.
  */
 final class Images {
-  private static final Duration PULL = Duration.ofMinutes(5);
+  private static final System.Logger LOG = System.getLogger(Images.class.getName());
+  private static final Duration REPORT = Duration.ofSeconds(10);
 
   /**
-   * How long a pull may stay silent. An engine that cannot reach its registry hangs for minutes.
+   * An engine that cannot reach its registry hangs for minutes, so the first response must come
+   * soon. Later, an engine reports only every 512 KiB, which takes long on a slow connection.
    */
-  private static final Duration SILENCE = Duration.ofSeconds(20);
+  private static final Timeouts PULL =
+      new Timeouts(Duration.ofSeconds(30), Duration.ofMinutes(3), REPORT);
 
-  private static final Duration BUILD = Duration.ofMinutes(10);
+  /** An engine is silent while it receives the files of a build, or unpacks an image. */
+  private static final Timeouts UPLOAD =
+      new Timeouts(Duration.ofMinutes(10), Duration.ofMinutes(10), REPORT);
+
+  private static final Duration UNLIMITED = Duration.ofDays(1);
   private static final Duration KEPT = Duration.ofDays(1);
 
   private final ContainerEngine engine;
+  private final Timeouts pullTimeouts;
+  private final Consumer<String> reports;
 
   Images(ContainerEngine engine) {
+    this(engine, PULL, report -> LOG.log(System.Logger.Level.INFO, report));
+  }
+
+  /** Uses the given timeouts for pulls, and passes progress reports to the consumer. */
+  Images(ContainerEngine engine, Timeouts pullTimeouts, Consumer<String> reports) {
     this.engine = engine;
+    this.pullTimeouts = pullTimeouts;
+    this.reports = reports;
   }
 
   /**
@@ -71,8 +93,8 @@ final class Images {
         });
   }
 
-  /** Returns whether an image is present or could be pulled in time. A failure is not retried. */
-  boolean obtain(String image, Duration bound) {
+  /** Returns whether an image is present or could be pulled. A failure is not retried. */
+  boolean obtain(String image) {
     var name = named(image);
     if (present(name)) {
       return true;
@@ -81,7 +103,7 @@ final class Images {
       return false;
     }
     try {
-      pull(name, bound);
+      pull(name);
       return true;
     } catch (SetupFailure unreachable) {
       engine.cannotObtain(name);
@@ -104,38 +126,67 @@ final class Images {
   /** Pulls an image by its exact name if the engine does not have it. */
   void obtainNamed(String name) {
     if (!present(name)) {
-      pull(name, PULL);
+      pull(name);
     }
   }
 
-  private void pull(String name, Duration bound) {
+  private void pull(String name) {
     var image = DockerImageName.parse(name);
-    try (var pull =
-        engine
-            .client()
-            .pullImageCmd(image.getUnversionedPart())
-            .withTag(image.getVersionPart())
-            .exec(new PullImageResultCallback())) {
-      if (isDone(pull, SILENCE)) {
-        return;
+    var progress = new PullProgress();
+    var transfer = new Transfer();
+    ResultCallback.Adapter<PullResponseItem> callback = messages(transfer, progress::update);
+    try (callback) {
+      var command = engine.client().pullImageCmd(image.getUnversionedPart());
+      command.withTag(image.getVersionPart()).exec(callback);
+      Runnable report = () -> reports.accept("pulling " + name + ": " + progress.describe());
+      if (!transfer.await(pullTimeouts, report)) {
+        throw transfer.hasBegun()
+            ? stalled(name, progress)
+            : absent(name, "no registry responded within " + seconds(pullTimeouts.first()), null);
       }
-      if (!pull.awaitStarted(0, TimeUnit.SECONDS)) {
-        throw absent(name, "no registry responded within " + SILENCE.toSeconds() + " s", null);
-      }
-      if (!isDone(pull, bound.minus(SILENCE))) {
-        throw absent(name, "the pull did not finish within " + bound.toSeconds() + " s", null);
-      }
-    } catch (DockerException | DockerClientException | IOException failure) {
-      throw absent(name, String.valueOf(failure.getMessage()).strip(), failure);
+    } catch (ExecutionException | IOException failure) {
+      throw absent(name, reason(failure), failure);
     } catch (InterruptedException interrupt) {
       Thread.currentThread().interrupt();
       throw absent(name, "the pull was interrupted", interrupt);
     }
+    if (!present(name)) {
+      throw absent(name, "the engine ended the pull with " + progress.describe(), null);
+    }
   }
 
-  private static boolean isDone(PullImageResultCallback pull, Duration bound)
-      throws InterruptedException {
-    return pull.awaitCompletion(bound.toMillis(), TimeUnit.MILLISECONDS);
+  /** Returns a callback that fails the transfer if the engine sends an error message. */
+  private static <T extends ResponseItem> ResultCallback.Adapter<T> messages(
+      Transfer transfer, Predicate<T> isProgress) {
+    return transfer.callback(
+        message -> {
+          if (message.isErrorIndicated()) {
+            transfer.fail(new IOException(error(message)));
+          }
+          return isProgress.test(message);
+        });
+  }
+
+  @SuppressWarnings("deprecation") // Some engines send only the older field.
+  private static String error(ResponseItem message) {
+    var detail = message.getErrorDetail();
+    return String.valueOf(detail == null ? message.getError() : detail.getMessage());
+  }
+
+  private static String reason(Exception failure) {
+    var cause = failure instanceof ExecutionException ? failure.getCause() : null;
+    return String.valueOf(Objects.requireNonNullElse(cause, failure).getMessage()).strip();
+  }
+
+  private static String seconds(Duration time) {
+    return time.toSeconds() + " s";
+  }
+
+  private SetupFailure stalled(String name, PullProgress progress) {
+    return new SetupFailure(
+        ("the pull of %s stalled: it made no progress for %s, with %s. Check the engine's"
+                + " connection to the registry, or run docker pull %s first")
+            .formatted(name, seconds(pullTimeouts.stall()), progress.describe(), name));
   }
 
   private static SetupFailure absent(
@@ -154,33 +205,55 @@ final class Images {
     if (present(name)) {
       return;
     }
-    other.call(
-        "sending the image " + name,
-        BUILD,
-        () -> {
-          try (var image = other.client().saveImageCmd(name).exec()) {
-            return engine.client().loadImageCmd(image).exec();
-          }
-        });
+    var what = "sending the image " + name;
+    var transfer = new Transfer();
+    var image = other.call(what, UPLOAD.first(), () -> other.client().saveImageCmd(name).exec());
+    try (image) {
+      var load = engine.client().loadImageCmd(transfer.watch(image));
+      transfer.run(() -> engine.call(what, UNLIMITED, load::exec));
+      await(transfer, what);
+    } catch (IOException failure) {
+      throw new SetupFailure(what + " failed: " + reason(failure), failure);
+    }
   }
 
   /** Builds an image from a folder that holds a Dockerfile. */
   void build(String name, String kind, Path folder) {
-    try (var build =
-        engine
-            .client()
-            .buildImageCmd()
-            .withBaseDirectory(folder.toFile())
-            .withDockerfile(folder.resolve("Dockerfile").toFile())
-            .withTags(Set.of(name))
-            .withLabels(Map.of(Labels.IMAGE, kind))
-            .withRemove(true)
-            .withForcerm(true)
-            .exec(new BuildImageResultCallback())) {
-      build.awaitImageId(BUILD.toSeconds(), TimeUnit.SECONDS);
-    } catch (RuntimeException | IOException failure) {
-      throw new SetupFailure(
-          "cannot build the image " + name + ": " + failure.getMessage(), failure);
+    var what = "building the image " + name;
+    var transfer = new Transfer();
+    ResultCallback.Adapter<BuildResponseItem> callback = messages(transfer, message -> true);
+    try (callback) {
+      engine
+          .client()
+          .buildImageCmd()
+          .withBaseDirectory(folder.toFile())
+          .withDockerfile(folder.resolve("Dockerfile").toFile())
+          .withTags(Set.of(name))
+          .withLabels(Map.of(Labels.IMAGE, kind))
+          .withRemove(true)
+          .withForcerm(true)
+          .exec(callback);
+      await(transfer, what);
+    } catch (DockerException | DockerClientException | IOException failure) {
+      throw new SetupFailure(what + " failed: " + reason(failure), failure);
+    }
+    if (!present(name)) {
+      throw new SetupFailure(what + " ended without an image: check the engine's log");
+    }
+  }
+
+  private void await(Transfer transfer, String what) {
+    try {
+      if (!transfer.await(UPLOAD, () -> reports.accept("still " + what))) {
+        throw new SetupFailure(
+            "%s made no progress for %s: the engine is hung or overloaded; check its log"
+                .formatted(what, seconds(UPLOAD.stall())));
+      }
+    } catch (ExecutionException failure) {
+      throw new SetupFailure(what + " failed: " + reason(failure), failure);
+    } catch (InterruptedException interrupt) {
+      Thread.currentThread().interrupt();
+      throw new SetupFailure(what + " was interrupted", interrupt);
     }
   }
 
@@ -194,8 +267,7 @@ final class Images {
         try {
           engine.client().removeImageCmd(image.getId()).exec();
         } catch (DockerException inUse) {
-          System.getLogger(Images.class.getName())
-              .log(System.Logger.Level.DEBUG, "kept the image " + image.getId(), inUse);
+          LOG.log(System.Logger.Level.DEBUG, "kept the image " + image.getId(), inUse);
         }
       }
     }

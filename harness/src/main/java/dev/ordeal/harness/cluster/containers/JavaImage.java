@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.containers;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.CacheFolder;
 import dev.ordeal.harness.internal.classpath.FolderJar;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,8 +31,10 @@ import java.util.stream.Stream;
  * image is a main class followed by its arguments.
  *
  * <p>By default the image has no base image. It contains a runtime linked from the current JDK, so
- * nothing is pulled. An image is named by a hash of its contents, built on first use and then
- * reused. It has an empty folder {@code /data} for the node's durable data.
+ * nothing is pulled. If the engine cannot run that JDK, as on macOS and Windows, or if the JDK
+ * cannot be linked, the image is built on {@code eclipse-temurin:<version>-jre} instead, with the
+ * current JDK's feature version. An image is named by a hash of its contents, built on first use
+ * and then reused. It has an empty folder {@code /data} for the node's durable data.
  *
  * @param classPath the directories and jars to include
  * @param modules the modules of the linked runtime
@@ -131,9 +134,14 @@ public record JavaImage(
   }
 
   String build(ContainerEngine engine) {
+    return build(engine, Platform.current());
+  }
+
+  /** Builds the image for a JDK that runs on the given platform. */
+  String build(ContainerEngine engine, Platform platform) {
     synchronized (JavaImage.class) {
       var images = new Images(engine);
-      var bottom = base.map(images::require).orElseGet(() -> linkedRuntime(images));
+      var bottom = base.map(images::require).orElseGet(() -> runtime(images, platform, engine));
       try {
         var jars = jars();
         var name = REPOSITORY + "program:" + hash(bottom, dockerfile(bottom, jars.size()), jars);
@@ -148,6 +156,22 @@ public record JavaImage(
       } catch (IOException failure) {
         throw new SetupFailure("cannot build an image of " + classPath + ": " + failure, failure);
       }
+    }
+  }
+
+  private String runtime(Images images, Platform platform, ContainerEngine engine) {
+    var obstacle = LinkedRuntime.obstacle(platform, engine.architecture(), LinkedRuntime.JDK);
+    if (obstacle.isEmpty()) {
+      return linkedRuntime(images);
+    }
+    var jre = "eclipse-temurin:" + Runtime.version().feature() + "-jre";
+    try {
+      return images.require(jre);
+    } catch (SetupFailure failure) {
+      throw new SetupFailure(
+          "Java containers need the base image %s, because %s. However, %s"
+              .formatted(jre, obstacle.get(), failure.getMessage()),
+          failure);
     }
   }
 

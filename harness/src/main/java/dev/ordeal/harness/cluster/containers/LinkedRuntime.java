@@ -1,6 +1,8 @@
 package dev.ordeal.harness.cluster.containers;
 
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.platform.Architecture;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +27,12 @@ import java.util.stream.Stream;
  * @param modules the modules to include
  */
 record LinkedRuntime(SortedSet<String> modules) {
-  private static final Path JDK = Path.of(System.getProperty("java.home"));
+  /** The folder of the current JDK. */
+  static final Path JDK = Path.of(System.getProperty("java.home"));
+
+  /** The first Java version whose jlink can work without the JDK's {@code jmods} folder. */
+  private static final int LINKS_WITHOUT_JMODS = 24;
+
   private static final int LINK_SECONDS = 300;
 
   /** Matches a line of ldd such as {@code libz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x...)}. */
@@ -37,6 +44,25 @@ record LinkedRuntime(SortedSet<String> modules) {
 
   LinkedRuntime {
     modules = Collections.unmodifiableSortedSet(new TreeSet<>(modules));
+  }
+
+  /** Returns why a JDK cannot supply the runtime for an engine, or empty if it can. */
+  static Optional<String> obstacle(Platform platform, Architecture engine, Path jdk) {
+    if (!platform.isLinux()) {
+      return Optional.of("a JDK for " + platform.os() + " does not run in a Linux container");
+    }
+    if (platform.architecture() != engine) {
+      return Optional.of(
+          "this JDK is for " + platform.architecture() + " and the engine runs on " + engine);
+    }
+    if (!Files.isExecutable(jdk.resolve("bin/jlink"))) {
+      return Optional.of(jdk + " has no jlink");
+    }
+    if (!Files.isDirectory(jdk.resolve("jmods"))
+        && Runtime.version().feature() < LINKS_WITHOUT_JMODS) {
+      return Optional.of(jdk + " has no jmods folder, which jlink needs");
+    }
+    return platform.missing("ldd").stream().findAny().map(ldd -> ldd + " is not installed");
   }
 
   /** Returns a text that identifies the runtime by its JDK, architecture and modules. */
@@ -52,14 +78,7 @@ record LinkedRuntime(SortedSet<String> modules) {
 
   /** Writes {@code /jre}, the shared libraries, and the configuration files that libc reads. */
   void writeTo(Path root) throws IOException {
-    if (!System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux")) {
-      throw new SetupFailure(cannot("it is not a JDK for Linux"));
-    }
     var jlink = JDK.resolve("bin/jlink");
-    if (!Files.isExecutable(jlink)) {
-      throw new SetupFailure(
-          cannot("it has no " + jlink + " (it is a JRE, or jlink is in a separate package)"));
-    }
     var runtime = root.resolve("jre");
     run(
         List.of(

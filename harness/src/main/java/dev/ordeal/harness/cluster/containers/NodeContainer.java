@@ -265,15 +265,16 @@ final class NodeContainer {
     if (!running()) {
       return Optional.empty();
     }
-    try {
-      var result = container.execInContainer(command);
-      return result.getExitCode() == 0 ? Optional.of(result.getStdout()) : Optional.empty();
-    } catch (IOException | UnsupportedOperationException noSuchProgram) {
-      return Optional.empty();
-    } catch (InterruptedException early) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
-    }
+    return engine.call(
+        "running " + command[0] + " in " + name,
+        () -> {
+          try {
+            var result = container.execInContainer(command);
+            return result.getExitCode() == 0 ? Optional.of(result.getStdout()) : Optional.empty();
+          } catch (IOException | UnsupportedOperationException noSuchProgram) {
+            return Optional.empty();
+          }
+        });
   }
 
   Optional<HostConfig> hostConfig() {

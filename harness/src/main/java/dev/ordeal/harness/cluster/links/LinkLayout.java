@@ -49,4 +49,11 @@ public interface LinkLayout {
   default HostPort upstream(String to, String port) {
     return upstream(to);
   }
+
+  /**
+   * Reports whether the proxies of a node's clients refuse connections. It is called before they
+   * start to refuse, and after they have stopped. A relay in front of these proxies must refuse
+   * too, or a request that was never sent would be indeterminate. Does nothing by default.
+   */
+  default void clientsRefused(String node, boolean isRefused) {}
 }

@@ -58,12 +58,14 @@ public final class LinkMesh implements Network, AutoCloseable {
   private final OrdealApi api;
   private final JointChange joint;
   private final LinkProxies proxies;
+  private final LinkLayout layout;
   private final List<Imposition> impositions = new ArrayList<>();
   private final Set<String> unserved = new LinkedHashSet<>();
   private boolean isJoint;
   private boolean closed;
 
-  private LinkMesh(HostPort control, Collection<String> nodes, Duration bound) {
+  private LinkMesh(HostPort control, Collection<String> nodes, LinkLayout layout, Duration bound) {
+    this.layout = layout;
     this.control = new ControlApi(control, bound);
     this.api = new OrdealApi(control, bound);
     this.joint = new JointChange(api);
@@ -88,7 +90,7 @@ public final class LinkMesh implements Network, AutoCloseable {
       LinkLayout layout,
       Duration bound,
       boolean jointly) {
-    var mesh = new LinkMesh(control, nodes, bound);
+    var mesh = new LinkMesh(control, nodes, layout, bound);
     try {
       mesh.proxies.create(mesh.control, layout);
       mesh.isJoint = jointly && mesh.control.one("querying its features", mesh.api::isThere);
@@ -262,11 +264,22 @@ public final class LinkMesh implements Network, AutoCloseable {
   }
 
   private void become(String what, Map<Link, LinkState> wanted) {
+    reportClients(wanted, true);
     if (isJoint) {
       becomeJointly(what, wanted);
     } else {
       becomeOneByOne(what, wanted);
     }
+    reportClients(wanted, false);
+  }
+
+  private void reportClients(Map<Link, LinkState> wanted, boolean isRefused) {
+    wanted.forEach(
+        (link, state) -> {
+          if (link.from().equals(CLIENTS) && state.refused() == isRefused) {
+            layout.clientsRefused(link.to(), isRefused);
+          }
+        });
   }
 
   private void becomeOneByOne(String what, Map<Link, LinkState> wanted) {

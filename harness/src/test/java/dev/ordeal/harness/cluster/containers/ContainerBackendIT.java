@@ -11,16 +11,13 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
-import dev.ordeal.harness.internal.reaper.Ownership;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -50,16 +47,6 @@ class ContainerBackendIT {
   @AfterEach
   void forget_settings() {
     System.clearProperty(DIRECT);
-  }
-
-  @Test
-  void clients_reach_nodes_through_mapped_ports_where_they_have_no_other_way() throws Exception {
-    System.setProperty(DIRECT, "false");
-    try (var cluster = TestNodes.backend(2).open(site)) {
-      assertThat(cluster.nodes())
-          .allMatch(node -> node.address().getHostString().equals(ContainerEngine.find().host()));
-      TestNodes.judge(cluster);
-    }
   }
 
   @Test
@@ -111,8 +98,8 @@ class ContainerBackendIT {
 
   @Test
   void a_node_that_ends_well_at_its_start_is_refused_behind_mapped_ports_too() {
-    System.setProperty(DIRECT, "false");
-    var backend = ContainerBackend.of(1, TestNodes.IMAGE).command(place -> List.of("-version"));
+    var backend =
+        ContainerBackend.of(1, TestNodes.IMAGE).command(place -> List.of("-version")).indirect();
     assertThatThrownBy(() -> backend.open(site))
         .isInstanceOf(SetupFailure.class)
         .hasMessageContaining("n1 ended with exit code 0 before it was ready");
@@ -124,9 +111,7 @@ class ContainerBackendIT {
       var deaths = cluster.capability(Deaths.class).orElseThrow();
       assertThat(deaths.broken()).isEmpty();
       var engine = ContainerEngine.find().client();
-      var ofLinks =
-          Map.of(Labels.OWNER, Ownership.ofThisJvm().toString(), Labels.NODE, LinksContainer.ALIAS);
-      for (var links : engine.listContainersCmd().withLabelFilter(ofLinks).exec()) {
+      for (var links : TestNodes.proxyContainers()) {
         engine.killContainerCmd(links.getId()).exec();
       }
       assertThat(deaths.broken())
@@ -154,17 +139,13 @@ class ContainerBackendIT {
   }
 
   @Test
-  void the_proxies_are_published_to_this_machine_only() {
+  void the_property_selects_indirect_mode_in_which_the_api_is_private_too() {
     System.setProperty(DIRECT, "false");
     try (var cluster = TestNodes.backend(1).open(site)) {
-      int port = cluster.nodes().get(0).address().getPort();
-      var published =
-          ContainerEngine.find().client().listContainersCmd().exec().stream()
-              .flatMap(container -> Arrays.stream(container.getPorts()))
-              .filter(mapped -> Objects.equals(mapped.getPublicPort(), port))
-              .map(mapped -> String.valueOf(mapped.getIp()))
-              .toList();
-      assertThat(published).containsOnly("127.0.0.1");
+      System.clearProperty(DIRECT);
+
+      assertThat(cluster.nodes().get(0).address().getAddress().isLoopbackAddress()).isTrue();
+      TestNodes.assertApiIsPrivate();
     }
   }
 
@@ -172,7 +153,7 @@ class ContainerBackendIT {
   void a_node_that_never_listens_is_refused_when_its_time_is_over() {
     var backend =
         TestNodes.backend(1).port(7001).command(place -> TestNodeCommand.withClass(deaf(place)));
-    assertThatThrownBy(() -> backend.startTimeout(Duration.ofSeconds(3)).open(site))
+    assertThatThrownBy(() -> backend.indirect().startTimeout(Duration.ofSeconds(3)).open(site))
         .isInstanceOf(SetupFailure.class)
         .hasMessageContaining("n1 was not ready within 3.0 s")
         .hasMessageContaining("7001");

@@ -1,10 +1,13 @@
 package dev.ordeal.harness.cluster.containers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.StandingCluster;
 import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @RequiresContainers
 @Tag("engine")
@@ -14,6 +17,17 @@ class ContainerConformanceIT extends ContainersConformance {
   @AfterAll
   static void close() {
     STANDING.close();
+  }
+
+  @Test
+  void direct_mode_is_detected_exactly_if_this_machine_has_the_bridge() throws Exception {
+    var address = STANDING.take().nodes().get(0).address().getAddress();
+    var networks = TestNodes.proxyContainers().get(0).getNetworkSettings().getNetworks();
+    var network = String.valueOf(networks.values().iterator().next().getNetworkID());
+
+    assertThat(address.isLoopbackAddress())
+        .isNotEqualTo(ContainerEngine.find().isAttachedTo(network));
+    TestNodes.assertApiIsPrivate();
   }
 
   @Override

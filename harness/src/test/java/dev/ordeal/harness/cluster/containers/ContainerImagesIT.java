@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.Gson;
+import dev.ordeal.harness.cluster.ClusterDriver;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.Ownership;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.toxiproxy.ToxiproxyMain;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.TestcontainersConfiguration;
 
 /** Tests the images, user-defined containers and files from which container nodes are created. */
 @RequiresContainers
@@ -42,19 +45,62 @@ class ContainerImagesIT {
     makeToxiproxyImage(image);
     try (var cluster = TestNodes.backend(2).proxies(ProxyServer.original(image)).open(site)) {
       TestNodes.judge(cluster);
+      TestNodes.assertApiIsPrivate();
     }
   }
 
-  /** Builds an image that, like Toxiproxy's, serves the API on 0.0.0.0:8474 by default. */
+  /** Builds an image whose entry point, like Toxiproxy's, is a server that takes options. */
   private void makeToxiproxyImage(String image) throws IOException {
-    var engine = ContainerEngine.find();
-    var server = JavaImage.holding(ToxiproxyMain.class, Gson.class).build(engine);
-    var context = Files.createDirectory(folder.resolve("image"));
-    Files.writeString(
-        context.resolve("Dockerfile"),
-        "FROM %s\nCMD [\"%s\", \"-host\", \"0.0.0.0\"]\n"
+    var server = JavaImage.holding(ToxiproxyMain.class, Gson.class).build();
+    build(
+        image,
+        """
+        FROM %s
+        ENTRYPOINT ["java", "-XX:+UseSerialGC", "-cp", "/app/*", "%s"]
+        CMD ["-host=0.0.0.0"]
+        """
             .formatted(server, ToxiproxyMain.class.getName()));
-    new Images(engine).build(image, "test", context);
+  }
+
+  private void build(String image, String dockerfile) throws IOException {
+    var context = Files.createTempDirectory(folder, "image");
+    Files.writeString(context.resolve("Dockerfile"), dockerfile);
+    new Images(ContainerEngine.find()).build(image, "test", context);
+  }
+
+  @Test
+  void a_failed_build_shows_the_error_of_the_engine() {
+    assertThatThrownBy(() -> build("ordeal/test-of-failure:1", "FROM scratch\nCOPY absent /\n"))
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContainingAll("ordeal/test-of-failure:1", "absent");
+  }
+
+  /** A mirror prefix leads to a stand-in, so that the real base image is never replaced. */
+  @Test
+  void on_other_platforms_an_image_is_built_on_a_jre_image() throws Exception {
+    var engine = ContainerEngine.find();
+    var mirror = "localhost/ordeal-test/";
+    var base = mirror + "eclipse-temurin:" + Runtime.version().feature() + "-jre";
+    build(base, "FROM " + TestNodes.IMAGE.build() + "\nENV STAND_IN=yes\n");
+    var settings = TestcontainersConfiguration.getInstance().getUserProperties();
+    settings.setProperty("hub.image.name.prefix", mirror);
+    String image;
+    try {
+      image = TestNodes.IMAGE.build(engine, Platform.of("Mac OS X", "aarch64"));
+      assertThat(TestNodes.IMAGE.build(engine, Platform.of("Windows 11", "amd64")))
+          .isEqualTo(image);
+    } finally {
+      settings.remove("hub.image.name.prefix");
+    }
+
+    assertThat(engine.client().inspectImageCmd(image).exec().getConfig().getEnv())
+        .contains("STAND_IN=yes");
+    assertThat(image).isEqualTo(TestNodes.IMAGE.onBase(base).build());
+    try (var cluster =
+        ContainerBackend.of(1, image).command(TestNodeCommand::withClass).open(site)) {
+      var on = new ClusterDriver(cluster);
+      assertThat(on.call(on.node(1), Map.of("type", "ping"))).containsEntry("type", "ping_ok");
+    }
   }
 
   @Test
@@ -68,17 +114,6 @@ class ContainerImagesIT {
                         .withCommand(TestNodeCommand.withClass(place).toArray(String[]::new))
                         .waitingFor(Wait.forLogMessage(".*serving.*", 1)))
             .port(7123);
-    try (var cluster = backend.open(site)) {
-      TestNodes.judge(cluster);
-    }
-  }
-
-  @Test
-  void an_image_can_stand_on_another_one_that_has_a_runtime() throws Exception {
-    var runtime = TestNodes.IMAGE.build();
-    var image = TestNodes.IMAGE.onBase(runtime);
-    assertThat(image.build()).isNotEqualTo(runtime).isEqualTo(image.build());
-    var backend = ContainerBackend.of(2, image).command(TestNodeCommand::withClass);
     try (var cluster = backend.open(site)) {
       TestNodes.judge(cluster);
     }

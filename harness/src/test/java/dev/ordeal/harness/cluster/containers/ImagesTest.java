@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.SetupFailure;
 import java.io.IOException;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,8 +63,8 @@ class ImagesTest {
   void a_registry_is_asked_once_for_what_it_does_not_have() throws IOException {
     try (var engine = new FakeEngine(false)) {
       var images = new Images(engine.found());
-      assertThat(images.obtain("no/such:1", Duration.ofSeconds(30))).isFalse();
-      assertThat(images.obtain("no/such:1", Duration.ofSeconds(30))).isFalse();
+      assertThat(images.obtain("no/such:1")).isFalse();
+      assertThat(images.obtain("no/such:1")).isFalse();
       assertThat(engine.pulls).hasSize(1);
       assertThatThrownBy(() -> images.require("no/such:1"))
           .isInstanceOf(SetupFailure.class)

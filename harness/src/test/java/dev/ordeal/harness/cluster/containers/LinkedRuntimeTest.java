@@ -2,12 +2,31 @@ package dev.ordeal.harness.cluster.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.internal.platform.Architecture;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LinkedRuntimeTest {
+  @ParameterizedTest
+  @CsvSource({
+    "Mac OS X, aarch64, aarch64, a JDK for macOS does not run in a Linux container",
+    "Mac OS X, x86_64, x86_64, a JDK for macOS does not run in a Linux container",
+    "Windows 11, amd64, x86_64, a JDK for Windows does not run in a Linux container",
+    "Linux, amd64, aarch64, this JDK is for x86-64 and the engine runs on arm64",
+    "Linux, aarch64, x86_64, this JDK is for arm64 and the engine runs on x86-64",
+    "Linux, amd64, x86_64, has no jlink"
+  })
+  void a_jdk_that_cannot_supply_the_runtime_is_recognised(
+      String os, String arch, String engine, String why, @TempDir Path jre) {
+    assertThat(LinkedRuntime.obstacle(Platform.of(os, arch), Architecture.named(engine), jre))
+        .hasValueSatisfying(obstacle -> assertThat(obstacle).endsWith(why));
+  }
 
   @Test
   void the_libraries_outside_of_the_runtime_are_those_that_ldd_names() {

@@ -2,17 +2,23 @@ package dev.ordeal.harness.cluster.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.dockerjava.api.model.Container;
 import com.google.gson.Gson;
 import dev.ordeal.harness.client.ErrorCodes;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.ClusterDriver;
 import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.cluster.testnode.TestNodeMain;
+import dev.ordeal.harness.internal.ports.Listening;
+import dev.ordeal.harness.internal.reaper.Ownership;
+import dev.ordeal.toxiproxy.internal.shared.GatewayMain;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -30,6 +36,37 @@ final class TestNodes {
   /** Returns the swarm that the {@link RequiresSwarm} property names. */
   static Swarm swarm() {
     return Swarm.of(System.getProperty(RequiresSwarm.CONTEXT, "default"));
+  }
+
+  /** Returns the proxy containers of this JVM on the default engine. */
+  static List<Container> proxyContainers() {
+    var labels =
+        Map.of(Labels.OWNER, Ownership.ofThisJvm().toString(), Labels.NODE, LinksContainer.ALIAS);
+    return ContainerEngine.find().client().listContainersCmd().withLabelFilter(labels).exec();
+  }
+
+  /**
+   * Asserts that only the gateway is published, on loopback, and that the API does not listen on
+   * the address at which the other containers reach the proxies.
+   */
+  static void assertApiIsPrivate() {
+    var published =
+        proxyContainers().stream()
+            .flatMap(container -> Arrays.stream(container.getPorts()))
+            .filter(port -> port.getPublicPort() != null)
+            .map(port -> port.getIp() + " " + port.getPrivatePort());
+    assertThat(published).containsOnly("127.0.0.1 " + GatewayMain.PORT);
+
+    proxyContainers().stream()
+        .flatMap(container -> container.getNetworkSettings().getNetworks().values().stream())
+        .filter(
+            network -> ContainerEngine.find().isAttachedTo(String.valueOf(network.getNetworkID())))
+        .map(network -> String.valueOf(network.getIpAddress()))
+        .forEach(
+            address -> {
+              assertThat(Listening.at(new HostPort(address, GatewayMain.PORT))).isTrue();
+              assertThat(Listening.at(new HostPort(address, GatewayMain.API.port()))).isFalse();
+            });
   }
 
   /** Asserts that a link can be cut and healed, and that a node can be killed and restarted. */

@@ -1,0 +1,33 @@
+package dev.ordeal.harness.cluster.containers;
+
+import dev.ordeal.harness.cluster.Backend;
+import dev.ordeal.harness.cluster.StandingCluster;
+import dev.ordeal.harness.junit.RequiresContainers;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Runs the conformance tests in indirect mode, in which the test cannot reach the addresses of
+ * containers, as with Docker Desktop and with rootless and remote engines.
+ */
+@RequiresContainers
+@Tag("engine")
+class IndirectConformanceIT extends ContainersConformance {
+  private static final StandingCluster STANDING =
+      new StandingCluster(TestNodes.backend(3).indirect());
+
+  @AfterAll
+  static void close() {
+    STANDING.close();
+  }
+
+  @Override
+  Backend backend(int nodes) {
+    return TestNodes.backend(nodes).indirect();
+  }
+
+  @Override
+  StandingCluster standing() {
+    return STANDING;
+  }
+}
