@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,15 +72,18 @@ public abstract class PacketConformance {
   void a_probe_sees_a_cut_link_from_the_node_that_it_begins_at() {
     var probes = cluster.capability(Probes.class).orElseThrow();
     var links = List.of(new Link("n1", "n2"), new Link("n2", "n3"), new Link("clients", "n1"));
-    assertThat(probes.links(links, 1).values())
+    var generous = Duration.ofSeconds(20);
+    assertThat(probes.links(links, 1, generous).values())
         .hasSize(3)
         .allMatch(reply -> reply.answer() == Answer.ANSWERED);
     network().cut(apart(), Cut.BLACKHOLE);
     assertThat(probes.links(links, 1).get(links.get(0)).answer()).isEqualTo(Answer.SILENT);
-    assertThat(probes.links(links, 1).get(links.get(1)).answer()).isEqualTo(Answer.ANSWERED);
+    assertThat(probes.links(links.subList(1, 2), 1, generous).get(links.get(1)).answer())
+        .isEqualTo(Answer.ANSWERED);
     network().heal();
     network().cut(apart(), Cut.REFUSE);
-    assertThat(probes.links(links, 1).get(links.get(0)).answer()).isEqualTo(Answer.REFUSED);
+    assertThat(probes.links(links, 1, generous).get(links.get(0)).answer())
+        .isEqualTo(Answer.REFUSED);
   }
 
   @Test
@@ -95,6 +99,56 @@ public abstract class PacketConformance {
     assertThat(on.heard(n1)).isEmpty();
     network().heal();
     on.tellUntilHeard(n2, n1, "in again");
+  }
+
+  @Test
+  void a_partition_has_no_gap_while_either_end_restarts() throws Exception {
+    assertNoGapInRestarts(2);
+  }
+
+  /** Probes both directions throughout each restart. A refused probe ends at once. */
+  protected final void assertNoGapInRestarts(int restarts) throws Exception {
+    var probes = cluster.capability(Probes.class).orElseThrow();
+    var processes = cluster.capability(Processes.class).orElseThrow();
+    var links = List.of(new Link("n1", "n2"), new Link("n2", "n1"));
+    for (int restart = 0; restart < restarts; restart++) {
+      var node = restart % 2 == 0 ? n1 : n2;
+      network().cut(apart(), Cut.REFUSE);
+      processes.kill(node);
+      var start = CompletableFuture.runAsync(() -> processes.start(node));
+      for (boolean isUp = false; !isUp; ) {
+        isUp = start.isDone();
+        assertThat(probes.links(links, 1).values())
+            .hasSize(2)
+            .noneMatch(reply -> reply.answer() == Answer.ANSWERED);
+      }
+      start.join();
+      network().heal();
+      on.eventually(
+          "both ends respond after restart " + restart,
+          () -> probes.links(links, 1).values().stream().filter(this::isResponse).count() == 2);
+    }
+  }
+
+  private boolean isResponse(Probes.Reply reply) {
+    return reply.answer() == Answer.ANSWERED;
+  }
+
+  @Test
+  void a_killed_node_refuses_and_a_paused_node_is_silent() throws Exception {
+    var probes = cluster.capability(Probes.class).orElseThrow();
+    var processes = cluster.capability(Processes.class).orElseThrow();
+    on.eventually("n1 responds", () -> isResponse(probes.node(n1)));
+
+    processes.pause(n1);
+    assertThat(probes.node(n1).answer()).isEqualTo(Answer.SILENT);
+
+    processes.resume(n1);
+    processes.kill(n1);
+    assertThat(probes.node(n1).answer()).isNotEqualTo(Answer.ANSWERED);
+    assertThat(probes.links(List.of(new Link("n2", "n1")), 1, Duration.ofSeconds(20)).values())
+        .extracting(Probes.Reply::answer)
+        .containsExactly(Answer.REFUSED);
   }
 
   @Test

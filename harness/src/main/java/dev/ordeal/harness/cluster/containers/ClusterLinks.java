@@ -72,10 +72,6 @@ final class ClusterLinks implements AutoCloseable {
     return mesh;
   }
 
-  Collection<LinksContainer> servers() {
-    return servers.values();
-  }
-
   /** Returns the proxy container on a node's machine. */
   LinksContainer of(String node) {
     return Optional.ofNullable(servers.get(fleet.of(node))).orElseThrow();

@@ -259,8 +259,9 @@ public final class ContainerBackend implements Backend {
   /**
    * Returns a copy whose nodes connect to each other directly, and that partitions the network by
    * dropping packets. Use this for a system whose nodes cannot be configured to connect through a
-   * proxy. Links between nodes can then only be cut. This JVM must run as root on Linux, and the
-   * engine must run on this machine.
+   * proxy. Links between nodes can then only be cut. Each node gets a sidecar container with the
+   * capability {@code NET_ADMIN}, so this JVM needs no privileges. The system property {@code
+   * ordeal.packets.image} replaces the sidecar's image, which must have bash and iptables.
    */
   public ContainerBackend packets() {
     return with(settings.nodes().with(Option.PACKETS));

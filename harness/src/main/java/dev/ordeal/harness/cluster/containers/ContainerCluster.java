@@ -23,10 +23,7 @@ import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
 import dev.ordeal.harness.internal.nodes.ProxiedNode;
 import dev.ordeal.harness.internal.nodes.RealCluster;
-import dev.ordeal.harness.internal.packets.NetworkNamespace;
-import dev.ordeal.harness.internal.packets.PacketNetwork;
-import dev.ordeal.harness.internal.packets.PacketProbes;
-import dev.ordeal.harness.internal.packets.PacketTraffic;
+import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,8 +51,8 @@ final class ContainerCluster extends RealCluster {
   private final String id = UUID.randomUUID().toString();
   private final Map<String, NodeContainer> containers = new LinkedHashMap<>();
   private @Nullable ClusterLinks links;
-  private @Nullable PacketNetwork packets;
-  private Optional<Traffic> packetTraffic = Optional.empty();
+  private final Sidecars sidecars = new Sidecars();
+  private volatile Optional<PacketLinks> packets = Optional.empty();
   private Optional<ContainerClocks> clocks = Optional.empty();
 
   private volatile boolean closed;
@@ -65,7 +62,7 @@ final class ContainerCluster extends RealCluster {
     this.fleet = settings.fleet(names());
     this.settings = settings;
     capabilities()
-        .with(Network.class, () -> packets == null ? mesh() : packets)
+        .with(Network.class, () -> packets.map(PacketLinks::network).orElseGet(this::mesh))
         .withSingle(Probes.class, () -> Optional.of(probes()))
         .withAny(Traffic.class, this::traffic)
         .with(Pressure.class, () -> new ContainerPressure(this::process))
@@ -109,7 +106,7 @@ final class ContainerCluster extends RealCluster {
         links = opened;
       }
       if (settings.nodes().has(Option.PACKETS)) {
-        opened.servers().forEach(server -> ContainerNamespaces.requireFilter(server.namespace()));
+        sidecars.prepare(fleet, names());
       }
       for (String name : names()) {
         var server = opened.of(name);
@@ -122,10 +119,9 @@ final class ContainerCluster extends RealCluster {
       InParallel.run("starting " + names(), nodes(), launcher::spawn);
       supervise(launcher);
       if (settings.nodes().has(Option.PACKETS)) {
-        packets = new PacketNetwork(mesh(), this::namespace, this::address);
+        int port = settings.program().port();
         var ofClients = mesh().traffic(Set::of);
-        packetTraffic =
-            Optional.of(new PacketTraffic(names(), ofClients, this::namespace, this::address));
+        packets = Optional.of(new PacketLinks(sidecars.namespaces(), port, mesh(), ofClients));
       }
     }
   }
@@ -156,6 +152,7 @@ final class ContainerCluster extends RealCluster {
             (path, text) -> container.withCopyToContainer(Transferable.of(place.fill(text)), path));
     clocks.ifPresent(clock -> clock.mountInto(container, name));
     adopt(container, name, network);
+    sidecars.host(name, container);
     fleet.provide(container, fleet.of(name));
     if (settings.nodes().has(Option.DISKS)) {
       var folder = site().data().resolve(name);
@@ -201,10 +198,6 @@ final class ContainerCluster extends RealCluster {
       throw new IllegalStateException("the cluster is closed");
     }
     return links;
-  }
-
-  Optional<PacketNetwork> packets() {
-    return Optional.ofNullable(packets);
   }
 
   LinkMeshes mesh() {
@@ -279,11 +272,12 @@ final class ContainerCluster extends RealCluster {
                 "the proxy container "
                     + how
                     + " during the run, although Ordeal did not stop it. Check whether the"
-                    + " container engine was stopped, and run the trial again");
+                    + " container engine was stopped, and run the trial again")
+        .or(() -> packets.flatMap(PacketLinks::broken));
   }
 
   private Optional<Traffic> traffic() {
-    return packetTraffic.isPresent() ? packetTraffic : mesh().traffic(this::directConnections);
+    return packets.map(PacketLinks::traffic).or(() -> mesh().traffic(this::directConnections));
   }
 
   private Set<Link> directConnections() {
@@ -300,13 +294,7 @@ final class ContainerCluster extends RealCluster {
             link -> Optional.of(links().probedLink(link.from(), link.to())),
             this::home,
             links()::probesComeFrom);
-    return packets == null
-        ? direct
-        : new PacketProbes(
-            question,
-            direct,
-            this::namespace,
-            name -> address(name).map(at -> new HostPort(at, settings.program().port())));
+    return packets.map(own -> own.probes(question, direct)).orElse(direct);
   }
 
   /** Returns an address that leads to a node directly, or its client proxy if the node is down. */
@@ -315,10 +303,6 @@ final class ContainerCluster extends RealCluster {
     return address(node.name())
         .map(address -> server.access().node(new HostPort(address, settings.program().port())))
         .orElseGet(() -> server.probedLink(Network.CLIENTS, node.name()));
-  }
-
-  private Optional<NetworkNamespace> namespace(String name) {
-    return Optional.ofNullable(containers.get(name)).flatMap(NodeContainer::namespace);
   }
 
   private Optional<String> address(String name) {
@@ -340,6 +324,7 @@ final class ContainerCluster extends RealCluster {
     try {
       Leftovers.remove(fleet.engines(), id);
     } finally {
+      sidecars.close();
       containers.values().forEach(NodeContainer::closeLog);
       closed = true;
       fleet.close();

@@ -4,7 +4,6 @@ import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeLauncher;
-import dev.ordeal.harness.internal.packets.PacketNetwork;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +24,6 @@ final class ContainerLauncher extends NodeLauncher {
   protected void spawn(Node node) {
     clocks.ifPresent(clock -> clock.starting(node.name()));
     cluster.process(node).start();
-    cluster.packets().ifPresent(PacketNetwork::restarted);
   }
 
   @Override

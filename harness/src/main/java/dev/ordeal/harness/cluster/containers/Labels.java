@@ -11,10 +11,12 @@ final class Labels {
   /** On containers and networks: the JVM that started them, see {@link Ownership}. */
   static final String OWNER = "dev.ordeal.owner";
 
-  /** On containers: the node, or {@code links} for the proxies. */
+  /**
+   * On containers: the node, {@code links} for the proxies, or {@code n1-network} for a sidecar.
+   */
   static final String NODE = "dev.ordeal.node";
 
-  /** On images: {@code runtime} or {@code program}. */
+  /** On images: {@code runtime}, {@code program} or {@code sidecar}. */
   static final String IMAGE = "dev.ordeal.image";
 
   private Labels() {}

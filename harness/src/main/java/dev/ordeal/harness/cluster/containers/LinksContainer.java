@@ -3,7 +3,6 @@ package dev.ordeal.harness.cluster.containers;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.links.LinkLayout;
 import dev.ordeal.harness.cluster.links.LinkMesh;
-import dev.ordeal.harness.internal.packets.NetworkNamespace;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,11 +78,6 @@ final class LinksContainer implements LinkLayout {
   /** Describes how the container exited, or returns empty if it is running. */
   Optional<String> ended() {
     return server.ended();
-  }
-
-  /** Returns the container's network namespace, if it runs on this machine. */
-  Optional<NetworkNamespace> namespace() {
-    return ContainerNamespaces.of(alias, container().getContainerId(), server.state());
   }
 
   GenericContainer<?> container() {

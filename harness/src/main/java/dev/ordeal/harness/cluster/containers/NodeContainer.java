@@ -8,7 +8,6 @@ import dev.ordeal.harness.cluster.LastWords;
 import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.nodes.Death;
-import dev.ordeal.harness.internal.packets.NetworkNamespace;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -289,14 +288,18 @@ final class NodeContainer {
   /** Returns the container's IP address, or empty if it is down. A restart may change it. */
   Optional<String> address() {
     return inspect()
+        .flatMap(this::networkOwner)
         .flatMap(found -> found.getNetworkSettings().getNetworks().values().stream().findFirst())
         .map(network -> String.valueOf(network.getIpAddress()))
         .filter(address -> !address.isEmpty());
   }
 
-  /** Returns the container's network namespace, or empty if it is down or on another machine. */
-  Optional<NetworkNamespace> namespace() {
-    return state().flatMap(state -> ContainerNamespaces.of(name, id(), state));
+  /** Returns the container whose network a running container uses: its sidecar, or itself. */
+  private Optional<InspectContainerResponse> networkOwner(InspectContainerResponse container) {
+    var mode = String.valueOf(container.getHostConfig().getNetworkMode());
+    return mode.startsWith(Sidecar.MODE) && Boolean.TRUE.equals(container.getState().getRunning())
+        ? inspect(mode.substring(Sidecar.MODE.length()))
+        : Optional.of(container);
   }
 
   /** Describes how the container exited, or returns empty if it has not. */
@@ -311,14 +314,15 @@ final class NodeContainer {
   }
 
   private Optional<InspectContainerResponse> inspect() {
-    if (id() == null) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(id()).flatMap(this::inspect);
+  }
+
+  private Optional<InspectContainerResponse> inspect(String id) {
     return engine.call(
         "inspecting " + name,
         () -> {
           try {
-            return Optional.of(engine.client().inspectContainerCmd(id()).exec());
+            return Optional.of(engine.client().inspectContainerCmd(id).exec());
           } catch (NotFoundException gone) {
             return Optional.empty();
           }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.processes;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Homes implements LinkLayout, AutoCloseable {
   private static final HostPort NOWHERE = new HostPort(LoopbackPorts.HOST, 0);
 
-  private static final int FIRST_PORT = 7_000;
+  /** The main port of a node that has its own IP address. */
+  static final int FIRST_PORT = 7_000;
 
   private final LoopbackPorts free = new LoopbackPorts();
   private final List<String> ports;
@@ -31,7 +33,12 @@ final class Homes implements LinkLayout, AutoCloseable {
 
   /** Gives each node its own IP address. After that, only clients connect through proxies. */
   void spreadOver(List<String> nodes) {
-    network = Optional.of(NodeNetwork.open(nodes));
+    network = Optional.of(NodeNetwork.open(nodes, Platform.current()));
+  }
+
+  /** Makes a port that a node has just opened or closed look the same from this JVM. */
+  void refresh(String node) {
+    network.ifPresent(own -> own.refresh(node));
   }
 
   /** Returns the network of the nodes, if they have their own IP addresses. */

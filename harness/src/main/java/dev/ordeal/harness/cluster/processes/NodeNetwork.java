@@ -2,167 +2,119 @@ package dev.ordeal.harness.cluster.processes;
 
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.packets.NetworkNamespace;
-import dev.ordeal.harness.internal.reaper.OrphanSweep;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
  * A private network in which each node has its own IP address. Each node has a network namespace,
- * and one more namespace holds the bridge that connects them. The host is attached to the bridge by
- * a veth pair. The nodes can reach only the host and each other.
- *
- * <p>The kernel destroys a namespace and its interfaces when its last process exits. Each namespace
- * is kept alive by a process that exits when its standard input closes, so the network disappears
- * with this JVM, even if the JVM is killed.
+ * and one more namespace holds the bridge that connects them. An {@link Uplink} connects this JVM.
  */
 final class NodeNetwork implements AutoCloseable {
-  /** Part of the unrouted range for network benchmarks (RFC 2544). Each run gets one /24 subnet. */
-  private static final String RANGE = "198.19.";
-
-  private static final int NETWORKS = 256;
   private static final int FIRST_NODE = 10;
-  private static final String BRIDGE = "bridge";
+  private static final String BRIDGE = "the bridge";
+  private static final String CANNOT = "cannot give the nodes their own IP addresses";
 
-  private final Map<String, Process> keepers = new LinkedHashMap<>();
-  private final List<String> nodes;
-  private int number;
+  private final Platform platform;
+  private final Uplink uplink;
+  private final Map<String, NamespaceKeeper> keepers = new LinkedHashMap<>();
+  private final Map<String, NetworkNamespace> namespaces = new LinkedHashMap<>();
 
-  private NodeNetwork(List<String> nodes) {
-    this.nodes = List.copyOf(nodes);
+  private NodeNetwork(Platform platform, Uplink uplink) {
+    this.platform = platform;
+    this.uplink = uplink;
   }
 
   /**
    * Creates the network.
    *
-   * @throws SetupFailure if a prerequisite is missing on this machine
+   * @throws SetupFailure if a prerequisite is missing on the platform
    */
-  static NodeNetwork open(List<String> nodes) {
-    var network = new NodeNetwork(nodes);
+  static NodeNetwork open(List<String> nodes, Platform platform) {
+    var support = new PacketSupport(platform);
+    var obstacle = support.obstacle();
+    if (obstacle.isPresent()) {
+      throw new SetupFailure(CANNOT + ": " + obstacle.get());
+    }
+    var network = new NodeNetwork(platform, support.uplink());
     try {
-      network.make();
+      network.make(nodes);
       return network;
     } catch (IOException | IllegalStateException failure) {
       network.close();
-      throw new SetupFailure(
-          "cannot give the nodes their own IP addresses ("
-              + failure.getMessage()
-              + "): this requires Linux, root, and the commands unshare, nsenter, ip and iptables;"
-              + " remove .packets() to cut links with proxies instead",
-          failure);
+      throw new SetupFailure(CANNOT + " (" + failure.getMessage() + "): " + support.fix(), failure);
     }
   }
 
   /** Returns the reason why no such network can be created on this machine, or empty if it can. */
   static Optional<String> problem() {
     try {
-      open(List.of("n1")).close();
+      open(List.of("n1"), Platform.current()).close();
       return Optional.empty();
     } catch (SetupFailure failure) {
       return Optional.of(String.valueOf(failure.getMessage()));
     }
   }
 
-  private void make() throws IOException {
-    keep(BRIDGE);
+  private void make(List<String> nodes) throws IOException {
+    var hub = keep(BRIDGE, uplink.createHub());
+    hub.require("ip link add hub type bridge; ip link set dev hub up");
+    var prefix = uplink.attach(hub);
     for (String node : nodes) {
-      keep(node);
-    }
-    linkThisMachine();
-    var ports =
-        new StringBuilder(
-            "link add hub type bridge\nlink set dev hub up\nlink set dev outside master hub up\n");
-    for (String node : nodes) {
-      var name = "to-" + node;
-      ports.append(
-          "link add %s type veth peer name eth0 netns %d%nlink set dev %s master hub up%n"
-              .formatted(name, keeper(node).pid(), name));
-    }
-    ip(namespace(BRIDGE), ports.toString());
-    for (String node : nodes) {
-      ip(
-          namespace(node),
-          "link set dev lo up%naddr add %s/24 dev eth0%nlink set dev eth0 up%n"
-              .formatted(address(node)));
-    }
-    var obstacle = namespace(nodes.get(0)).filterObstacle();
-    if (obstacle.isPresent()) {
-      throw new IllegalStateException(obstacle.get());
+      var keeper = keep(node, uplink.createNode(hub));
+      var address = prefix + (FIRST_NODE + nodes.indexOf(node));
+      var port = "to-" + node;
+      hub.require("ip link add " + port + " type veth peer name eth0 netns " + keeper.pid());
+      hub.require("ip link set dev " + port + " master hub up");
+      keeper.require("ip addr add " + address + "/24 dev eth0; ip link set dev eth0 up");
+      namespaces.put(node, NetworkNamespace.open(node, address, keeper.shell()));
     }
   }
 
-  /** Starts the process that keeps a namespace alive, and waits until the namespace exists. */
-  private void keep(String name) throws IOException {
-    var builder =
-        new ProcessBuilder("unshare", "--net", "sh", "-c", "echo ready; exec cat")
-            .redirectErrorStream(true);
-    OrphanSweep.mark(builder.environment());
-    var keeper = builder.start();
+  private NamespaceKeeper keep(String name, List<String> create) throws IOException {
+    var keeper = new NamespaceKeeper(name, create, platform);
     keepers.put(name, keeper);
-    var said = keeper.inputReader().readLine();
-    if (!"ready".equals(said)) {
-      throw new IOException(said == null ? "unshare exited without output" : said);
-    }
+    keeper.require(uplink.preparation());
+    return keeper;
   }
 
-  /** Attaches the host. Interface names are unique, so creating one also reserves the subnet. */
-  private void linkThisMachine() {
-    var here = new NetworkNamespace("this machine", ProcessHandle.current().pid());
-    int from = (int) (ProcessHandle.current().pid() % NETWORKS);
-    for (int tried = 0; ; tried++) {
-      number = (from + tried) % NETWORKS;
-      var name = "ordeal" + number;
-      var made =
-          here.run(
-              List.of("ip", "-batch", "-"),
-              "link add %s type veth peer name outside netns %d%n"
-                  .formatted(name, keeper(BRIDGE).pid()));
-      if (made.code() == 0) {
-        ip(here, "addr add %s1/24 dev %s%nlink set dev %s up%n".formatted(prefix(), name, name));
-        return;
-      }
-      if (!made.said().contains("File exists") || tried == NETWORKS) {
-        throw new IllegalStateException("ip: " + made.said());
-      }
-    }
-  }
-
-  private static void ip(NetworkNamespace namespace, String commands) {
-    var ended = namespace.run(List.of("ip", "-batch", "-"), commands);
-    if (ended.code() != 0) {
-      throw new IllegalStateException("ip: " + ended.said());
-    }
-  }
-
-  private String prefix() {
-    return RANGE + number + ".";
-  }
-
-  private Process keeper(String name) {
-    return Optional.ofNullable(keepers.get(name)).orElseThrow();
+  private NamespaceKeeper keeper(String name) {
+    return Objects.requireNonNull(keepers.get(name), name);
   }
 
   /** Returns the IP address of a node, which does not change across restarts. */
   String address(String node) {
-    return prefix() + (FIRST_NODE + nodes.indexOf(node));
+    return Objects.requireNonNull(namespaces.get(node), node).address();
   }
 
-  /** Returns the network namespace of a node. */
-  NetworkNamespace namespace(String name) {
-    return new NetworkNamespace(name, keeper(name).pid());
+  /** Returns the network namespace of each node. */
+  Map<String, NetworkNamespace> namespaces() {
+    return Map.copyOf(namespaces);
   }
 
   /** Returns a command prefix that runs a program in a node's namespace without forking. */
   List<String> enter(String node) {
-    return List.of("nsenter", "--net=/proc/" + keeper(node).pid() + "/ns/net", "--");
+    return uplink.enter(keeper(node));
+  }
+
+  /** Makes the ports on which a node listens now, and no others, reachable from this JVM. */
+  void refresh(String node) {
+    uplink.refresh(address(node), keeper(node));
+  }
+
+  /** Returns why this JVM can no longer reach the nodes, or empty if it can. */
+  Optional<String> broken() {
+    return uplink.broken();
   }
 
   /** Destroys the network. The nodes must have exited already. */
   @Override
   public void close() {
-    keepers.values().forEach(Process::destroyForcibly);
-    keepers.values().forEach(keeper -> keeper.onExit().join());
+    uplink.close();
+    keepers.values().forEach(NamespaceKeeper::close);
   }
 }

@@ -185,10 +185,11 @@ public final class ProcessBackend implements Backend {
    * Returns a copy that gives each node its own IP address and partitions the network by dropping
    * packets. Use this for a system whose nodes advertise their own addresses and would therefore
    * bypass the proxies. Links between nodes can then only be cut, and nodes can reach only each
-   * other and this machine.
+   * other.
    *
-   * <p>This requires Linux, root, and the commands {@code unshare}, {@code nsenter}, {@code ip} and
-   * {@code iptables}. If one is missing, opening the cluster fails with a message that explains it.
+   * <p>This requires Linux, the commands {@code bash}, {@code unshare}, {@code nsenter}, {@code ip}
+   * and {@code iptables}, and either root or unprivileged user namespaces. If one is missing,
+   * opening the cluster fails with a message that gives the fix.
    */
   public ProcessBackend packets() {
     return with(settings.nodes().with(Option.PACKETS));

@@ -22,6 +22,7 @@ import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
 import dev.ordeal.harness.internal.nodes.ProxiedNode;
 import dev.ordeal.harness.internal.nodes.RealCluster;
+import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
@@ -100,7 +101,7 @@ final class ProcessCluster extends RealCluster {
       }
       server = startServer();
       mesh = LinkMesh.open(new HostPort("127.0.0.1", server.port()), names(), homes);
-      packets = homes.network().map(own -> new PacketLinks(own, names(), mesh()));
+      packets = homes.network().map(this::packetLinks);
     }
     for (String name : names()) {
       processes.put(name, new NodeProcess(logFile(name)));
@@ -110,6 +111,17 @@ final class ProcessCluster extends RealCluster {
     }
     nodes().forEach(this::spawn);
     supervise(new ProcessLauncher(this, homes, clocks));
+  }
+
+  private PacketLinks packetLinks(NodeNetwork own) {
+    return new PacketLinks(own.namespaces(), Homes.FIRST_PORT, mesh(), mesh().traffic(Set::of));
+  }
+
+  @Override
+  public Optional<String> broken() {
+    return packets
+        .flatMap(PacketLinks::broken)
+        .or(() -> homes.network().flatMap(NodeNetwork::broken));
   }
 
   private ToxiproxyServer startServer() {
@@ -216,6 +228,7 @@ final class ProcessCluster extends RealCluster {
     for (Node node : together) {
       mesh().serveClients(node.name(), false);
       process(node).kill();
+      homes.refresh(node.name());
     }
   }
 
@@ -225,6 +238,7 @@ final class ProcessCluster extends RealCluster {
     process(node).surveySharedMemory();
     var ending = process(node).stop(node.name(), PATIENCE);
     mesh().serveClients(node.name(), false);
+    homes.refresh(node.name());
     return ending;
   }
 
@@ -265,9 +279,7 @@ final class ProcessCluster extends RealCluster {
             link -> Optional.of(mesh().listening(link.from(), link.to())),
             node -> home(node.name()),
             mesh()::probesComeFrom);
-    return packets
-        .map(links -> links.probes(settings.nodes().probe(), byProxy, this::home))
-        .orElse(byProxy);
+    return packets.map(links -> links.probes(settings.nodes().probe(), byProxy)).orElse(byProxy);
   }
 
   @Override

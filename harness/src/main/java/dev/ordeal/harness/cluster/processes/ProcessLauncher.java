@@ -26,6 +26,7 @@ final class ProcessLauncher extends NodeLauncher {
    */
   @Override
   public Optional<String> obstacle(Node node) {
+    homes.refresh(node.name());
     return homes.allOf(node.name()).stream()
         .filter(Listening::at)
         .findFirst()
@@ -44,6 +45,7 @@ final class ProcessLauncher extends NodeLauncher {
 
   @Override
   public boolean listens(Node node) {
+    homes.refresh(node.name());
     return Listening.at(homes.of(node.name()));
   }
 
@@ -59,6 +61,7 @@ final class ProcessLauncher extends NodeLauncher {
 
   @Override
   public void ready(Node node) {
+    homes.refresh(node.name());
     cluster.process(node).ready();
     clocks.ifPresent(clock -> clock.started(node));
   }

@@ -1,115 +1,127 @@
 package dev.ordeal.harness.internal.packets;
 
-import dev.ordeal.harness.internal.Waiting;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Runs commands that are installed on the host inside the Linux network namespace of a node. */
+/**
+ * The Linux network namespace of a node, with its packet filter. A shell keeps the namespace alive
+ * independently of the node. The node's address, filter rules and counters therefore survive a
+ * restart, and a restarted node is partitioned before it can send or receive its first packet.
+ */
 public final class NetworkNamespace {
-  private static final Duration BOUND = Duration.ofSeconds(10);
-  private static final int MOST_SAID = 60_000;
+  /** A kernel may support only one of the two interfaces that iptables can use. */
+  private static final List<String> VARIANTS =
+      List.of("iptables", "iptables-nft", "iptables-legacy");
+
+  /** The default lock file of iptables-legacy belongs to root, and is shared by all namespaces. */
+  private static final String LOCK = "XTABLES_LOCKFILE=/proc/self/ns/net ";
+
+  /** Counts packets before any is dropped. */
+  private static final String CHAINS =
+      """
+      :ORDEAL-COUNT - [0:0]
+      :ORDEAL - [0:0]
+      -I INPUT -j ORDEAL
+      -I INPUT -j ORDEAL-COUNT
+      """;
+
+  /** An address from the documentation range (RFC 5737), for rules that must match nothing. */
+  private static final String NOBODY = "192.0.2.1";
 
   private static final Pattern COUNTED =
       Pattern.compile("(?m)^\\[(\\d+):\\d+] -A ORDEAL-COUNT -s ([\\d.]+)");
 
   private final String node;
-  private final long pid;
+  private final String address;
+  private final Shell shell;
+  private final String iptables;
 
-  /**
-   * Refers to the network namespace of a process.
-   *
-   * @param pid the process id on this machine
-   */
-  public NetworkNamespace(String node, long pid) {
+  private NetworkNamespace(String node, String address, Shell shell, String iptables) {
     this.node = node;
-    this.pid = pid;
+    this.address = address;
+    this.shell = shell;
+    this.iptables = iptables;
   }
 
-  /** The exit code and output of a command. */
-  public record Ended(int code, String said) {}
-
   /**
-   * Returns the error that prevents packet filtering in this namespace, or empty if filtering
-   * works.
+   * Installs Ordeal's chains, and checks that the kernel supports every kind of rule that a
+   * partition needs.
+   *
+   * @param address the node's IP address
+   * @param shell runs in the namespace, with the capability {@code NET_ADMIN}
+   * @throws IllegalStateException if packets cannot be filtered
    */
-  public Optional<String> filterObstacle() {
-    try {
-      var ended = run(List.of("iptables", "-w", "-S", "INPUT"), "");
-      return ended.code() == 0 ? Optional.empty() : Optional.of(ended.said());
-    } catch (IllegalStateException failure) {
-      return Optional.of(String.valueOf(failure.getMessage()));
+  public static NetworkNamespace open(String node, String address, Shell shell) {
+    var errors = new ArrayList<String>();
+    for (String variant : VARIANTS) {
+      var namespace = new NetworkNamespace(node, address, shell, variant);
+      var result = namespace.restore(CHAINS + rules("ORDEAL", PacketNetwork.refusing(NOBODY)));
+      if (result.code() == 0) {
+        namespace.filter(List.of());
+        return namespace;
+      }
+      errors.add(result.output());
     }
+    throw new IllegalStateException("iptables failed: " + errors.get(0));
   }
 
-  /** Atomically replaces the rules in Ordeal's iptables chain. */
+  /** Returns the node's IP address. */
+  public String address() {
+    return address;
+  }
+
+  /** Returns the shell that runs in this namespace. */
+  public Shell shell() {
+    return shell;
+  }
+
+  /** Atomically replaces the rules that drop incoming packets. */
   void filter(List<String> rules) {
-    var text = new StringBuilder("*filter\n:ORDEAL - [0:0]\n");
-    rules.forEach(rule -> text.append("-A ORDEAL ").append(rule).append('\n'));
-    require(List.of("iptables-restore", "-w", "--noflush"), text.append("COMMIT\n").toString());
-    if (run(List.of("iptables", "-w", "-C", "INPUT", "-j", "ORDEAL"), "").code() != 0) {
-      require(List.of("iptables", "-w", "-I", "INPUT", "-j", "ORDEAL"), "");
-    }
+    replace("ORDEAL", rules);
   }
 
   /**
-   * Starts counting matching incoming packets, before any packet is dropped.
+   * Starts counting matching incoming packets from zero, before any packet is dropped.
    *
    * @param matches iptables(8) match expressions, without a target
    */
   void count(List<String> matches) {
-    var text = new StringBuilder("*filter\n:ORDEAL-COUNT - [0:0]\n");
-    matches.forEach(match -> text.append("-A ORDEAL-COUNT ").append(match).append('\n'));
-    require(List.of("iptables-restore", "-w", "--noflush"), text.append("COMMIT\n").toString());
-    run(List.of("iptables", "-w", "-D", "INPUT", "-j", "ORDEAL-COUNT"), "");
-    require(List.of("iptables", "-w", "-I", "INPUT", "-j", "ORDEAL-COUNT"), "");
+    replace("ORDEAL-COUNT", matches);
   }
 
   /** Returns the source addresses of the packets counted so far. */
   Set<String> counted() {
     return COUNTED
-        .matcher(run(List.of("iptables-save", "-c", "-t", "filter"), "").said())
+        .matcher(require(shell.run(LOCK + iptables + "-save -c -t filter")))
         .results()
         .filter(rule -> !rule.group(1).equals("0"))
         .map(rule -> rule.group(2))
         .collect(Collectors.toSet());
   }
 
-  private void require(List<String> command, String input) {
-    var ended = run(command, input);
-    if (ended.code() != 0) {
+  private void replace(String chain, List<String> rules) {
+    require(restore(":" + chain + " - [0:0]\n" + rules(chain, rules)));
+  }
+
+  private static String rules(String chain, List<String> rules) {
+    return rules.stream()
+        .map(rule -> "-A " + chain + " " + rule + "\n")
+        .collect(Collectors.joining());
+  }
+
+  private Shell.Result restore(String commands) {
+    var text = Shell.quote("*filter\n" + commands + "COMMIT\n");
+    return shell.run("printf %s " + text + " | " + LOCK + iptables + "-restore -w --noflush");
+  }
+
+  private String require(Shell.Result result) {
+    if (result.code() != 0) {
       throw new IllegalStateException(
-          "cannot filter the packets of " + node + ": " + command + ": " + ended.said());
+          "cannot filter the packets of " + node + ": " + result.output());
     }
-  }
-
-  /** Runs a command, and captures its standard output and standard error. */
-  public Ended run(List<String> command, String input) {
-    var whole = new ArrayList<>(List.of("nsenter", "-t", Long.toString(pid), "-n"));
-    whole.addAll(command);
-    try {
-      var process = new ProcessBuilder(whole).redirectErrorStream(true).start();
-      try (var in = process.getOutputStream()) {
-        in.write(input.getBytes(StandardCharsets.US_ASCII));
-      }
-      if (!Waiting.uninterruptibly(BOUND.toNanos(), process::waitFor)) {
-        process.destroyForcibly();
-        throw new IllegalStateException(command + " timed out in the network namespace of " + node);
-      }
-      return new Ended(process.exitValue(), said(process));
-    } catch (IOException failure) {
-      throw new IllegalStateException(failure.getMessage(), failure);
-    }
-  }
-
-  private static String said(Process process) throws IOException {
-    var text = new String(process.getInputStream().readNBytes(MOST_SAID), StandardCharsets.UTF_8);
-    return text.strip();
+    return result.output();
   }
 }

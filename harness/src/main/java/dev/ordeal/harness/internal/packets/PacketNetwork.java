@@ -3,15 +3,16 @@ package dev.ordeal.harness.internal.packets;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Disturbance.Severed;
+import dev.ordeal.harness.internal.InParallel;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Cuts links between nodes with the kernel's packet filter in the receiver's network namespace.
@@ -22,8 +23,7 @@ import java.util.stream.Collectors;
  */
 public final class PacketNetwork implements Network {
   private final Network clients;
-  private final Function<String, Optional<NetworkNamespace>> namespaces;
-  private final Function<String, Optional<String>> addresses;
+  private final Map<String, NetworkNamespace> namespaces;
   private final List<Imposition> impositions = new ArrayList<>();
   private final Set<String> filtered = new LinkedHashSet<>();
 
@@ -31,16 +31,11 @@ public final class PacketNetwork implements Network {
    * Creates the network.
    *
    * @param clients injects the faults on client links
-   * @param namespaces returns the namespace of a running node, by name
-   * @param addresses returns the IP address of a running node, by name
+   * @param namespaces the namespace of each node, by name
    */
-  public PacketNetwork(
-      Network clients,
-      Function<String, Optional<NetworkNamespace>> namespaces,
-      Function<String, Optional<String>> addresses) {
+  public PacketNetwork(Network clients, Map<String, NetworkNamespace> namespaces) {
     this.clients = clients;
-    this.namespaces = namespaces;
-    this.addresses = addresses;
+    this.namespaces = Map.copyOf(namespaces);
   }
 
   /** The links that one injection cuts. Compared by identity. */
@@ -98,52 +93,40 @@ public final class PacketNetwork implements Network {
     clients.heal();
   }
 
-  /**
-   * Reapplies the rules, because a restarted container has a new namespace and possibly a new
-   * address.
-   */
-  public synchronized void restarted() {
-    var touched = new LinkedHashSet<String>();
-    impositions.forEach(one -> one.links.forEach(link -> touched.add(link.to())));
-    filter(touched);
+  private void filter(Set<String> receivers) {
+    filtered.addAll(receivers);
+    InParallel.run("filtering", receivers, node -> namespace(node).filter(rules(node)));
   }
 
-  private void filter(Set<String> receivers) {
-    for (var rules : rules(receivers).entrySet()) {
-      namespaces.apply(rules.getKey()).ifPresent(namespace -> namespace.filter(rules.getValue()));
-    }
-    filtered.addAll(receivers);
+  private NetworkNamespace namespace(String node) {
+    return Objects.requireNonNull(namespaces.get(node), node);
   }
 
   /** Reject rules come first, so a link that is both refused and blackholed reports the refusal. */
-  private Map<String, List<String>> rules(Set<String> receivers) {
-    var rules = new LinkedHashMap<String, List<String>>();
-    receivers.forEach(receiver -> rules.put(receiver, new ArrayList<>()));
-    for (Cut style : List.of(Cut.REFUSE, Cut.BLACKHOLE)) {
-      for (Imposition one : impositions) {
-        for (Link link : one.style == style ? one.links : Set.<Link>of()) {
-          var ofReceiver = rules.get(link.to());
-          var address = addresses.apply(link.from());
-          if (ofReceiver != null && address.isPresent()) {
-            ofReceiver.addAll(rules(address.get(), style));
-          }
-        }
-      }
-    }
+  private List<String> rules(String receiver) {
+    var rules = new ArrayList<String>();
+    senders(receiver, Cut.REFUSE).forEach(sender -> rules.addAll(refusing(sender)));
+    senders(receiver, Cut.BLACKHOLE).forEach(sender -> rules.add("-s " + sender + " -j DROP"));
     return rules;
+  }
+
+  private Stream<String> senders(String receiver, Cut style) {
+    return impositions.stream()
+        .filter(one -> one.style == style)
+        .flatMap(one -> one.links.stream())
+        .filter(link -> link.to().equals(receiver))
+        .map(link -> namespace(link.from()).address());
   }
 
   /**
    * Resets and ICMP errors are let through, so that each end learns of the refusal if both refuse.
    */
-  private static List<String> rules(String sender, Cut style) {
+  static List<String> refusing(String sender) {
     var from = "-s " + sender;
-    return style == Cut.BLACKHOLE
-        ? List.of(from + " -j DROP")
-        : List.of(
-            from + " -p tcp --tcp-flags RST RST -j ACCEPT",
-            from + " -p tcp -j REJECT --reject-with tcp-reset",
-            from + " -p icmp --icmp-type destination-unreachable -j ACCEPT",
-            from + " -j REJECT");
+    return List.of(
+        from + " -p tcp --tcp-flags RST RST -j ACCEPT",
+        from + " -p tcp -j REJECT --reject-with tcp-reset",
+        from + " -p icmp --icmp-type destination-unreachable -j ACCEPT",
+        from + " -j REJECT");
   }
 }

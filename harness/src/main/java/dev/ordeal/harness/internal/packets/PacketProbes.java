@@ -11,58 +11,24 @@ import dev.ordeal.harness.internal.InParallel;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Probes each link from within the network namespace of its source node. */
-public final class PacketProbes implements Probes {
-  private static final int TIMED_OUT = 124;
-  private static final int BROKEN_OFF = 1;
-
-  /** Additional time for the shell to start. */
-  private static final Duration OF_SHELL = Duration.ofMillis(500);
-
-  /**
-   * Connects, sends the probe, and waits for the expected response, any byte, or the end of the
-   * stream.
-   */
-  private static final String SCRIPT =
-      """
-      exec 3<>/dev/tcp/$0/$1 || exit 9
-      [ -z "$2" ] && exit 0
-      printf '%b' "$2" >&3
-      while IFS= LC_ALL=C read -r -N 1 byte <&3; do
-        said+=$byte
-        [[ $said == *"$3"* ]] && exit 0
-      done
-      [ -z "$3" ]
-      """;
-
+final class PacketProbes implements Probes {
   private final Question question;
   private final Probes direct;
-  private final Function<String, Optional<NetworkNamespace>> namespaces;
-  private final Function<String, Optional<HostPort>> homes;
+  private final Map<String, NetworkNamespace> namespaces;
+  private final int port;
 
-  /**
-   * Creates the probes.
-   *
-   * @param direct probes the client links
-   * @param namespaces returns the namespace of a running node, by name
-   * @param homes returns the address at which a running node listens, by name
-   */
-  public PacketProbes(
-      Question question,
-      Probes direct,
-      Function<String, Optional<NetworkNamespace>> namespaces,
-      Function<String, Optional<HostPort>> homes) {
+  PacketProbes(
+      Question question, Probes direct, Map<String, NetworkNamespace> namespaces, int port) {
     this.question = question;
     this.direct = direct;
     this.namespaces = namespaces;
-    this.homes = homes;
+    this.port = port;
   }
 
   @Override
@@ -102,42 +68,11 @@ public final class PacketProbes implements Probes {
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private Optional<Reply> ask(Link link, Duration patience) {
-    var home = homes.apply(link.to());
-    return namespaces
-        .apply(link.from())
-        .flatMap(namespace -> home.map(to -> ask(namespace, to, patience)));
-  }
-
-  private Reply ask(NetworkNamespace namespace, HostPort to, Duration patience) {
-    long start = System.nanoTime();
-    var command =
-        List.of(
-            "timeout",
-            String.format(Locale.ROOT, "%.3f", patience.plus(OF_SHELL).toMillis() / 1e3),
-            "bash",
-            "-c",
-            SCRIPT,
-            to.host(),
-            "" + to.port(),
-            escaped(question.says()),
-            question.answer().orElse(""));
-    int code = namespace.run(command, "").code();
-    var answer =
-        switch (code) {
-          case 0 -> Answer.ANSWERED;
-          case TIMED_OUT -> Answer.SILENT;
-          case BROKEN_OFF -> Answer.RESET;
-          default -> Answer.REFUSED;
-        };
-    return new Reply(answer, Duration.ofNanos(System.nanoTime() - start));
-  }
-
-  /** Escapes each byte in octal, for {@code printf %b}. */
-  private static String escaped(String bytes) {
-    return bytes
-        .chars()
-        .mapToObj(c -> String.format(Locale.ROOT, "\\0%03o", c))
-        .collect(Collectors.joining());
+  private Optional<Reply> ask(Link link, Duration timeout) {
+    var from = namespaces.get(link.from());
+    var to = namespaces.get(link.to());
+    return from == null || to == null
+        ? Optional.empty()
+        : ShellProbe.send(from.shell(), new HostPort(to.address(), port), question, timeout);
   }
 }

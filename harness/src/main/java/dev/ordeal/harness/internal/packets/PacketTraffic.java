@@ -2,13 +2,16 @@ package dev.ordeal.harness.internal.packets;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.internal.InParallel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,14 +20,12 @@ import java.util.stream.Stream;
  * connections, TCP data and datagrams. Counters have no timestamps, so traffic from before an
  * observation began is unknown. Traffic from clients is observed at the proxies instead.
  */
-public final class PacketTraffic implements Traffic {
+final class PacketTraffic implements Traffic {
   private static final List<String> SPEECH =
       List.of(" -p tcp --tcp-flags SYN,ACK SYN", " -p tcp --tcp-flags PSH PSH", " -p udp");
 
-  private final List<String> nodes;
   private final Optional<Traffic> clients;
-  private final Function<String, Optional<NetworkNamespace>> namespaces;
-  private final Function<String, Optional<String>> addresses;
+  private final Map<String, NetworkNamespace> namespaces;
   private final List<Listening> listening = new ArrayList<>();
   private final Set<Link> ever = new LinkedHashSet<>();
 
@@ -32,18 +33,11 @@ public final class PacketTraffic implements Traffic {
    * Creates the observer.
    *
    * @param clients observes client traffic, if that is possible
-   * @param namespaces returns the namespace of a running node, by name
-   * @param addresses returns the IP address of a running node, by name
+   * @param namespaces the namespace of each node, by name
    */
-  public PacketTraffic(
-      List<String> nodes,
-      Optional<Traffic> clients,
-      Function<String, Optional<NetworkNamespace>> namespaces,
-      Function<String, Optional<String>> addresses) {
-    this.nodes = List.copyOf(nodes);
+  PacketTraffic(Optional<Traffic> clients, Map<String, NetworkNamespace> namespaces) {
     this.clients = clients;
-    this.namespaces = namespaces;
-    this.addresses = addresses;
+    this.namespaces = Map.copyOf(namespaces);
   }
 
   /** One observation: the links counted since it began, plus the client traffic. */
@@ -70,16 +64,16 @@ public final class PacketTraffic implements Traffic {
   @Override
   public synchronized Ear since(Duration ago) {
     collect();
-    nodes.forEach(node -> namespaces.apply(node).ifPresent(there -> there.count(speech(node))));
+    InParallel.run("counting", namespaces.values(), to -> to.count(speech(to)));
     var ear = new Listening(clients.map(spoken -> spoken.since(ago)));
     listening.add(ear);
     return ear;
   }
 
-  private List<String> speech(String to) {
-    return nodes.stream()
-        .filter(from -> !from.equals(to))
-        .flatMap(from -> addresses.apply(from).stream())
+  private List<String> speech(NetworkNamespace to) {
+    return namespaces.values().stream()
+        .map(NetworkNamespace::address)
+        .filter(address -> !address.equals(to.address()))
         .flatMap(address -> SPEECH.stream().map(kind -> "-s " + address + kind))
         .toList();
   }
@@ -89,13 +83,17 @@ public final class PacketTraffic implements Traffic {
     if (listening.isEmpty()) {
       return;
     }
-    var heard = new LinkedHashSet<Link>();
-    for (String to : nodes) {
-      var counted = namespaces.apply(to).map(NetworkNamespace::counted).orElse(Set.of());
-      nodes.stream()
-          .filter(from -> addresses.apply(from).filter(counted::contains).isPresent())
-          .forEach(from -> heard.add(new Link(from, to)));
-    }
+    var heard =
+        new ConcurrentSkipListSet<>(Comparator.comparing(Link::from).thenComparing(Link::to));
+    InParallel.run(
+        "counting",
+        namespaces.entrySet(),
+        to -> {
+          var counted = to.getValue().counted();
+          namespaces.entrySet().stream()
+              .filter(from -> counted.contains(from.getValue().address()))
+              .forEach(from -> heard.add(new Link(from.getKey(), to.getKey())));
+        });
     listening.forEach(ear -> ear.counted.addAll(heard));
   }
 

@@ -48,6 +48,11 @@ public record Proc(Path root) {
     return lines("sys/" + name.replace('.', '/')).stream().findFirst().map(String::strip);
   }
 
+  /** Returns this process's effective id; {@code kind} is {@code Uid} or {@code Gid}. */
+  public String effectiveId(String kind) {
+    return status(kind).orElseThrow().split("\\s+", -1)[1];
+  }
+
   /** Returns a field of this process's status, such as {@code CapEff}, if it exists. */
   Optional<String> status(String field) {
     return lines("self/status").stream()

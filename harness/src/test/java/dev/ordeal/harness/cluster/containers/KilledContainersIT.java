@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Container;
-import dev.ordeal.harness.internal.packets.NetworkNamespace;
+import com.github.dockerjava.api.model.Frame;
+import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.harness.trials.KilledTrials;
 import dev.ordeal.harness.trials.RunningTrial;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,9 +34,9 @@ class KilledContainersIT extends KilledTrials {
     try (var trial = new RunningTrial("containers", folder)) {
       trial.awaitStorm();
       assertThat(left(trial, docker))
-          .as("three nodes, one of them dead, and their links")
+          .as("three nodes, one of them dead, their sidecars, and the proxies")
           .filteredOn(trace -> trace.startsWith("container "))
-          .hasSize(4);
+          .hasSize(7);
       assertThat(left(trial, docker))
           .anyMatch(trace -> trace.startsWith("network "))
           .anyMatch(trace -> trace.contains(" fuse"))
@@ -73,15 +76,29 @@ class KilledContainersIT extends KilledTrials {
     for (var container : containers(trial, docker)) {
       var state = docker.inspectContainerCmd(container.getId()).exec().getState();
       long pid = state.getPidLong() == null ? 0 : state.getPidLong();
-      if (pid > 0
-          && new NetworkNamespace(container.getId(), pid)
-              .run(List.of("iptables", "-w", "-S"), "")
-              .said()
-              .contains("-j DROP")) {
+      if (pid > 0 && dropsPackets(docker, container)) {
         filtered.add(namespace(Path.of("/proc/" + pid)));
       }
     }
     return filtered;
+  }
+
+  private static boolean dropsPackets(DockerClient docker, Container container) {
+    if (!container.getLabels().get(Labels.NODE).endsWith("-network")) {
+      return false;
+    }
+    var save = docker.execCreateCmd(container.getId()).withAttachStdout(true);
+    var rules = new StringBuffer();
+    var output =
+        new ResultCallback.Adapter<Frame>() {
+          @Override
+          public void onNext(Frame frame) {
+            rules.append(new String(frame.getPayload(), StandardCharsets.UTF_8));
+          }
+        };
+    docker.execStartCmd(save.withCmd("iptables-save").exec().getId()).exec(output);
+    Waiting.uninterruptibly(RunningTrial.PATIENCE.toNanos(), output::awaitCompletion);
+    return rules.indexOf("-j DROP") >= 0;
   }
 
   private static String namespace(Path process) throws IOException {

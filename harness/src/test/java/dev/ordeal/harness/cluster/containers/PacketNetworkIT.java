@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.StandingCluster;
 import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Runs the packet filter conformance tests on the container backend. */
 @RequiresContainers
@@ -16,6 +17,12 @@ class PacketNetworkIT extends PacketConformance {
   @Override
   protected StandingCluster standing() {
     return STANDING;
+  }
+
+  @Test
+  @Tag("long")
+  void a_partition_takes_effect_after_each_of_twenty_restarts() throws Exception {
+    assertNoGapInRestarts(20);
   }
 
   @AfterAll
