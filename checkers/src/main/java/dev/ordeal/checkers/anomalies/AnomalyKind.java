@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.anomalies;
 
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The description of one kind of anomaly.
@@ -11,7 +12,9 @@ import java.util.List;
  * @param meaning what the anomaly means, as a lower-case clause
  * @param causes its usual causes, the most likely first
  * @param alsoCalled its former names, and its names in other tools
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record AnomalyKind(
     String topic,
     String name,

@@ -2,6 +2,7 @@ package dev.ordeal.toxiproxy.model;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The times at which a proxy was last used. The connections of Ordeal's own probes, which are
@@ -9,5 +10,7 @@ import java.util.Optional;
  *
  * @param upstream when a client last connected or sent a byte
  * @param downstream when the upstream last sent a byte
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record LastUse(String proxy, Optional<Instant> upstream, Optional<Instant> downstream) {}

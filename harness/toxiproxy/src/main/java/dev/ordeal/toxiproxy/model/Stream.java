@@ -1,6 +1,13 @@
 package dev.ordeal.toxiproxy.model;
 
-/** One of the two directions of a connection. */
+import org.apiguardian.api.API;
+
+/**
+ * One of the two directions of a connection.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public enum Stream {
   /** Bytes from the client to the server. */
   UPSTREAM,

@@ -1,0 +1,68 @@
+package dev.ordeal.compatibility;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+
+/**
+ * One version of Ordeal's libraries.
+ *
+ * @param byName the class files, by names such as {@code dev/ordeal/history/Op}
+ */
+record ClassFiles(SortedMap<String, byte[]> byName) {
+  private static final List<String> MODULES =
+      List.of("checkers", "results", "harness/toxiproxy", "harness", "nemesis", "workloads");
+
+  /** Reads the classes that Maven has compiled in a checkout. */
+  static ClassFiles compiledIn(Path checkout) throws IOException {
+    var byName = new TreeMap<String, byte[]>();
+    for (String module : MODULES) {
+      Path classes = checkout.resolve(module).resolve("target/classes");
+      if (!Files.isDirectory(classes)) {
+        throw new IOException(classes + " is missing: run mvn compile in " + checkout);
+      }
+      try (Stream<Path> files = Files.walk(classes)) {
+        for (Path file : files.filter(f -> f.toString().endsWith(".class")).toList()) {
+          byte[] bytes = Files.readAllBytes(file);
+          byName.put(new ClassReader(bytes).getClassName(), bytes);
+        }
+      }
+    }
+    return new ClassFiles(byName);
+  }
+
+  /**
+   * Returns whether a program cannot extend a type: it is final, or sealed with closed subtypes.
+   */
+  boolean isClosed(String name) {
+    if (!byName.containsKey(name)) {
+      return true;
+    }
+    var type = new ClassNode();
+    new ClassReader(byName.get(name)).accept(type, ClassReader.SKIP_CODE);
+    return (type.access & Opcodes.ACC_FINAL) != 0
+        || type.permittedSubclasses != null
+            && type.permittedSubclasses.stream().allMatch(this::isClosed);
+  }
+
+  /** Writes the classes as a jar, and returns its path. */
+  Path writeJar(Path jar) throws IOException {
+    try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
+      out.setLevel(0);
+      for (var file : byName.entrySet()) {
+        out.putNextEntry(new JarEntry(file.getKey() + ".class"));
+        out.write(file.getValue());
+      }
+    }
+    return jar;
+  }
+}
