@@ -468,6 +468,11 @@
           <version>3.11.0</version>
           <configuration>
             <java>
+              <includes>
+                <include>src/main/java/**/*.java</include>
+                <include>src/test/java/**/*.java</include>
+                <include>examples/*/src/**/*.java</include>
+              </includes>
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
                 <reflowLongStrings>true</reflowLongStrings>
@@ -593,6 +598,10 @@
         <tests.groups>all</tests.groups>
         <tests.maySkip/>
       </properties>
+      <modules>
+        <module>testing/compatibility</module>
+        <module>testing/projects</module>
+      </modules>
     </profile>
     <profile>
       <!-- Builds a release into a Maven repository directory: mvn clean deploy -Prelease -Drevision=0.1.0 -->

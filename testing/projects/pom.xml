@@ -11,11 +11,12 @@
   </parent>
   <artifactId>ordeal-projects</artifactId>
   <name>Ordeal in projects</name>
-  <description>Projects that take Ordeal as a test dependency, generated and tested.</description>
+  <description>Builds and runs the examples, and generated projects that take Ordeal as a test dependency.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <skipITs>false</skipITs>
+    <maven.install.skip>true</maven.install.skip>
+    <projects.tests>ExamplesIT</projects.tests>
     <projects/>
     <projects.jdk>${java.home}</projects.jdk>
   </properties>
@@ -25,6 +26,16 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-bom</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-test-support</artifactId>
     </dependency>
   </dependencies>
 
@@ -47,6 +58,9 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <includes combine.self="override">
+            <include>${projects.tests}</include>
+          </includes>
           <forkCount>1</forkCount>
           <environmentVariables>
             <!-- Without this, the JVM cannot handle non-ASCII paths. -->
@@ -62,4 +76,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Adds the matrix of versions. The root's profile of this name skips the other modules' tests. -->
+      <id>projects</id>
+      <properties>
+        <skipITs>false</skipITs>
+        <projects.tests>*IT</projects.tests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -76,7 +76,8 @@ class TidyTest {
   void every_package_says_what_lives_there() throws IOException {
     var offences = new ArrayList<Path>();
     for (Path file : sources("src/main/java")) {
-      if (!Files.exists(file.resolveSibling("package-info.java"))) {
+      boolean isExample = file.startsWith(ROOT.resolve("examples"));
+      if (!isExample && !Files.exists(file.resolveSibling("package-info.java"))) {
         offences.add(file.getParent());
       }
     }

@@ -12,8 +12,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that the Java code in the README and the manual appears in compiled sources, and that their
@@ -31,11 +33,11 @@ class ReadmeTest {
       Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
 
   /**
-   * All sources of the systems and findings modules, without whitespace, because a page may break
-   * lines differently.
+   * All sources of the systems and findings modules and of the examples, without whitespace,
+   * because a page may break lines differently.
    */
   private static final String COMPILED =
-      Stream.of("src", "findings/src")
+      Stream.of("src", "findings/src", "../examples")
           .flatMap(folder -> below(MODULE.resolve(folder), ".java"))
           .map(ReadmeTest::read)
           .map(ReadmeTest::withoutSpaces)
@@ -46,6 +48,7 @@ class ReadmeTest {
     return Stream.of(
             Stream.of(ROOT.resolve("README.md")),
             below(ROOT.resolve("docs"), ".md"),
+            inside(ROOT.resolve("examples")).map(example -> example.resolve("README.md")),
             inside(ROOT).map(module -> module.resolve("README.md")),
             inside(ROOT.resolve("harness")).map(module -> module.resolve("README.md")))
         .flatMap(pages -> pages)
@@ -79,6 +82,21 @@ class ReadmeTest {
         .as("links in %s", page)
         .extracting(MatchResult::group)
         .allMatch(link -> leadsSomewhere(page, link));
+  }
+
+  /** The example copies the service, which this module also runs in simulation and mutates. */
+  @ParameterizedTest
+  @ValueSource(strings = {"CounterServer.java", "Journal.java"})
+  void the_counter_example_has_the_service_that_this_module_tests(String file) {
+    Path original = MODULE.resolve("src/main/java/dev/ordeal/systems/endpoint/idempotent");
+    assertThat(read(ROOT.resolve("examples/counter/src/main/java").resolve(file)))
+        .isEqualToIgnoringWhitespace(read(original.resolve(file)).replaceFirst("package .*;", ""));
+  }
+
+  @Test
+  void the_tutorial_shows_the_pom_of_the_counter_example() {
+    assertThat(read(ROOT.resolve("docs/first-trial.md")))
+        .containsIgnoringWhitespaces(read(ROOT.resolve("examples/counter/pom.xml")));
   }
 
   private static boolean leadsSomewhere(Path page, String link) {

@@ -35,6 +35,9 @@ final class Build {
     delete(reports);
     var builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().put("JAVA_HOME", System.getProperty("projects.jdk"));
+    // Short-lived JVMs take half the CPU time without the optimising compiler.
+    builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    builder.environment().put("ORDEAL_SEED", System.getProperty("ordeal.seed", ""));
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     var process = builder.start();
     try {

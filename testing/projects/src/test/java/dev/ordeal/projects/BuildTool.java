@@ -1,9 +1,14 @@
 package dev.ordeal.projects;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
 
 /** The build tools that the sample projects use. */
 enum BuildTool {
@@ -24,22 +29,19 @@ enum BuildTool {
   GRADLE("build/test-results/test") {
     @Override
     void settle(Path folder, Path repository) throws IOException {
-      // The daemon of an old Gradle keeps the environment that it was started with.
-      Files.writeString(folder.resolve("gradle.properties"), "org.gradle.daemon=false");
+      assumeTrue(
+          isOnPath("gradle"), "needs Gradle: put the directory of a current gradle on the PATH");
+      var settings = new Properties();
+      settings.setProperty("org.gradle.daemon", "false");
+      settings.setProperty("systemProp.maven.repo.local", repository.toString());
+      try (var out = Files.newOutputStream(folder.resolve("gradle.properties"))) {
+        settings.store(out, null);
+      }
     }
 
     @Override
     List<String> test() {
       return List.of("gradle", "test");
-    }
-
-    /**
-     * Removes the test filter, because Gradle cannot select JUnit 5 tests that run inside a JUnit 4
-     * suite.
-     */
-    @Override
-    String pasted(String again) {
-      return again.replaceFirst("(?s)--tests.*", "");
     }
   };
 
@@ -58,9 +60,9 @@ enum BuildTool {
   /** Returns the command that runs all tests. */
   abstract List<String> test();
 
-  /** Adapts a reproduce command to what this tool supports. */
-  String pasted(String again) {
-    return again;
+  private static boolean isOnPath(String program) {
+    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
   }
 
   /** Returns the directory of the test reports. */

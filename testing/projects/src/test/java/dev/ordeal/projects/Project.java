@@ -69,9 +69,7 @@ record Project(String kind, String version) {
   }
 
   private String filled(String text, Map<String, String> values) {
-    // The JUnit Platform of JUnit 5.x has the version 1.x.
-    var filled =
-        text.replace("@version@", version).replace("@platform@", version.replaceFirst("^5", "1"));
+    var filled = text.replace("@version@", version);
     for (var value : values.entrySet()) {
       filled = filled.replace("@" + value.getKey() + "@", value.getValue());
     }
@@ -81,8 +79,7 @@ record Project(String kind, String version) {
   private static String place(String file) {
     return switch (file) {
       case "module-info.java" -> "src/main/java/" + file;
-      case "LockTest.java", "ContainerTest.java", "AllTests.java" ->
-          "src/test/java/com/example/" + file;
+      case "LockTest.java", "ContainerTest.java" -> "src/test/java/com/example/" + file;
       case "application.properties" -> "src/main/resources/" + file;
       case "test.properties" -> "src/test/resources/application.properties";
       default -> file.endsWith(".java") ? "src/main/java/com/example/" + file : file;

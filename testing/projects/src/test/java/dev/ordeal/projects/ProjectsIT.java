@@ -39,11 +39,7 @@ class ProjectsIT {
       throws IOException, InterruptedException {
     var folder = emptied(project.in(TARGET.resolve("projects")));
     var repository = TARGET.resolve("repository");
-    project.write(
-        folder,
-        Map.of(
-            "ordeal", System.getProperty("projects.ordeal"),
-            "repository", repository.toUri().toString()));
+    project.write(folder, Map.of("ordeal", System.getProperty("projects.ordeal")));
     project.tool().settle(folder, repository);
     var build = new Build(folder, project.tool());
 
@@ -57,11 +53,8 @@ class ProjectsIT {
     assertThat(failure).as("the flawed one in %s", folder).contains("INVALID: mutual-exclusion");
 
     var again = again(failure);
-    var command = project.tool().pasted(again);
-    var pasted = build.run(List.of("sh", "-c", command));
-    if (command.equals(again)) {
-      assertThat(pasted).as("%s%n%s", again, build.said()).containsOnlyKeys("flawed");
-    }
+    var pasted = build.run(List.of("sh", "-c", again));
+    assertThat(pasted).as("%s%n%s", again, build.said()).containsOnlyKeys("flawed");
     assertThat(again(String.valueOf(pasted.get("flawed")))).isEqualTo(again);
   }
 

@@ -1,5 +1,3 @@
-package dev.ordeal.systems.sample;
-
 import static dev.ordeal.nemesis.Fault.kill;
 import static dev.ordeal.nemesis.Targets.one;
 import static java.time.Duration.ofSeconds;

@@ -1,5 +1,3 @@
-package dev.ordeal.systems.endpoint.idempotent;
-
 import static dev.ordeal.nemesis.Fault.slow;
 import static dev.ordeal.nemesis.Shape.CLIENTS;
 import static java.time.Duration.ofMillis;

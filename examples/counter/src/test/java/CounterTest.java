@@ -1,5 +1,3 @@
-package dev.ordeal.systems.endpoint.idempotent;
-
 import static dev.ordeal.nemesis.Fault.kill;
 import static dev.ordeal.nemesis.Targets.one;
 import static java.time.Duration.ofMillis;

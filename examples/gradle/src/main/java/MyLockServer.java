@@ -1,5 +1,3 @@
-package dev.ordeal.systems.sample;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -33,14 +31,14 @@ final class MyLockServer {
         var in = new BufferedReader(new InputStreamReader(client.getInputStream(), utf8));
         var out = new PrintWriter(client.getOutputStream(), true, utf8)) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
-        out.println(answer(line.split(" ")) ? "yes" : "no");
+        out.println(handle(line.split(" ")) ? "yes" : "no");
       }
     } catch (IOException gone) {
       // The client sees the broken connection too.
     }
   }
 
-  private synchronized boolean answer(String[] request) {
+  private synchronized boolean handle(String[] request) {
     String expected = request[0].equals("lock") ? "" : request[1];
     boolean granted = holder.equals(expected);
     if (granted) {

@@ -1,10 +1,8 @@
-package dev.ordeal.systems.sample;
-
 import static dev.ordeal.nemesis.Fault.pause;
 import static dev.ordeal.nemesis.Targets.one;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
@@ -15,6 +13,7 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Locks;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -37,8 +36,11 @@ class CustomFaultTest {
     run.assertValid();
 
     var faults = run.verdict().evidence().faults();
-    assertThat(faults).containsOnlyKeys("block-inbound", "pause");
-    assertThat(faults.values())
-        .allMatch(fault -> fault.applied() == 4 && fault.bit() == 4 && fault.healed() == 4);
+    assertEquals(Set.of("block-inbound", "pause"), faults.keySet());
+    for (var fault : faults.values()) {
+      assertEquals(4, fault.applied());
+      assertEquals(4, fault.bit(), "confirmed");
+      assertEquals(4, fault.healed());
+    }
   }
 }

@@ -1,5 +1,3 @@
-package dev.ordeal.systems.sample;
-
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;

@@ -1,5 +1,3 @@
-package dev.ordeal.systems.sample;
-
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -26,20 +24,20 @@ final class MyLockClient implements Closeable {
   }
 
   boolean tryLock(String owner) throws IOException {
-    return ask("lock " + owner);
+    return request("lock " + owner);
   }
 
   boolean unlock(String owner) throws IOException {
-    return ask("unlock " + owner);
+    return request("unlock " + owner);
   }
 
-  private boolean ask(String request) throws IOException {
-    out.println(request);
-    String answer = in.readLine();
-    if (answer == null) {
+  private boolean request(String line) throws IOException {
+    out.println(line);
+    String response = in.readLine();
+    if (response == null) {
       throw new EOFException("the server closed the connection");
     }
-    return answer.equals("yes");
+    return response.equals("yes");
   }
 
   @Override
