@@ -36,6 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("real")
 @Requires(program = "etcd", debian = "etcd-server")
 @ExtendWith(OrdealExtension.class)
+@Needs(Need.PACKETS)
 class EtcdTrial {
   private static final String START =
       """
@@ -54,8 +55,16 @@ class EtcdTrial {
           .probe(Question.http("/version"));
 
   private static Trial on(Trial trial, Workload workload) {
+    return partitioned(trial.on(CLUSTER), workload);
+  }
+
+  static Trial partitioned(Trial trial, Workload workload) {
     var cuts = partition(ISOLATE_ONE).every(ofSeconds(4)).lasting(ofSeconds(3));
-    return trial.on(CLUSTER).workload(workload).faults(cuts).time(ofSeconds(30));
+    return trial.workload(workload).faults(cuts).time(ofSeconds(30));
+  }
+
+  static Workload locks() {
+    return Locks.exclusive(Http.within(ofSeconds(10)).connector(EtcdTrial::lock), ofSeconds(1));
   }
 
   /** Returns a lock client that keeps renewing a lease of 1 s, the shortest that etcd allows. */
@@ -96,8 +105,7 @@ class EtcdTrial {
 
   @Test
   void a_lock_has_two_holders_when_one_is_cut_off(Trial trial) {
-    var lock = Http.within(ofSeconds(10)).connector(EtcdTrial::lock);
-    var locks = on(trial, Locks.exclusive(lock, ofSeconds(1))).concurrency(6);
+    var locks = on(trial, locks()).concurrency(6);
     Seeds.configured(1).assertAnomaly(locks, "mutual-exclusion", 0.8);
   }
 
@@ -118,7 +126,7 @@ class EtcdTrial {
     Seeds.configured(1).assertAnomaly(local, "stale-read", 0.9);
   }
 
-  private static Workload store(boolean readsLocally) {
+  static Workload store(boolean readsLocally) {
     var keys = Http.within(ofSeconds(2)).connector(etcd -> keys(etcd, readsLocally));
     return Stores.of(keys).pace(200, 20).linearizable();
   }

@@ -16,6 +16,7 @@ import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.junit.RequiresFaketime;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Fault;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** On third-party servers, a fault is confirmed if and only if the server is affected. */
 @Tag("real")
+@Needs(Need.LINUX)
 class FaultEffectsTrial {
   private static final Fault BUMP = Fault.bumpClock(all(), ofHours(1));
   private static final String AS_NOBODY = "setpriv --reuid=nobody --regid=nogroup --clear-groups";
@@ -77,7 +79,7 @@ class FaultEffectsTrial {
   @RequiresFaketime
   @Requires(program = "redis-server", debian = "redis-server")
   void redis_starts_and_sees_its_clock_jump_also_after_a_restart(String wrapper) throws Exception {
-    assumeTrue(wrapper.isEmpty() || "root".equals(System.getProperty("user.name")));
+    assumeTrue(wrapper.isEmpty() || Platform.current().isRoot(), "only root can switch users");
     try (var cluster = open(redis(wrapper).withClocks())) {
       assertThat(inject(BUMP, cluster).get("bit")).isEqualTo(true);
       assertThat(secondsAhead(cluster)).isCloseTo(3_600, within(60L));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** One small JVM service under {@link Plan#everything()}, without any tuning. */
 @Tag("real")
 @ExtendWith(OrdealExtension.class)
+@Needs(Need.DISKS)
 class FileSetTrial {
   private static final Client.Connector CLIENT =
       Http.within(ofSeconds(2))

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("real")
 @ExtendWith(OrdealExtension.class)
+@Needs(Need.PACKETS)
 class HazelcastTrial {
   /** A member is declared dead after 5 s without a heartbeat; the default is 5 minutes. */
   private static final String MEMBER =

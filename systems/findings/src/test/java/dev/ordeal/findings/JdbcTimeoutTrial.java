@@ -26,6 +26,7 @@ class JdbcTimeoutTrial {
 
   @Test
   @Requires(program = "mariadbd", debian = "mariadb-server-core")
+  @Needs(Need.SHELL)
   void with_mariadb(Trial trial) {
     // The server responds to any bytes with its greeting.
     var server = MariaDbTrial.server("ON").probe(Question.saying("?"));
@@ -33,6 +34,7 @@ class JdbcTimeoutTrial {
   }
 
   @Test
+  @Needs(Need.POSTGRES)
   void with_hikari_and_postgresql(Trial trial) {
     try (var pool = new HikariDataSource()) {
       Database database = Database.of(pool);

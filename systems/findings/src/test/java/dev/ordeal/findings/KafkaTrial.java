@@ -43,6 +43,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("real")
 @ExtendWith(OrdealExtension.class)
+@Needs(Need.PACKETS)
 class KafkaTrial {
   private static final String BROKER =
       """

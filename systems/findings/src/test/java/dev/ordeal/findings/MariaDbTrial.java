@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Requires(program = "mariadbd", debian = "mariadb-server-core")
 @ExtendWith(OrdealExtension.class)
+@Needs(Need.SHELL)
 class MariaDbTrial {
   static final Database DATABASE =
       Database.at("jdbc:mariadb://{node}/test?user=root").isolation(TRANSACTION_REPEATABLE_READ);
@@ -33,8 +34,9 @@ class MariaDbTrial {
   /** Creates the system tables at a node's first start, and then runs the server. */
   static final String START =
       """
-      [ -d data/mysql ] || mariadb-install-db --no-defaults --user=root --datadir="$PWD/data"
-      exec "$0" --no-defaults --user=root --datadir="$PWD/data" --bind-address=${host} \\
+      user=--user=$(id -un)
+      [ -d data/mysql ] || mariadb-install-db --no-defaults $user --datadir="$PWD/data"
+      exec "$0" --no-defaults $user --datadir="$PWD/data" --bind-address=${host} \\
         --port=${port} --socket=socket --skip-grant-tables --innodb-snapshot-isolation="$1"
       """;
 

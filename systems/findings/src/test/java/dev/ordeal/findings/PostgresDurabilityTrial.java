@@ -8,7 +8,6 @@ import static java.sql.Connection.TRANSACTION_SERIALIZABLE;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.checkers.transactions.Isolation;
 import dev.ordeal.harness.Seeds;
@@ -23,7 +22,6 @@ import dev.ordeal.workloads.Bank;
 import dev.ordeal.workloads.Registers;
 import dev.ordeal.workloads.jdbc.Database;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * log, so a power loss takes the last transactions. This is a documented trade-off.
  */
 @ExtendWith(OrdealExtension.class)
+@Needs({Need.POSTGRES, Need.DISKS, Need.ROOT})
 class PostgresDurabilityTrial {
 
   /**
@@ -67,8 +66,6 @@ class PostgresDurabilityTrial {
 
   @BeforeAll
   static void install() throws IOException, InterruptedException {
-    assumeTrue(Files.isWritable(Path.of("/dev/fuse")), "a power loss needs /dev/fuse");
-    assumeTrue("root".equals(System.getProperty("user.name")), "mounting needs root");
     Process install =
         new ProcessBuilder("sh", "-c", INSTALL, PostgresTrial.archive("17.4.0"))
             .directory(installation.toFile())

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * @see <a href="https://jepsen.io/analyses/postgresql-12.3">Jepsen's analysis</a>
  */
 @ExtendWith(OrdealExtension.class)
+@Needs(Need.POSTGRES)
 class PostgresTrial {
   static final Database DATABASE = Database.at("jdbc:postgresql://{node}/postgres?user=postgres");
 

@@ -1,10 +1,8 @@
 package dev.ordeal.findings;
 
-import java.io.File;
-import java.nio.file.Files;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -13,13 +11,9 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /** Finds installed programs, and implements the condition behind {@link Requires}. */
 final class Programs implements ExecutionCondition {
 
-  /** Finds a program on the PATH or in /usr/sbin, where Debian installs servers. */
+  /** Finds a program on the PATH or in a folder for system programs, such as /usr/sbin. */
   static Optional<Path> find(String name) {
-    return Stream.concat(
-            Stream.of(System.getenv("PATH").split(File.pathSeparator)), Stream.of("/usr/sbin"))
-        .map(folder -> Path.of(folder, name))
-        .filter(Files::isExecutable)
-        .findFirst();
+    return Platform.current().program(name);
   }
 
   @Override

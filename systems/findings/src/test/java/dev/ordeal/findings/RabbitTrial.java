@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("real")
 @Requires(program = "rabbitmq-server", debian = "rabbitmq-server")
 @ExtendWith(OrdealExtension.class)
+@Needs(Need.PACKETS)
 class RabbitTrial {
   private static final String SETTINGS =
       """

@@ -51,6 +51,7 @@ class RedisSentinelTrial {
       """;
 
   @Test
+  @Needs(Need.PACKETS)
   void a_master_that_is_cut_off_loses_what_it_acknowledges(Trial trial) {
     var servers =
         ProcessBackend.of(6, "sh", "-c", MEMBER)
@@ -72,12 +73,14 @@ class RedisSentinelTrial {
   }
 
   @Test
+  @Needs(Need.DISKS)
   void one_that_syncs_each_write_keeps_all_when_power_fails(Trial trial) {
     Seeds.configured(1).assertValid(withoutPower(trial, "always"));
   }
 
   /** Redis's manual documents this. */
   @Test
+  @Needs(Need.DISKS)
   void one_that_syncs_each_second_loses_the_last_one(Trial trial) {
     Seeds.configured(1).assertAnomaly(withoutPower(trial, "everysec"), "lost-element", 0.8);
   }

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("real")
 @ExtendWith(OrdealExtension.class)
+@Needs(Need.PACKETS)
 class ZooKeeperTrial {
   private static final String SERVER =
       """

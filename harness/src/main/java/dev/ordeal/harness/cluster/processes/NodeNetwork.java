@@ -50,16 +50,6 @@ final class NodeNetwork implements AutoCloseable {
     }
   }
 
-  /** Returns the reason why no such network can be created on this machine, or empty if it can. */
-  static Optional<String> problem() {
-    try {
-      open(List.of("n1"), Platform.current()).close();
-      return Optional.empty();
-    } catch (SetupFailure failure) {
-      return Optional.of(String.valueOf(failure.getMessage()));
-    }
-  }
-
   private void make(List<String> nodes) throws IOException {
     var hub = keep(BRIDGE, uplink.createHub());
     hub.require("ip link add hub type bridge; ip link set dev hub up");

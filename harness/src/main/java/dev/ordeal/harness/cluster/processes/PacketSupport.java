@@ -1,16 +1,43 @@
 package dev.ordeal.harness.cluster.processes;
 
+import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.platform.Privilege;
+import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
-/** Decides how a platform can give child processes their own addresses, and explains why not. */
-record PacketSupport(Platform platform) {
+/**
+ * Decides how a platform can give child processes their own addresses, and explains why not.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
+public final class PacketSupport {
   /** The system property that selects a user namespace even for root. */
   static final String USER_NAMESPACE = "ordeal.packets.userns";
 
   private static final String CONTAINERS =
       "use ContainerBackend, whose packets() needs only a container engine";
+
+  private final Platform platform;
+
+  PacketSupport(Platform platform) {
+    this.platform = platform;
+  }
+
+  /**
+   * Returns why {@link ProcessBackend#packets} does not work on this machine, together with a fix,
+   * or empty if it works. The check creates a network and destroys it again.
+   */
+  public static Optional<String> problem() {
+    try {
+      NodeNetwork.open(List.of("n1"), Platform.current()).close();
+      return Optional.empty();
+    } catch (SetupFailure failure) {
+      return Optional.of(String.valueOf(failure.getMessage()));
+    }
+  }
 
   /** Returns the missing prerequisite with its fix, or empty if nothing is known to be missing. */
   Optional<String> obstacle() {

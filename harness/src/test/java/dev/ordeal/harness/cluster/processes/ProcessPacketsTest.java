@@ -36,7 +36,7 @@ class ProcessPacketsTest extends PacketConformance {
 
   @BeforeAll
   static void require() {
-    var problem = NodeNetwork.problem();
+    var problem = PacketSupport.problem();
     if ("required".equals(System.getProperty("ordeal.containers"))) {
       assertThat(problem).as("what keeps nodes from having addresses").isEmpty();
     }

@@ -23,7 +23,7 @@ class UserNamespacePacketsTest extends PacketConformance {
   @BeforeAll
   static void require() {
     System.setProperty(PacketSupport.USER_NAMESPACE, "true");
-    var problem = NodeNetwork.problem();
+    var problem = PacketSupport.problem();
     assumeTrue(problem.isEmpty(), problem::orElseThrow);
   }
 
