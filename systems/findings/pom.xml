@@ -48,6 +48,14 @@
       <scope>test</scope>
     </dependency>
 
+    <dependency>
+      <!-- ZooKeeper brings a version with which Testcontainers cannot build an image. -->
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>2.20.0</version>
+      <scope>test</scope>
+    </dependency>
+
     <!-- Databases -->
     <dependency>
       <groupId>com.h2database</groupId>

@@ -6,7 +6,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.Settings;
-import dev.ordeal.results.report.Shell;
+import dev.ordeal.results.internal.shared.ShellSyntax;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -400,7 +400,7 @@ public final class Trial {
     if (!command.isEmpty()) {
       words.add(command);
     }
-    settings.forEach((name, value) -> words.add("-D" + name + "=" + Shell.quote(value)));
+    settings.forEach((name, value) -> words.add(ShellSyntax.local().property(name, value)));
     return words.toString();
   }
 

@@ -40,6 +40,9 @@ abstract class RealFaults {
   /** Returns the faults that this backend supports in addition to the common ones. */
   abstract List<Fault> more();
 
+  /** Skips the test if this user cannot inject the fault. By default, every fault is required. */
+  void assumePermitted(Fault fault) {}
+
   @BeforeAll
   void opens() throws IOException {
     var logs = Files.createDirectories(folder.resolve("logs"));
@@ -92,6 +95,7 @@ abstract class RealFaults {
   @ParameterizedTest
   @MethodSource("generousLimits")
   void a_limit_that_an_idle_node_never_reaches_is_not_confirmed(Fault fault) throws Exception {
+    assumePermitted(fault);
     var nemesis = nemesis(fault);
     try {
       assertThat(World.inject(nemesis, fault, 0, cluster)).asString().contains("bit=false");
@@ -106,6 +110,7 @@ abstract class RealFaults {
   @ParameterizedTest
   @MethodSource("faults")
   void each_is_seen_to_bite_and_is_gone_when_it_is_healed(Fault fault) throws Exception {
+    assumePermitted(fault);
     var nemesis = nemesis(fault);
     nemesis.requireSupport(cluster);
     try {

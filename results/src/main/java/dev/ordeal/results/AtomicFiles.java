@@ -26,7 +26,11 @@ final class AtomicFiles {
     }
   }
 
+  /** Windows may allow a link to a directory, but cannot replace it atomically later. */
   static void link(Path link, Path relativeTarget) throws IOException {
+    if (!link.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      throw new UnsupportedOperationException("symbolic links cannot be replaced");
+    }
     Path fresh = beside(link);
     try {
       Files.createSymbolicLink(fresh, relativeTarget);

@@ -38,6 +38,16 @@ class TidyTest {
           "PortBlocks.java", "two JVMs with one seed must not fight for one port",
           "Reaper.java", "a last resort against hanging, in a process that nobody waits for");
 
+  private static final Pattern PLATFORM_CHECK =
+      Pattern.compile("\"(os\\.name|os\\.arch|user\\.name|PATH)\"|\"/proc\\b|separatorChar [=!]=");
+
+  /** Files that may ask for the platform themselves, mapped to the reason. */
+  private static final Map<String, String> PLATFORM_EXCEPTIONS =
+      Map.of(
+          "Environment.java", "records the platform in a run, and decides nothing",
+          "ShellSyntax.java", "the module results cannot depend on the harness",
+          "ContainerClocks.java", "names a path in a container");
+
   @Test
   void files_and_lines_are_short() throws IOException {
     var offences = new ArrayList<String>();
@@ -73,6 +83,23 @@ class TidyTest {
   }
 
   @Test
+  void only_the_platform_package_asks_which_platform_this_is() throws IOException {
+    var offences = new ArrayList<String>();
+    for (Path file : sources("src/main/java")) {
+      boolean isExempt =
+          file.getParent().endsWith("internal/platform")
+              || PLATFORM_EXCEPTIONS.containsKey(file.getFileName().toString());
+      if (!isExempt) {
+        PLATFORM_CHECK
+            .matcher(Files.readString(file))
+            .results()
+            .forEach(found -> offences.add(file + " has " + found.group() + ": use Platform"));
+      }
+    }
+    assertThat(offences).isEmpty();
+  }
+
+  @Test
   void every_package_says_what_lives_there() throws IOException {
     var offences = new ArrayList<Path>();
     for (Path file : sources("src/main/java")) {
@@ -84,6 +111,10 @@ class TidyTest {
     assertThat(offences).isEmpty();
   }
 
+  private static String slashed(Path file) {
+    return file.toString().replace('\\', '/');
+  }
+
   /**
    * Returns the Java sources of all modules, and asserts a minimum count to catch a wrong root
    * directory.
@@ -93,8 +124,8 @@ class TidyTest {
       List<Path> found =
           files
               .filter(file -> file.toString().endsWith(".java"))
-              .filter(file -> file.toString().contains(below))
-              .filter(file -> !file.toString().contains("/target/"))
+              .filter(file -> slashed(file).contains(below))
+              .filter(file -> !slashed(file).contains("/target/"))
               .toList();
       assertThat(found).hasSizeGreaterThan(100);
       return found;

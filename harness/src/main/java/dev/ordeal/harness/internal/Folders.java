@@ -1,6 +1,6 @@
 package dev.ordeal.harness.internal;
 
-import java.io.File;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -28,7 +28,7 @@ public final class Folders {
    * files.
    */
   public static void force(Path folder) throws IOException {
-    if (File.separatorChar == '/') {
+    if (Platform.current().isPosix()) {
       try (var names = FileChannel.open(folder, StandardOpenOption.READ)) {
         names.force(true);
       }

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.junit;
 
-import dev.ordeal.results.report.Shell;
+import dev.ordeal.results.internal.shared.ShellSyntax;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -14,7 +14,7 @@ interface Build {
   /** The system property that overrides the command: the text before {@code Class#method}. */
   String SAID = "ordeal.again";
 
-  /** Returns a POSIX shell command that reruns a test with the given system properties. */
+  /** Returns a shell command that reruns a test with the given system properties. */
   String again(TestName test, Map<String, String> settings);
 
   /** Detects the build tool that runs the tests in this JVM. */
@@ -35,22 +35,24 @@ interface Build {
     if (Files.exists(folder.resolve("pom.xml"))) {
       return MavenBuild.of(folder, jvm, environment);
     }
-    return GradleBuild.isIn(folder) ? GradleBuild.of(folder, jvm) : Build::unknown;
+    return GradleBuild.isIn(folder) ? GradleBuild.of(folder, jvm) : unknown(ShellSyntax.of(jvm));
   }
 
   private static Build said(String prefix) {
+    var syntax = ShellSyntax.local();
     return (test, settings) ->
         prefix
-            + Shell.quote(test.nested() + "#" + test.method())
-            + properties(withInvocation(test, settings));
+            + syntax.quote(test.nested() + "#" + test.method())
+            + properties(withInvocation(test, settings), syntax);
   }
 
-  private static String unknown(TestName test, Map<String, String> settings) {
-    return test.type().getName()
-        + "#"
-        + test.method()
-        + ", run the same way, with the JVM options"
-        + properties(withInvocation(test, settings));
+  private static Build unknown(ShellSyntax syntax) {
+    return (test, settings) ->
+        test.type().getName()
+            + "#"
+            + test.method()
+            + ", run the same way, with the JVM options"
+            + properties(withInvocation(test, settings), syntax);
   }
 
   /** Adds the invocation number, because build tools can select only whole test methods. */
@@ -64,9 +66,9 @@ interface Build {
   }
 
   /** Formats the settings as {@code -D} options, each preceded by a space. */
-  static String properties(Map<String, String> settings) {
+  static String properties(Map<String, String> settings, ShellSyntax syntax) {
     var options = new StringJoiner(" ", " ", "");
-    settings.forEach((name, value) -> options.add("-D" + name + "=" + Shell.quote(value)));
+    settings.forEach((name, value) -> options.add(syntax.property(name, value)));
     return options.toString();
   }
 }

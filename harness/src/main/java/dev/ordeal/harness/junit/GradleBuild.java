@@ -1,9 +1,10 @@
 package dev.ordeal.harness.junit;
 
 import dev.ordeal.results.Settings;
-import dev.ordeal.results.report.Shell;
+import dev.ordeal.results.internal.shared.ShellSyntax;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
  * @param project the project directory, relative to the root of the build; empty for the root
  * @param task the task that runs the tests
  */
-record GradleBuild(String command, String project, String task) implements Build {
+record GradleBuild(String command, String project, String task, ShellSyntax syntax)
+    implements Build {
   /** The system property that Gradle sets in every test JVM. */
   static final String WORKER = "org.gradle.test.worker";
 
@@ -43,7 +45,9 @@ record GradleBuild(String command, String project, String task) implements Build
     }
     boolean hasWrapper = Files.exists(root.resolve("gradlew"));
     String within = root.relativize(project).toString().replace('\\', '/');
-    return new GradleBuild(hasWrapper ? "./gradlew" : "gradle", within, task(jvm));
+    var syntax = ShellSyntax.of(jvm);
+    return new GradleBuild(
+        hasWrapper ? syntax.script("gradlew") : "gradle", within, task(jvm), syntax);
   }
 
   private static boolean isRoot(Path folder) {
@@ -64,15 +68,19 @@ record GradleBuild(String command, String project, String task) implements Build
 
   @Override
   public String again(TestName test, Map<String, String> settings) {
-    var words = new StringJoiner(" ");
+    var variables = new LinkedHashMap<String, String>();
     Build.withInvocation(test, settings)
-        .forEach((name, value) -> words.add(Settings.variable(name) + "=" + Shell.quote(value)));
-    words.add(command);
+        .forEach((name, value) -> variables.put(Settings.variable(name), value));
+    var words = new StringJoiner(" ").add(command);
     if (!project.isEmpty()) {
-      words.add("-p").add(Shell.quote(project));
+      words.add("-p").add(syntax.quote(project));
     }
     words.add("clean" + task.substring(0, 1).toUpperCase(Locale.ROOT) + task.substring(1));
     words.add(task).add("--tests");
-    return words.add(Shell.quote(test.type().getName() + "." + test.method())).toString();
+    var filter = test.type().getName() + "." + test.method();
+    // On Windows the command is already within quotes, so wildcards replace special characters.
+    words.add(
+        syntax == ShellSyntax.WINDOWS ? filter.replaceAll("[^\\w.]", "*") : syntax.quote(filter));
+    return syntax.withVariables(variables, words.toString());
   }
 }

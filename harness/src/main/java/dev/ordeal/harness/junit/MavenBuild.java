@@ -1,6 +1,6 @@
 package dev.ordeal.harness.junit;
 
-import dev.ordeal.results.report.Shell;
+import dev.ordeal.results.internal.shared.ShellSyntax;
 import dev.ordeal.results.run.BoundedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  * @param module the module directory, relative to the root of the build; empty for the root
  * @param integration whether Failsafe runs the tests; empty if unknown
  */
-record MavenBuild(String command, String module, Optional<Boolean> integration) implements Build {
+record MavenBuild(String command, String module, Optional<Boolean> integration, ShellSyntax syntax)
+    implements Build {
   /** The environment variable in which Maven's launcher stores the root of the build. */
   private static final String START = "MAVEN_PROJECTBASEDIR";
 
@@ -46,7 +47,9 @@ record MavenBuild(String command, String module, Optional<Boolean> integration) 
     }
     boolean hasWrapper = Files.exists(root.resolve("mvnw"));
     String within = root.relativize(module).toString().replace('\\', '/');
-    return new MavenBuild(hasWrapper ? "./mvnw" : "mvn", within, isIntegration(module, jvm));
+    var syntax = ShellSyntax.of(jvm);
+    var command = hasWrapper ? syntax.script("mvnw") : "mvn";
+    return new MavenBuild(command, within, isIntegration(module, jvm), syntax);
   }
 
   /** Both plugins start the same kind of JVM, so only the report directory tells them apart. */
@@ -83,23 +86,27 @@ record MavenBuild(String command, String module, Optional<Boolean> integration) 
     String outermost = test.nested().replaceFirst("\\$.*", "");
     boolean isIntegration = integration.orElse(INTEGRATION.matcher(outermost).matches());
     String selected = test.nested() + "#" + pattern(test.method());
+    if (syntax == ShellSyntax.WINDOWS) {
+      // PowerShell and cmd quote a dollar sign differently, and a wildcard matches it too.
+      selected = selected.replace('$', '?');
+    }
     var words = new StringJoiner(" ");
     words.add(command).add(isIntegration ? "verify" : "test");
     if (!module.isEmpty()) {
-      words.add("-pl").add(Shell.quote(module)).add("-am");
+      words.add("-pl").add(syntax.quote(module)).add("-am");
     }
-    words.add(Shell.quote((isIntegration ? "-Dit.test=" : "-Dtest=") + selected));
+    words.add(syntax.quote((isIntegration ? "-Dit.test=" : "-Dtest=") + selected));
     if (isIntegration) {
       // Unit tests come first, and one that fails would end the build.
-      words.add("-Dtest=none");
+      words.add(syntax.property("test", "none"));
     }
     if (isIntegration && !module.isEmpty()) {
-      words.add("-Dit.failIfNoSpecifiedTests=false");
+      words.add(syntax.property("it.failIfNoSpecifiedTests", "false"));
     }
     if (isIntegration || !module.isEmpty()) {
-      words.add("-Dsurefire.failIfNoSpecifiedTests=false");
+      words.add(syntax.property("surefire.failIfNoSpecifiedTests", "false"));
     }
-    return words + Build.properties(Build.withInvocation(test, settings));
+    return words + Build.properties(Build.withInvocation(test, settings), syntax);
   }
 
   /** Masks the plugins' pattern characters, which other JVM languages allow in method names. */

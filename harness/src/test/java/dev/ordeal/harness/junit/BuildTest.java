@@ -111,6 +111,29 @@ class BuildTest {
   }
 
   @Test
+  void on_windows_maven_gets_whole_arguments_in_double_quotes() throws IOException {
+    write("pom.xml", "<project/>");
+    write("mvnw", "");
+    var jvm = jvm(root);
+    jvm.setProperty("os.name", "Windows 11");
+    assertThat(Build.of(jvm, Map.of()).again(NESTED, SEED))
+        .isEqualTo(
+            ".\\mvnw test \"-Dtest=BuildTest?Inner#fails\" \"-Dordeal.invocation=2\""
+                + " \"-Dordeal.seed=7\"");
+  }
+
+  @Test
+  void on_windows_gradle_gets_its_variables_from_cmd() throws IOException {
+    write("build.gradle", "");
+    var jvm = jvm(root);
+    jvm.setProperty("os.name", "Windows 11");
+    assertThat(Build.of(jvm, Map.of()).again(NESTED, Map.of("ordeal.plan", "cut n1 | n2")))
+        .isEqualTo(
+            "cmd /c \"set ORDEAL_INVOCATION=2&& set ORDEAL_PLAN=cut n1 ^| n2&& gradle cleanTest"
+                + " test --tests dev.ordeal.harness.junit.BuildTest*Inner.fails\"");
+  }
+
+  @Test
   void an_ide_runs_what_the_build_would_run() throws IOException {
     write("build.gradle", "");
     assertThat(again(root, TEST))

@@ -89,10 +89,12 @@ record HtmlPage(String style, String body, String script, String policy) {
     return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
   }
 
+  /** A browser converts line endings to LF before it hashes a script or style. */
   private static String hash(String text) {
+    String parsed = text.replace("\r\n", "\n").replace('\r', '\n');
     try {
       byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+          MessageDigest.getInstance("SHA-256").digest(parsed.getBytes(StandardCharsets.UTF_8));
       return Base64.getEncoder().encodeToString(digest);
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException(

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.results.internal.shared.ShellSyntax;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -78,12 +79,21 @@ final class Screen {
    * never cut, nor broken within quotes, even if a line becomes wider than the screen.
    */
   Screen command(String label, String command) {
-    int width = COLUMNS - INDENT.length() - label.length() - " \\".length();
+    return command(label, command, ShellSyntax.local());
+  }
+
+  /** Adds a command for the given shells. It stays on one line if they cannot continue a line. */
+  Screen command(String label, String command, ShellSyntax syntax) {
+    var continuation = syntax.continuation().orElse("");
+    int width =
+        continuation.isEmpty()
+            ? Integer.MAX_VALUE
+            : COLUMNS - INDENT.length() - label.length() - continuation.length();
     String before = INDENT + label;
     var line = new StringBuilder();
     for (String word : Shell.words(ValueText.escape(command, COMMAND))) {
       if (!line.isEmpty() && line.length() + 1 + word.length() > width) {
-        lines.add(before + line + " \\");
+        lines.add(before + line + continuation);
         before = " ".repeat(INDENT.length() + label.length());
         line.setLength(0);
       }

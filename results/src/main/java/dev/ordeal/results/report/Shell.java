@@ -1,8 +1,8 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.results.internal.shared.ShellSyntax;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
@@ -12,14 +12,11 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class Shell {
-  private static final Pattern PLAIN =
-      Pattern.compile("[A-Za-z0-9_./:%+,-][A-Za-z0-9_./:=@%+,#-]*");
-
   private Shell() {}
 
   /** Returns the text as one shell word, in single quotes unless it needs none. */
   public static String quote(String text) {
-    return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+    return ShellSyntax.POSIX.quote(text);
   }
 
   /** Splits a command into words, keeping their quotes. A quoted part is never split. */

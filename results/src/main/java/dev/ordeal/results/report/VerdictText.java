@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.internal.shared.ShellSyntax;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.JudgedPart;
 import dev.ordeal.results.run.Outcome;
@@ -80,7 +81,7 @@ public final class VerdictText {
       screen.line(INDENT + "last ops:");
       screen.all(OpLines.columns(last));
     }
-    screen.command("to check:    ", "ordeal recheck " + Shell.quote(dir.toString()));
+    screen.command("to check:    ", "ordeal recheck " + ShellSyntax.local().quote(dir.toString()));
     screen.command("reproduce:   ", info.again());
     where(screen, info, dir, "history.jsonl  run.json");
     return screen.text();

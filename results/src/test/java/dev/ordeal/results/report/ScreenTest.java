@@ -2,6 +2,7 @@ package dev.ordeal.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.results.internal.shared.ShellSyntax;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,13 +16,20 @@ class ScreenTest {
   void a_long_command_goes_on_after_a_backslash_but_never_within_quotes() {
     String plan = PLAN.formatted("cut the leader off, then heal it, and so on; ".repeat(4));
     String command = "mvn test '-Dtest=Outer$Inner#test' -Dordeal.seed=7 -Dordeal.plan=" + plan;
-    String text = new Screen().command("again:  ", command).text();
+    String text = new Screen().command("again:  ", command, ShellSyntax.POSIX).text();
     assertThat(text)
         .isEqualTo(
             "  again:  mvn test '-Dtest=Outer$Inner#test' -Dordeal.seed=7 \\\n"
                 + "          -Dordeal.plan="
                 + plan
                 + "\n");
+  }
+
+  @Test
+  void a_long_command_stays_on_one_line_on_windows() {
+    String command = "mvn test" + " \"-Da.b=c\"".repeat(30);
+    assertThat(new Screen().command("again:  ", command, ShellSyntax.WINDOWS).text())
+        .isEqualTo("  again:  " + command + "\n");
   }
 
   @Test

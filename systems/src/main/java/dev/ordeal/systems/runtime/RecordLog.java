@@ -249,17 +249,22 @@ final class RecordLog implements AutoCloseable {
             StandardOpenOption.WRITE);
     writeFully(next, content.toByteArray());
     next.force(true);
-    Files.move(fresh, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
-    forceFolder();
+    // Windows cannot replace a file that is open.
     channel.close();
     channel = next;
+    Files.move(fresh, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    forceFolder();
     size = content.size();
     length = size;
     synced = size;
     large = Math.max(LARGE, 4 * size);
   }
 
+  /** Only a POSIX file system can open a directory in order to sync it. */
   private void forceFolder() throws IOException {
+    if (!folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      return;
+    }
     try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
       directory.force(true);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.systems.port.Bodies;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -39,6 +40,18 @@ class FileStorageTest {
 
   private static Optional<Map<String, @Nullable Object>> number(long number) {
     return Optional.of(Bodies.of("number", number));
+  }
+
+  /** A zip file system cannot open a directory, and neither can Windows. */
+  @Test
+  void a_log_opens_on_a_file_system_that_cannot_open_directories() throws IOException {
+    try (var zip = FileSystems.newFileSystem(folder.resolve("a.zip"), Map.of("create", "true"))) {
+      var data = Files.createDirectory(zip.getPath("data"));
+      Files.createFile(data.resolve("other"));
+      try (var log = RecordLog.open(data)) {
+        assertThat(log.replayed()).isEmpty();
+      }
+    }
   }
 
   @Test

@@ -5,13 +5,13 @@ import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.platform.Architecture;
+import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -230,7 +230,7 @@ public final class ContainerEngine {
    * process id from a remote engine would refer to an unrelated local process.
    */
   static boolean isHere(String container, long pid) {
-    var process = Path.of("/proc", Long.toString(pid));
+    var process = Proc.LOCAL.of(pid);
     try {
       return Files.readString(process.resolve("cgroup")).contains(container)
           && Files.isReadable(process.resolve("fd"));

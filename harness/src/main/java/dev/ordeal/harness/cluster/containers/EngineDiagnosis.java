@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.containers.EngineSettings.Setting;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -112,7 +113,7 @@ record EngineDiagnosis(
     if (host.startsWith("ssh://")) {
       return Optional.of(words + throughSsh(URI.create(host)));
     }
-    boolean windows = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("win");
+    boolean windows = Platform.current().isWindows();
     return host.startsWith("npipe:") && !windows
         ? Optional.of(
             words
@@ -253,7 +254,7 @@ record EngineDiagnosis(
     if (text.toLowerCase(Locale.ROOT).contains("permission denied")) {
       return subject
           + " exists, but the user "
-          + System.getProperty("user.name")
+          + Platform.current().user()
           + " may not use it (permission denied): add the user to the group docker and log in"
           + " again, or run a rootless engine.";
     }

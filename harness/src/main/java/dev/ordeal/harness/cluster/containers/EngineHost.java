@@ -2,7 +2,7 @@ package dev.ordeal.harness.cluster.containers;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Network;
-import java.io.IOException;
+import dev.ordeal.harness.internal.platform.Proc;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.URI;
@@ -79,17 +79,9 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
 
   private static EngineHost ofThisMachine() {
     return new EngineHost(
-        String.join("", lines("/proc/sys/kernel/hostname")).strip(),
+        String.join("", Proc.LOCAL.lines("sys/kernel/hostname")).strip(),
         EngineHost::isHere,
-        lines("/proc/net/route"));
-  }
-
-  private static List<String> lines(String file) {
-    try {
-      return Files.readAllLines(Path.of(file));
-    } catch (IOException notLinux) {
-      return List.of();
-    }
+        Proc.LOCAL.lines("net/route"));
   }
 
   private static boolean isHere(String name) {

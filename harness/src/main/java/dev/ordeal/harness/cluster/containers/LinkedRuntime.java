@@ -69,7 +69,8 @@ record LinkedRuntime(SortedSet<String> modules) {
   String identity() {
     try {
       var release = Files.readString(JDK.resolve("release"));
-      return String.join("\n", release, System.getProperty("os.arch"), modules.toString());
+      return String.join(
+          "\n", release, Platform.current().architecture().name(), modules.toString());
     } catch (IOException failure) {
       throw new SetupFailure(
           cannot("its 'release' file, which identifies the JDK version, cannot be read"), failure);

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.disks;
 
+import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.Cleanup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class Unmount implements Cleanup {
   static final String TYPE = "fuse.ordeal";
-  private static final Path MOUNTS = Path.of("/proc/self/mounts");
+  private static final Path MOUNTS = Proc.LOCAL.path("self/mounts");
   private static final int SECONDS = 10;
 
   /**

@@ -1,6 +1,9 @@
 package dev.ordeal.harness.cluster.processes;
 
+import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,11 +47,19 @@ final class PosixSignals {
     }
   }
 
-  /** Returns the reason why signals cannot be sent on this machine, or empty if they can. */
-  static Optional<String> obstacle() {
-    return Files.isExecutable(Path.of(SHELL))
+  /** Returns the reason why signals cannot be sent on a platform, or empty if they can. */
+  static Optional<String> obstacle(Platform platform) {
+    return platform.isPosix()
         ? Optional.empty()
-        : Optional.of("this requires signals and a POSIX shell");
+        : Optional.of(platform.os() + " has no signals; use ContainerBackend or SimulatedBackend");
+  }
+
+  /**
+   * Returns why a platform does not support a process fault, or empty if it does. Without signals,
+   * the JDK's request to stop kills the process, which must not be recorded as a graceful stop.
+   */
+  static Optional<String> objection(Deed deed, Platform platform) {
+    return deed == Deed.KILL ? Optional.empty() : obstacle(platform);
   }
 
   /** Returns whether every thread of a process is stopped or has exited. */
@@ -56,7 +67,7 @@ final class PosixSignals {
     if (ProcessHandle.of(pid).isEmpty()) {
       return true;
     }
-    var tasks = Path.of("/proc", Long.toString(pid), "task");
+    var tasks = Proc.LOCAL.of(pid).resolve("task");
     if (!Files.isDirectory(tasks)) {
       return run(List.of("ps", "-o", "state=", "-p", Long.toString(pid))).text.matches("[TZ].*|");
     }

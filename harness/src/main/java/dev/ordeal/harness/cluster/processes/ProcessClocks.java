@@ -8,6 +8,7 @@ import dev.ordeal.harness.internal.clock.Faketime;
 import dev.ordeal.harness.internal.clock.FileClocks;
 import dev.ordeal.harness.internal.clock.NodeClockReader;
 import dev.ordeal.harness.internal.clock.SharedState;
+import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +74,9 @@ final class ProcessClocks extends FileClocks {
 
   @Override
   protected String procFolders(Node node) {
-    return pids(node).stream().map(pid -> "/proc/" + pid).collect(Collectors.joining(" "));
+    return pids(node).stream()
+        .map(pid -> Proc.LOCAL.of(pid).toString())
+        .collect(Collectors.joining(" "));
   }
 
   @Override

@@ -23,6 +23,7 @@ import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
 import dev.ordeal.harness.internal.nodes.ProxiedNode;
 import dev.ordeal.harness.internal.nodes.RealCluster;
 import dev.ordeal.harness.internal.packets.PacketLinks;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
@@ -212,6 +213,11 @@ final class ProcessCluster extends RealCluster {
         packets.isPresent()
             ? peer -> homes.upstream(peer, port)
             : peer -> mesh().listening(name, peer, port));
+  }
+
+  @Override
+  public Optional<String> objection(Deed deed) {
+    return PosixSignals.objection(deed, Platform.current());
   }
 
   /** Kills a node. Clients are refused as soon as the signal is sent, before the process exits. */

@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.processes;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Pressure;
 import dev.ordeal.harness.internal.nodes.ProcessLimits;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,7 +21,9 @@ final class ProcessPressure implements Pressure {
 
   @Override
   public Optional<String> obstacle(Resource resource, Node node) {
-    return resource == Resource.CPU ? PosixSignals.obstacle() : ProcessLimits.obstacle();
+    return resource == Resource.CPU
+        ? PosixSignals.obstacle(Platform.current())
+        : ProcessLimits.obstacle();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster.processes;
 
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import java.io.File;
 import java.io.IOException;
@@ -74,7 +75,7 @@ final class TempFolders {
 
   /** Only root can start a node as another user. */
   private static String permissions() {
-    return "root".equals(System.getProperty("user.name")) ? "rwxrwxrwx" : "rwx------";
+    return Platform.current().isRoot() ? "rwxrwxrwx" : "rwx------";
   }
 
   /** Deletes all directories. The nodes have ended. */

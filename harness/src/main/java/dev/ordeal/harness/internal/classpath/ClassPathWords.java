@@ -15,8 +15,8 @@ import java.util.UUID;
 
 /** Builds the {@code java} arguments for a class path of any length. */
 public final class ClassPathWords {
-  /** Linux limits an argument to 128 KiB, and a character may take several bytes. */
-  private static final int WORD_MAX = 30_000;
+  /** Windows limits a whole command line to 32,767 characters. Half is left for other arguments. */
+  private static final int WORD_MAX = 16_000;
 
   private ClassPathWords() {}
 
@@ -44,10 +44,14 @@ public final class ClassPathWords {
     var file = folder.resolve("words");
     try {
       Files.createDirectories(folder);
-      var draft = Files.createTempFile(folder, "words", ".tmp");
-      // The launcher reads the file in the platform's native encoding.
-      Files.writeString(draft, text, Charset.forName(System.getProperty("sun.jnu.encoding")));
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      // The name identifies the text. Windows cannot replace the file while a JVM reads it.
+      if (!Files.exists(file)) {
+        var draft = Files.createTempFile(folder, "words", ".tmp");
+        // The launcher reads the file in the platform's native encoding.
+        Files.writeString(draft, text, Charset.forName(System.getProperty("sun.jnu.encoding")));
+        Files.move(
+            draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      }
       Files.setLastModifiedTime(folder, FileTime.from(Instant.now()));
       return file;
     } catch (IOException failure) {

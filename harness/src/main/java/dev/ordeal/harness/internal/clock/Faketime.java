@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.clock;
 
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,6 +49,16 @@ public final class Faketime {
    * @throws SetupFailure if the library is not found
    */
   public static Path library() {
+    return library(Platform.current());
+  }
+
+  static Path library(Platform platform) {
+    if (!platform.isLinux()) {
+      throw new SetupFailure(
+          "clock faults on real nodes require libfaketime on Linux; on "
+              + platform.os()
+              + ", use the simulated backend");
+    }
     var told = System.getProperty("ordeal.faketime");
     if (told != null) {
       var library = Path.of(told).toAbsolutePath();

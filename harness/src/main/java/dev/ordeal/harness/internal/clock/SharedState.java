@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.clock;
 
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ public final class SharedState {
 
   /** Creates a node's objects anew: a process that was killed may have held the semaphore. */
   void reset(String node) {
-    boolean isRoot = "root".equals(System.getProperty("user.name"));
+    boolean isRoot = Platform.current().isRoot();
     boolean mayChangeUser = isRoot || !home.equals(Faketime.SHARED);
     var permissions = PosixFilePermissions.fromString(mayChangeUser ? "rw-rw-rw-" : "rw-------");
     List<Path> files = objects(node);

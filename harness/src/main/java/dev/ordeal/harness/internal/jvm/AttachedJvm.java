@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.jvm;
 
+import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -86,7 +87,7 @@ final class AttachedJvm {
   }
 
   private static Path proc(long pid) {
-    return Path.of("/proc", Long.toString(pid));
+    return Proc.LOCAL.of(pid);
   }
 
   private static String numberInside(long pid) {

@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.jvm;
 
 import dev.ordeal.harness.cluster.Jvms;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,6 +18,7 @@ public final class LocalJvms implements Jvms {
   private static final int LOOKS_MAX = 500;
 
   private final Function<Node, List<Long>> pids;
+  private final Platform platform;
 
   /**
    * Creates the capability.
@@ -25,18 +27,34 @@ public final class LocalJvms implements Jvms {
    *     visible
    */
   public LocalJvms(Function<Node, List<Long>> pids) {
+    this(pids, Platform.current());
+  }
+
+  LocalJvms(Function<Node, List<Long>> pids, Platform platform) {
     this.pids = pids;
+    this.platform = platform;
   }
 
   @Override
   public Optional<String> obstacle(Deed deed, Node node) {
+    if (!platform.proc().exists()) {
+      return Optional.of(
+          "this requires the /proc file system of Linux, which "
+              + platform.os()
+              + " lacks here; use pause to suspend a node, or use the simulated backend");
+    }
+    var missing =
+        deed == Deed.STALL ? platform.missing("kill", "mkfifo", "dd") : platform.missing("kill");
+    if (!missing.isEmpty()) {
+      return Optional.of("the programs " + missing + " are missing; install procps and coreutils");
+    }
     var processes = pids.apply(node);
     if (processes.isEmpty()) {
       return Optional.of(
           "the processes of "
               + node.name()
-              + " are not visible; this requires Linux and, for containers, a local engine and"
-              + " root");
+              + " are not visible; for containers, this requires a local engine and root. Use pause"
+              + " to suspend a container, or run the nodes as processes");
     }
     var jvm = AttachedJvm.among(processes);
     if (jvm.isEmpty()) {

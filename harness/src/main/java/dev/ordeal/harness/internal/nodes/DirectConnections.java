@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +101,7 @@ public final class DirectConnections {
       var sockets = new Sockets(new HashSet<>(), new HashSet<>());
       for (long pid : pids) {
         try {
-          var process = Path.of("/proc", Long.toString(pid));
+          var process = Proc.LOCAL.of(pid);
           var inodes = inodes(process.resolve("fd"));
           var table = tables.of(process);
           inodes.stream().map(table::get).filter(Objects::nonNull).forEach(sockets::add);

@@ -3,11 +3,12 @@ package dev.ordeal.harness.internal.nodes;
 import dev.ordeal.harness.cluster.Pressure.Reading;
 import dev.ordeal.harness.cluster.Pressure.Resource;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,13 +40,13 @@ public final class ProcessLimits {
 
   /** Returns why limits cannot be changed on this machine, or empty if they can. */
   public static Optional<String> obstacle() {
-    if (!Files.isReadable(Path.of("/proc/self/limits"))) {
-      return Optional.of("this requires the Linux /proc file system");
+    var platform = Platform.current();
+    if (!platform.proc().exists()) {
+      return Optional.of("this requires the Linux /proc file system; run the trial on Linux");
     }
-    boolean isThere =
-        Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "prlimit")));
-    return isThere ? Optional.empty() : Optional.of("prlimit was not found: install util-linux");
+    return platform.program("prlimit").isPresent()
+        ? Optional.empty()
+        : Optional.of("prlimit was not found: install util-linux");
   }
 
   /**
@@ -148,7 +149,7 @@ public final class ProcessLimits {
   }
 
   private static Set<Long> files(long pid) {
-    try (var open = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
+    try (var open = Files.list(Proc.LOCAL.of(pid).resolve("fd"))) {
       var numbers = new HashSet<Long>();
       open.forEach(file -> numbers.add(Long.parseLong(file.getFileName().toString())));
       return numbers;
@@ -159,7 +160,7 @@ public final class ProcessLimits {
 
   private static Stream<String> lines(long pid, String file) {
     try {
-      var path = Path.of("/proc", Long.toString(pid), file);
+      var path = Proc.LOCAL.of(pid).resolve(file);
       return Files.readString(path, StandardCharsets.ISO_8859_1).lines();
     } catch (IOException failure) {
       throw gone(pid);

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.reaper;
 
+import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class OrphanSweep {
   private static final System.Logger LOG = System.getLogger(OrphanSweep.class.getName());
   private static final String OWNER = "ORDEAL_OWNER";
-  private static final Path PROC = Path.of("/proc");
+  private static final Path PROC = Proc.LOCAL.root();
   private static final AtomicBoolean SWEPT = new AtomicBoolean();
 
   private OrphanSweep() {}

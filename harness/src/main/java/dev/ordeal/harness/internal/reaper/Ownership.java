@@ -1,10 +1,10 @@
 package dev.ordeal.harness.internal.reaper;
 
+import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 
 /**
  * Identifies the JVM that owns a process, container or folder. Labels and variables store it as
@@ -42,8 +42,8 @@ public record Ownership(String machine, ProcessIdentity process) {
 
   private static String thisMachine() {
     try {
-      var boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
-      var namespace = Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString();
+      var boot = Files.readString(Proc.LOCAL.path("sys/kernel/random/boot_id")).strip();
+      var namespace = Files.readSymbolicLink(Proc.LOCAL.path("self/ns/pid")).toString();
       return boot + "-" + namespace.replaceAll("\\D", "");
     } catch (IOException | RuntimeException noLinux) {
       return hostName();

@@ -1,8 +1,9 @@
 package dev.ordeal.harness.internal.reaper;
 
+import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -30,7 +31,7 @@ public record ProcessIdentity(long pid, long start) {
 
   /** Returns the process that currently has this id, unless it is a zombie. */
   public static Optional<ProcessIdentity> of(long pid) {
-    if (Files.exists(Path.of("/proc/self/stat"))) {
+    if (Platform.current().proc().exists()) {
       return ofLinux(pid);
     }
     return ProcessHandle.of(pid)
@@ -42,7 +43,7 @@ public record ProcessIdentity(long pid, long start) {
   /** The fields of proc(5) follow the process name, which may contain spaces and parentheses. */
   private static Optional<ProcessIdentity> ofLinux(long pid) {
     try {
-      var stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
+      var stat = Files.readString(Proc.LOCAL.of(pid).resolve("stat"));
       var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
       boolean ended = fields[0].equals("Z") || fields[0].equals("X");
       long start = Long.parseLong(fields[START_TIME]);

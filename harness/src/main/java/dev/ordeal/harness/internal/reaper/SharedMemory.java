@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.reaper;
 
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class SharedMemory implements Cleanup {
   private static final System.Logger LOG = System.getLogger(SharedMemory.class.getName());
-  private static final Path PROC = Path.of("/proc");
+  private static final Path PROC = Proc.LOCAL.root();
   private static final String SHM = "/dev/shm/";
   private static final String SEGMENT = "segment ";
   private static final int ATTEMPTS = 10;

@@ -7,6 +7,7 @@ import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.cluster.Jvms;
 import dev.ordeal.harness.cluster.Jvms.Deed;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -123,6 +125,15 @@ class LocalJvmsTest {
       }
       return links.stream().filter(link -> link.toString().contains("ordeal-stall")).toList();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Mac OS X, STALL", "Mac OS X, EXHAUST_HEAP", "Windows 11, STALL"})
+  void a_platform_without_proc_is_rejected_with_an_alternative(String os, Deed deed) {
+    var thisJvm = List.of(ProcessHandle.current().pid());
+    Jvms jvms = new LocalJvms(node -> thisJvm, Platform.of(os, "aarch64"));
+    assertThat(jvms.obstacle(deed, N1))
+        .hasValueSatisfying(why -> assertThat(why).contains("/proc", "use pause"));
   }
 
   @Test

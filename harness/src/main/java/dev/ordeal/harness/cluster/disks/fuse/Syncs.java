@@ -1,8 +1,8 @@
 package dev.ordeal.harness.cluster.disks.fuse;
 
+import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -122,7 +122,7 @@ final class Syncs {
   /** Returns whether a SIGKILL is pending for a thread or its process. */
   private static boolean isBeingKilled(int thread) {
     try {
-      for (String line : Files.readAllLines(Path.of("/proc/" + thread + "/status"))) {
+      for (String line : Files.readAllLines(Proc.LOCAL.of(thread).resolve("status"))) {
         if (line.startsWith("SigPnd:") || line.startsWith("ShdPnd:")) {
           long signals = Long.parseUnsignedLong(line.substring(7).strip(), 16);
           if ((signals & SIGKILL_BIT) != 0) {
