@@ -414,6 +414,10 @@
             <runOrder>${testOrder}</runOrder>
             <argLine>${testJvm} ${machineJvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <!-- In the POSIX locale, the JVM cannot handle non-ASCII paths. -->
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <tests.groups>${tests.groups}</tests.groups>
@@ -439,6 +443,7 @@
             <argLine>${testJvm} ${machineJvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
               <!-- Nothing is pulled while we build; our own reaper and sweep clean up. -->
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             </environmentVariables>

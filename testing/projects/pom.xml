@@ -62,10 +62,6 @@
             <include>${projects.tests}</include>
           </includes>
           <forkCount>1</forkCount>
-          <environmentVariables>
-            <!-- Without this, the JVM cannot handle non-ASCII paths. -->
-            <LC_ALL>C.UTF-8</LC_ALL>
-          </environmentVariables>
           <systemPropertyVariables>
             <projects>${projects}</projects>
             <projects.jdk>${projects.jdk}</projects.jdk>

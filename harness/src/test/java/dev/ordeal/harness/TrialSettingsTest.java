@@ -7,13 +7,15 @@ import dev.ordeal.harness.trials.Registers;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a trial chooses its seed, and that it rejects invalid settings. */
 class TrialSettingsTest {
 
+  @BeforeEach
   @AfterEach
-  void no_seed_is_given_any_more() {
+  void clear_the_settings() {
     System.clearProperty(Trial.SEED_PROPERTY);
     System.clearProperty(PlanReader.PROPERTY);
   }

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class Alone implements BeforeAllCallback, AfterAllCallback {
   private static final Path FILE =
-      Path.of(System.getProperty("java.io.tmpdir"), "ordeal-tests-of-orphans.lock");
+      Path.of(
+          System.getProperty("java.io.tmpdir"),
+          "ordeal-tests-of-orphans-" + System.getProperty("user.name") + ".lock");
 
   @Override
   @SuppressWarnings("resource") // closed after the class

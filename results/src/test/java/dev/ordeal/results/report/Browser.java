@@ -15,17 +15,12 @@ import org.openqa.selenium.chrome.ChromeOptions;
 final class Browser {
   private Browser() {}
 
-  /**
-   * Opens the browser. Skips the test if Chromium or chromedriver is missing, unless {@code
-   * -Dordeal.browser=required} is set.
-   */
+  /** Opens the browser. Skips the test if Chromium or chromedriver is missing. */
   static ChromeDriver open() {
     Optional<Path> chromium = onPath("chromium").or(() -> onPath("google-chrome"));
     Optional<Path> driver = onPath("chromedriver");
     boolean isHere = chromium.isPresent() && driver.isPresent();
-    assumeTrue(
-        isHere || "required".equals(System.getProperty("ordeal.browser")),
-        "no chromium and chromedriver on the PATH");
+    assumeTrue(isHere, "no chromium and chromedriver on the PATH");
     var options =
         new ChromeOptions()
             .setBinary(chromium.orElseThrow().toFile())

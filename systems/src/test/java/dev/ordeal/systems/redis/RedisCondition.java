@@ -16,12 +16,9 @@ final class RedisCondition implements ExecutionCondition {
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    if (System.getProperty("ordeal.redis", "auto").equals("required")) {
-      return ConditionEvaluationResult.enabled("redis-server is required");
-    }
     return server()
         .map(path -> ConditionEvaluationResult.enabled("redis-server is " + path))
-        .orElseGet(RedisCondition::skipped);
+        .orElse(ConditionEvaluationResult.disabled(MISSING));
   }
 
   /** Returns the location of {@code redis-server} on the PATH. */
@@ -31,12 +28,5 @@ final class RedisCondition implements ExecutionCondition {
         .map(folder -> Path.of(folder, "redis-server"))
         .filter(Files::isExecutable)
         .findFirst();
-  }
-
-  /** Logs why the test is skipped, because build tools do not print the reason. */
-  private static ConditionEvaluationResult skipped() {
-    System.getLogger(RequiresRedis.class.getName())
-        .log(System.Logger.Level.WARNING, "Tests of Redis are skipped: " + MISSING);
-    return ConditionEvaluationResult.disabled(MISSING);
   }
 }

@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a test that needs a local {@code redis-server}. If none is installed, the test is skipped
- * with a warning; with {@code -Dordeal.redis=required} it runs and fails instead.
+ * Marks a test that needs a local {@code redis-server}. If none is installed, the test is skipped.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})

@@ -25,13 +25,10 @@ import org.openqa.selenium.logging.LogType;
 
 /**
  * Opens the HTML report of one simulated run of each family of systems in a real browser. It is
- * skipped if the browser is missing, unless {@code -Dordeal.browser=required} is set.
+ * skipped if the browser is missing.
  */
 @Tag("browser")
 class RunPagesIT {
-  private static final boolean IS_REQUIRED =
-      "required".equals(System.getProperty("ordeal.browser"));
-
   private static final long SEED = 1;
 
   @SuppressWarnings("NullAway.Init") // opened before any test
@@ -41,8 +38,7 @@ class RunPagesIT {
   static void open() {
     Optional<File> chromium = onPath("chromium").or(() -> onPath("google-chrome"));
     Optional<File> driver = onPath("chromedriver");
-    assumeTrue(
-        IS_REQUIRED || chromium.isPresent() && driver.isPresent(), "no chromium with chromedriver");
+    assumeTrue(chromium.isPresent() && driver.isPresent(), "no chromium with chromedriver");
     var options =
         new ChromeOptions()
             .setBinary(chromium.orElseThrow())

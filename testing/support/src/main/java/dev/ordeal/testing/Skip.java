@@ -1,5 +1,7 @@
 package dev.ordeal.testing;
 
+import java.util.regex.Pattern;
+
 /**
  * Tests of one class that did not run.
  *
@@ -8,8 +10,11 @@ package dev.ordeal.testing;
  * @param reason why they did not run, on one line
  */
 record Skip(String testClass, long tests, String reason) {
+  /** What JUnit puts before the reason that a test gives. */
+  private static final Pattern JUNIT_PREFIX = Pattern.compile("^(Assumption failed: |.* ==> )");
+
   Skip {
-    reason = reason.strip().replaceAll("\\s+", " ");
+    reason = JUNIT_PREFIX.matcher(reason.strip().replaceAll("\\s+", " ")).replaceFirst("");
   }
 
   static Skip parse(String line) {

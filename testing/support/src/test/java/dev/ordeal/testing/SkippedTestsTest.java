@@ -3,7 +3,7 @@ package dev.ordeal.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import java.io.IOException;
@@ -33,7 +33,7 @@ class SkippedTestsTest {
   static class Unprepared {
     @BeforeAll
     static void prepare() {
-      abort("no browser:\n\tinstall one");
+      assumeTrue(false, "no browser:\n\tinstall one");
     }
 
     @Test

@@ -5,7 +5,9 @@ import dev.ordeal.toxiproxy.loop.ReadyHandler;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.Inet4Address;
 import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
@@ -41,7 +43,11 @@ final class Listener implements ReadyHandler {
    */
   static Listener open(EventLoop loop, InetSocketAddress address, Consumer<SocketChannel> accepted)
       throws IOException {
-    ServerSocketChannel channel = ServerSocketChannel.open();
+    // As in Go. A dual-stack socket reports a privileged port before a foreign address.
+    ServerSocketChannel channel =
+        address.getAddress() instanceof Inet4Address host && !host.isAnyLocalAddress()
+            ? ServerSocketChannel.open(StandardProtocolFamily.INET)
+            : ServerSocketChannel.open();
     try {
       channel.configureBlocking(false);
       channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
