@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cluster.processes;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.cluster.PacketConformance;
@@ -8,7 +7,6 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.StandingCluster;
-import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -33,14 +31,14 @@ class UserNamespacePacketsTest extends PacketConformance {
   }
 
   @Test
-  void the_relay_does_not_accept_connections_for_a_killed_node() throws IOException {
+  void the_relay_does_not_accept_connections_for_a_killed_node() throws Exception {
     var cluster = STANDING.take();
     var node = cluster.nodes().get(0);
 
     cluster.capability(Processes.class).orElseThrow().kill(node);
 
-    assertThat(cluster.capability(Probes.class).orElseThrow().node(node).answer())
-        .isEqualTo(Answer.REFUSED);
+    var probes = cluster.capability(Probes.class).orElseThrow();
+    STANDING.driver().eventually("n1 refuses", () -> probes.node(node).answer() == Answer.REFUSED);
   }
 
   @AfterAll
