@@ -68,26 +68,6 @@
 
   <profiles>
     <profile>
-      <id>ci</id>
-      <dependencies>
-        <dependency>
-          <groupId>dev.ordeal</groupId>
-          <artifactId>ordeal-compatibility</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-        </dependency>
-        <dependency>
-          <groupId>dev.ordeal</groupId>
-          <artifactId>ordeal-projects</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
-
-  <profiles>
-    <profile>
       <!-- The summary also waits for the modules that this profile adds. -->
       <id>ci</id>
       <dependencies>
