@@ -39,11 +39,12 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
    * The information that an engine reports about itself.
    *
    * @param machine the name of the machine or container in which the engine runs
-   * @param rootless whether its networks are in a separate namespace
+   * @param hidesBridge whether its default network may have no interface on its machine: a rootless
+   *     engine has it in a separate namespace, and Podman creates it only on demand
    * @param bridge the interface of its default network
    * @param gateway its address on that network; a newly installed engine reports none
    */
-  record Engine(String machine, boolean rootless, String bridge, Optional<String> gateway) {
+  record Engine(String machine, boolean hidesBridge, String bridge, Optional<String> gateway) {
 
     static Engine of(DockerClient client) {
       var info = client.infoCmd().exec();
@@ -52,12 +53,19 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
       var options = Objects.requireNonNullElse(network.getOptions(), Map.<String, String>of());
       return new Engine(
           String.valueOf(info.getName()),
-          security.contains("name=rootless"),
+          security.contains("name=rootless") || isPodman(client),
           options.getOrDefault(BRIDGE_NAME, "docker0"),
           network.getIpam().getConfig().stream()
               .map(Network.Ipam.Config::getGateway)
               .filter(Objects::nonNull)
               .findFirst());
+    }
+
+    private static boolean isPodman(DockerClient client) {
+      var components = client.versionCmd().exec().getComponents();
+      return components != null
+          && components.stream()
+              .anyMatch(part -> String.valueOf(part.getName()).contains("Podman"));
     }
   }
 
@@ -98,7 +106,7 @@ record EngineHost(String machine, Predicate<String> hasInterface, List<String> r
   Optional<String> find(Engine engine) {
     boolean beside =
         machine.equals(engine.machine())
-            && (engine.rootless() || hasInterface.test(engine.bridge()));
+            && (engine.hidesBridge() || hasInterface.test(engine.bridge()));
     return beside ? Optional.of(LOOPBACK) : engine.gateway().or(this::defaultRoute);
   }
 
