@@ -10,13 +10,11 @@ import java.util.Optional;
 
 /** Sends a probe from the network namespace of a shell, using only the built-ins of bash. */
 public final class ShellProbe {
-  /** Additional time for the shell to fork on a busy machine. */
-  private static final Duration OF_SHELL = Duration.ofMillis(500);
 
   /**
    * Connects, sends the request, and waits for the expected response, any byte, or the end of the
-   * stream. A subshell does this, because bash has no timeout for connecting. Only errors that come
-   * from the network count as a refusal.
+   * stream. A subshell does this, because bash has no timeout for connecting. The timeout starts
+   * after the fork. Only errors that come from the network count as a refusal.
    */
   private static final String SCRIPT =
       """
@@ -49,7 +47,7 @@ public final class ShellProbe {
    */
   public static Optional<Reply> send(
       Shell shell, HostPort to, Question question, Duration timeout) {
-    long millis = timeout.plus(OF_SHELL).toMillis();
+    long millis = Math.max(1, timeout.toMillis());
     // A shell variable cannot hold a zero byte, so printf decodes it.
     var request = question.says().replace("\\", "\\\\").replace("\0", "\\0000");
     var variables =

@@ -3,6 +3,9 @@ package dev.ordeal.harness.cluster.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.internal.OwnerJvm;
+import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.platform.Privilege;
+import dev.ordeal.harness.internal.reaper.ProcessIdentity;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.nio.file.Path;
@@ -45,11 +48,18 @@ class PacketOrphansIT {
       assertThat(owner.inputReader().readLine()).matches("[0-9 ]+");
       var its = links();
       its.removeAll(before);
-      assertThat(its).isNotEmpty();
+      var helpers = owner.descendants().map(ProcessIdentity::of).toList();
+      assertThat(helpers).as("the nodes, and the shells in their namespaces").hasSizeGreaterThan(3);
+      // In a user namespace, the host gets no interface.
+      assertThat(its.isEmpty()).isNotEqualTo(Platform.current().has(Privilege.NET_ADMIN));
       owner.destroyForcibly().waitFor();
       Awaitility.await()
           .atMost(Duration.ofSeconds(60))
-          .untilAsserted(() -> assertThat(links()).doesNotContainAnyElementsOf(its));
+          .untilAsserted(
+              () -> {
+                assertThat(links()).noneMatch(its::contains);
+                assertThat(helpers).noneMatch(ProcessIdentity::isAlive);
+              });
     } finally {
       owner.destroyForcibly();
     }
