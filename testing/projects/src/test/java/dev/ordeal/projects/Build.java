@@ -19,8 +19,11 @@ final class Build {
   private final Path folder;
   private final Path reports;
   private final Path log;
+  private final String seed;
 
-  Build(Path folder, BuildTool tool) {
+  /** Creates a build whose trials use the given seed, or fresh seeds if it is empty. */
+  Build(Path folder, BuildTool tool, String seed) {
+    this.seed = seed;
     this.folder = folder;
     this.reports = tool.reports(folder);
     this.log = folder.resolve("build.log");
@@ -37,7 +40,7 @@ final class Build {
     builder.environment().put("JAVA_HOME", System.getProperty("projects.jdk"));
     // Short-lived JVMs take half the CPU time without the optimising compiler.
     builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-    builder.environment().put("ORDEAL_SEED", System.getProperty("ordeal.seed", ""));
+    builder.environment().put("ORDEAL_SEED", seed);
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     var process = builder.start();
     try {

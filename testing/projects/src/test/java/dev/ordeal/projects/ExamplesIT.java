@@ -47,7 +47,7 @@ class ExamplesIT {
     }
     tool.settle(copy, TARGET.resolve("repository"));
 
-    var build = new Build(copy, tool);
+    var build = new Build(copy, tool, System.getProperty("ordeal.seed", ""));
     var failures = build.run(tool.test());
     for (int attempt = 2; attempt <= ATTEMPTS && isUnlucky(failures.values()); attempt++) {
       System.out.printf("%s, attempt %d, after %s%n", name, attempt, failures);

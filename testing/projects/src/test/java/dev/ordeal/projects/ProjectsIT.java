@@ -41,7 +41,8 @@ class ProjectsIT {
     var repository = TARGET.resolve("repository");
     project.write(folder, Map.of("ordeal", System.getProperty("projects.ordeal")));
     project.tool().settle(folder, repository);
-    var build = new Build(folder, project.tool());
+    // With a pinned seed, a reproduce command that lost its seed would go unnoticed.
+    var build = new Build(folder, project.tool(), "");
 
     var tests = build.run(project.tool().test());
     assertThat(tests).as(build.said()).containsOnlyKeys("sound", "flawed", "contained");
