@@ -376,6 +376,8 @@
             <doclint>all,-missing</doclint>
             <quiet>true</quiet>
             <detectJavaApiLink>false</detectJavaApiLink>
+            <!-- The pages that list a type's uses would include the hidden types. -->
+            <use>false</use>
             <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
           </configuration>
           <executions>

@@ -41,6 +41,7 @@ public record Availability(List<Spell> spells) {
    * @param functions the attempts and successes of each client function in that time
    * @param error a description of the most frequent error in that time; may be empty
    * @param sequel the outcome of all operations that were invoked after the injection
+   * @hidden
    */
   public record Spell(
       String kind,
@@ -69,7 +70,11 @@ public record Availability(List<Spell> spells) {
     }
   }
 
-  /** The number of operations that were attempted, and the number of those that succeeded. */
+  /**
+   * The number of operations that were attempted, and the number of those that succeeded.
+   *
+   * @hidden
+   */
   public record Tries(int tried, int ok) {
     /** Returns the sum of these counts and the given ones. */
     public Tries plus(Tries other) {
@@ -82,7 +87,11 @@ public record Availability(List<Spell> spells) {
     }
   }
 
-  /** The outcome of the operations between the injection of a fault and the end of the history. */
+  /**
+   * The outcome of the operations between the injection of a fault and the end of the history.
+   *
+   * @hidden
+   */
   public enum Sequel {
     /** No operation was invoked. */
     SILENCE,

@@ -31,6 +31,7 @@ public final class TriggersOf {
    * @param plan the plan that starts when the condition holds
    * @param watched how often the plan waited for the condition
    * @param hits when the trigger fired, in nanoseconds since the run began
+   * @hidden
    */
   public record Trigger(String when, String plan, int watched, List<Long> hits) {
 

@@ -31,6 +31,7 @@ class ApiStatusTest {
   private static final Set<String> NOT_FOR_USERS = Set.of("design.md", "building.md");
 
   private static final Pattern CODE = Pattern.compile("(?s)```java.*?```|`[^`\\n]+`");
+  private static final Pattern HIDDEN = Pattern.compile("\\* @hidden");
   private static final Pattern NAME = Pattern.compile("\\b[A-Z]\\w+");
   private static final Pattern QUALIFIED = Pattern.compile("dev\\.ordeal[\\w.]+");
 
@@ -44,7 +45,7 @@ class ApiStatusTest {
   /** The simple names in the code of the manual and the examples. */
   private static final Set<String> DOCUMENTED = new HashSet<>();
 
-  private record PublicType(Class<?> type, boolean isHidden) {
+  private record PublicType(Class<?> type, int hiddenTags) {
     boolean isInternal() {
       API api = type.getAnnotation(API.class);
       return api != null && api.status() == API.Status.INTERNAL;
@@ -72,7 +73,7 @@ class ApiStatusTest {
         if (!name.contains(".internal.") && text.contains("\npublic ")) {
           name = name.substring(0, name.length() - ".java".length());
           var type = Class.forName(name, false, ApiStatusTest.class.getClassLoader());
-          TYPES.put(name, new PublicType(type, text.contains("\n * @hidden")));
+          TYPES.put(name, new PublicType(type, matches(HIDDEN, text, 0).size()));
         }
       }
     }
@@ -84,8 +85,10 @@ class ApiStatusTest {
 
   @Test
   void exactly_the_internal_types_are_hidden_from_the_javadoc() {
-    assertThat(TYPES.values().stream().filter(type -> type.isInternal() != type.isHidden()))
-        .as("types with only one of @API(status = INTERNAL) and the Javadoc tag @hidden")
+    assertThat(
+            TYPES.values().stream()
+                .filter(type -> type.hiddenTags() != (type.isInternal() ? pages(type.type()) : 0)))
+        .as("@hidden belongs on each INTERNAL type and its public nested types, and nowhere else")
         .isEmpty();
   }
 
@@ -147,6 +150,15 @@ class ApiStatusTest {
         .flatMap(ApiStatusTest::signatures)
         .forEach(found::add);
     return found.stream();
+  }
+
+  /** Counts the Javadoc pages of a type and its nested types, which do not inherit its tags. */
+  private static int pages(Class<?> type) {
+    return 1
+        + Stream.of(type.getDeclaredClasses())
+            .filter(nested -> isVisible(nested.getModifiers()))
+            .mapToInt(ApiStatusTest::pages)
+            .sum();
   }
 
   private static String ifVisible(int modifiers, String signature) {

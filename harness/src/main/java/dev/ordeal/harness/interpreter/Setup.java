@@ -86,7 +86,11 @@ public record Setup(
     return new Setup(connector, nodes, concurrency, seed, journal, nemesis, time);
   }
 
-  /** Executes the operations of the nemesis. */
+  /**
+   * Executes the operations of the nemesis.
+   *
+   * @hidden
+   */
   @FunctionalInterface
   public interface NemesisCall {
 

@@ -24,7 +24,11 @@ public final class Json {
 
   private Json() {}
 
-  /** Thrown when a text is not a valid JSON object. */
+  /**
+   * Thrown when a text is not a valid JSON object.
+   *
+   * @hidden
+   */
   public static final class BadJsonException extends Exception {
     private static final long serialVersionUID = 1L;
 

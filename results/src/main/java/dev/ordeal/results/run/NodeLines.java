@@ -35,6 +35,7 @@ public final class NodeLines {
    * @param nanos the nanoseconds since the run began; negative for lines logged before that
    * @param number its position among the lines of its node
    * @param text the text after the time
+   * @hidden
    */
   public record Line(long nanos, long number, String text) {}
 

@@ -27,6 +27,7 @@ public record Resources(
    * @param seed the seed for all random choices of all links
    * @param dialTimeout the time limit for resolving and connecting to an upstream
    * @param keepEnds whether new proxies forward half-closes and resets unchanged
+   * @hidden
    */
   public record Settings(long seed, Duration dialTimeout, boolean keepEnds) {}
 

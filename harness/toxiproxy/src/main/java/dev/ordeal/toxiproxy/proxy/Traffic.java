@@ -18,10 +18,18 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class Traffic {
-  /** The labels of a byte counter. */
+  /**
+   * The labels of a byte counter.
+   *
+   * @hidden
+   */
   public record Labels(Stream direction, String proxy, String listener, String upstream) {}
 
-  /** The byte counters for one set of labels. */
+  /**
+   * The byte counters for one set of labels.
+   *
+   * @hidden
+   */
   public static final class Totals {
     long received;
     long sent;

@@ -18,7 +18,11 @@ public final class Holdings {
 
   private static final long FIRST_CHUNK = 64 << 10;
 
-  /** The total number of bytes that one Toxiproxy server buffers for all its connections. */
+  /**
+   * The total number of bytes that one Toxiproxy server buffers for all its connections.
+   *
+   * @hidden
+   */
   public static final class Total {
     private final long limit;
     private long bytes;

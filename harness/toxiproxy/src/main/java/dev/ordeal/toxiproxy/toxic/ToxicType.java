@@ -21,7 +21,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record ToxicType(
     String name, List<Attribute> attributes, int queueChunks, Factory factory, Check check) {
-  /** Creates the running instance of a toxic for one direction of one connection. */
+  /**
+   * Creates the running instance of a toxic for one direction of one connection.
+   *
+   * @hidden
+   */
   @FunctionalInterface
   public interface Factory {
     /**
@@ -33,7 +37,11 @@ public record ToxicType(
     Behaviour start(Attributes attributes, SplittableRandom random, long now);
   }
 
-  /** Validates the settings of a toxic as a whole. */
+  /**
+   * Validates the settings of a toxic as a whole.
+   *
+   * @hidden
+   */
   @FunctionalInterface
   public interface Check {
     /**
