@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Installs the programs that the optional test groups need, unless they are present.
-set -euo pipefail
+# Installs the programs that the optional test groups need, unless they are present. Source it: it extends PATH.
+
 # shellcheck source=.ci/packages.sh
-. "$(dirname "$0")/packages.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/packages.sh"
 
 has() { PATH="$PATH:/usr/sbin" command -v "$1" >/dev/null; }
 
@@ -14,4 +14,14 @@ compgen -G '/usr/lib*/*/faketime/libfaketimeMT.so.1' >/dev/null || packages+=(li
 
 if [ "${#packages[@]}" -gt 0 ]; then
   ordeal_install "${packages[@]}"
+fi
+
+# Debian's Gradle is version 4, which is too old for the example.
+if ! gradle --version 2>/dev/null | grep -qE '^Gradle ([89]|[1-9][0-9])\.'; then
+  prefix="${XDG_CACHE_HOME:-$HOME/.cache}/ordeal-ci/gradle"
+  if [ ! -d "$prefix/share" ]; then
+    has micromamba || { echo "ci: put Gradle 8 or later on the PATH, or micromamba to install it with" >&2; return 1; }
+    micromamba create -q -y -p "$prefix" -c conda-forge --no-deps 'gradle>=9.3'
+  fi
+  PATH="$(echo "$prefix"/share/gradle-*/bin):$PATH"
 fi
