@@ -2,13 +2,18 @@ package dev.ordeal.harness.cluster.containers;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeLauncher;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Launches the containers of a cluster. */
 final class ContainerLauncher extends NodeLauncher {
+  /** Each poll of a starting node costs two calls to the engine, which compete with the node. */
+  private static final Duration POLL = Duration.ofMillis(40);
+
   private final ContainerCluster cluster;
   private final int port;
   private final Optional<ContainerClocks> clocks;
@@ -34,11 +39,16 @@ final class ContainerLauncher extends NodeLauncher {
   @Override
   public boolean listens(Node node) {
     var access = cluster.links().of(node.name()).access();
-    return cluster
-        .process(node)
-        .address()
-        .filter(host -> access.isListening(new HostPort(host, port)))
-        .isPresent();
+    boolean isListening =
+        cluster
+            .process(node)
+            .address()
+            .filter(host -> access.isListening(new HostPort(host, port)))
+            .isPresent();
+    if (!isListening) {
+      Waiting.pause(POLL);
+    }
+    return isListening;
   }
 
   @Override

@@ -29,7 +29,7 @@ import org.testcontainers.containers.GenericContainer;
  */
 final class ProxyContainer {
   private static final Duration START = Duration.ofSeconds(60);
-  private static final Duration POLL = Duration.ofMillis(20);
+  private static final Duration POLL = Duration.ofMillis(50);
 
   private final ContainerEngine engine;
   private final Secret secret = Secret.random();

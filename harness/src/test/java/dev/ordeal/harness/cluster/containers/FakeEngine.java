@@ -15,7 +15,8 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 
 /**
- * A fake container engine that serves only image inspection and pulls. Pulls can be made to fail.
+ * A fake container engine that runs on arm64, and serves only image inspection and pulls. Pulls can
+ * be made to fail.
  */
 final class FakeEngine implements AutoCloseable {
   /** The images that the engine has. */
@@ -45,6 +46,9 @@ final class FakeEngine implements AutoCloseable {
         reply(exchange, 200, "{\"status\":\"Status: Downloaded newer image\"}\n");
         return;
       }
+    } else if (path.equals("/info")) {
+      reply(exchange, 200, "{\"OSType\":\"linux\",\"Architecture\":\"aarch64\"}");
+      return;
     } else if (images.contains(path.replaceAll("^/images/|/json$", ""))) {
       reply(exchange, 200, "{}");
       return;

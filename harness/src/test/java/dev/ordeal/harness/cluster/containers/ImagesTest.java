@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.platform.Platform;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,19 @@ class ImagesTest {
     useMirror();
     assertThat(Images.named("localhost/ordeal/program:1")).isEqualTo("localhost/ordeal/program:1");
     assertThat(Images.container("made/here:1").getImage().toString()).contains("=made/here:1,");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Mac OS X, aarch64, macOS", "Windows 11, amd64, Windows", "Linux, amd64, arm64"})
+  void a_jdk_that_the_engine_cannot_run_is_replaced_by_a_jre_image(
+      String os, String arch, String why) throws IOException {
+    var jre = "eclipse-temurin:" + Runtime.version().feature() + "-jre";
+    try (var engine = new FakeEngine(false)) {
+      assertThatThrownBy(() -> TestNodes.IMAGE.build(engine.found(), Platform.of(os, arch)))
+          .isInstanceOf(SetupFailure.class)
+          .hasMessageContainingAll(jre, why, "docker load");
+      assertThat(engine.pulls).containsExactly(jre);
+    }
   }
 
   @Test
