@@ -69,6 +69,14 @@ class ReadmeTest {
 
   @ParameterizedTest
   @MethodSource("pages")
+  void maven_commands_survive_powershell(Path page) {
+    assertThat(read(page).lines())
+        .as("PowerShell splits -Da.b=c at the dot: write \"-Da.b=c\" in %s", page)
+        .noneMatch(Pattern.compile("\\bmvn [^`]* -D[\\w-]+\\.").asPredicate());
+  }
+
+  @ParameterizedTest
+  @MethodSource("pages")
   void a_class_is_short(Path page) {
     assertThat(java(page).flatMap(code -> CLASS.matcher(code).results().map(at -> from(at, code))))
         .as("classes in %s of more than %d lines, imports left out", page, LINES_MAX)
