@@ -44,9 +44,14 @@ class TidyTest {
   /** Files that may ask for the platform themselves, mapped to the reason. */
   private static final Map<String, String> PLATFORM_EXCEPTIONS =
       Map.of(
-          "Environment.java", "records the platform in a run, and decides nothing",
-          "ShellSyntax.java", "the module results cannot depend on the harness",
-          "ContainerClocks.java", "names a path in a container");
+          "Environment.java",
+          "records the platform in a run, and decides nothing",
+          "ShellSyntax.java",
+          "the module results cannot depend on the harness",
+          "NamespaceKeeper.java",
+          "passes the platform's PATH to a shell",
+          "ContainerClocks.java",
+          "names a path in a container");
 
   @Test
   void files_and_lines_are_short() throws IOException {

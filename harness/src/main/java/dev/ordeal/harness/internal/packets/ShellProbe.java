@@ -33,7 +33,9 @@ public final class ShellProbe {
       exec 4< <(probe 2>/dev/null)
       read -r -t "$seconds" -u 4 outcome
       if [ $? -gt 128 ]; then kill -9 $! 2>/dev/null; outcome=SILENT; fi
-      case $outcome in *[Cc]onnection\\ re*|*[Uu]nreachable|*route\\ to\\ host) outcome=REFUSED; esac
+      case $outcome in
+        *[Cc]onnection\\ re*|*[Uu]nreachable|*route\\ to\\ host) outcome=REFUSED
+      esac
       echo "$outcome"
       """;
 
