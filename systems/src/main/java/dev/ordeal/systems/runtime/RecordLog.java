@@ -83,7 +83,7 @@ final class RecordLog implements AutoCloseable {
     if (!existed) {
       log.forceFolder();
     }
-    log.replay(Files.readAllBytes(file));
+    log.replay(existed ? Files.readAllBytes(file) : new byte[0]);
     if (existed) {
       // A killed process may have left unsynced data, which must be durable before it is used.
       channel.force(false);

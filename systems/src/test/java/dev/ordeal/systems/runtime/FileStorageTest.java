@@ -47,7 +47,6 @@ class FileStorageTest {
   void a_log_opens_on_a_file_system_that_cannot_open_directories() throws IOException {
     try (var zip = FileSystems.newFileSystem(folder.resolve("a.zip"), Map.of("create", "true"))) {
       var data = Files.createDirectory(zip.getPath("data"));
-      Files.createFile(data.resolve("other"));
       try (var log = RecordLog.open(data)) {
         assertThat(log.replayed()).isEmpty();
       }
