@@ -62,7 +62,7 @@ class RabbitTrial {
    */
   private static final String START =
       """
-      export HOME=$PWD RABBITMQ_MNESIA_BASE=$PWD RABBITMQ_LOGS=-
+      export HOME=$PWD RABBITMQ_MNESIA_BASE=$PWD RABBITMQ_LOG_BASE=$PWD RABBITMQ_LOGS=-
       export RABBITMQ_CONFIG_FILE=$PWD/rabbitmq.conf RABBITMQ_ENABLED_PLUGINS_FILE=$PWD/plugins
       export RABBITMQ_USE_LONGNAME=true RABBITMQ_NODENAME=rabbit@${host}
       export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-setcookie ordeal"
