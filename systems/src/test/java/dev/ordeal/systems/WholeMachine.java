@@ -2,6 +2,7 @@ package dev.ordeal.systems;
 
 import java.lang.reflect.Method;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -30,6 +31,7 @@ public final class WholeMachine implements InvocationInterceptor {
   }
 
   private static void alone(Invocation<Void> test) throws Throwable {
+    Files.createDirectories(LOCK.getParent());
     try (var file = FileChannel.open(LOCK, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       var unused = file.lock();
       test.proceed();

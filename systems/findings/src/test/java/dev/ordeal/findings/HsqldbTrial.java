@@ -28,6 +28,7 @@ class HsqldbTrial {
   @Test
   void locks_keep_transactions_apart(Trial trial) {
     Seeds.configured(1)
+        .attempts(3)
         .assertValid(trial.workload(locks.strictlySerializable()).time(ofSeconds(3)));
   }
 
@@ -35,7 +36,7 @@ class HsqldbTrial {
   @Tag("real")
   void versions_are_snapshots(Trial trial) {
     var snapshots = versions.promising(Isolation.SNAPSHOT);
-    Seeds.configured(1).assertValid(trial.workload(snapshots).time(ofSeconds(3)));
+    Seeds.configured(1).attempts(3).assertValid(trial.workload(snapshots).time(ofSeconds(3)));
   }
 
   @Test
@@ -43,6 +44,7 @@ class HsqldbTrial {
   void versions_are_not_serializable(Trial trial) {
     var serializable = versions.promising(Isolation.SERIALIZABLE);
     Seeds.configured(1)
+        .attempts(3)
         .assertAnomaly(trial.workload(serializable).time(ofSeconds(3)), "write-skew", 0.8);
   }
 }

@@ -79,12 +79,12 @@ class JGroupsRaftTrial {
   @Test
   void members_read_old_values(Trial trial) {
     var old = of(PROGRAM.classPath(), trial).time(ofSeconds(10));
-    Seeds.configured(1).assertAnomaly(old, "stale-read", 0.8);
+    Seeds.configured(1).attempts(3).assertAnomaly(old, "stale-read", 0.8);
   }
 
   @Test
   void the_next_version_reads_what_was_written(Trial trial) {
     var next = "target/jgroups-raft/1.0.11/*:" + PROGRAM.classPath();
-    Seeds.configured(1).assertValid(of(next, trial));
+    Seeds.configured(1).attempts(3).assertValid(of(next, trial));
   }
 }

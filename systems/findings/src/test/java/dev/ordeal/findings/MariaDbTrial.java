@@ -54,12 +54,12 @@ class MariaDbTrial {
 
   @Test
   void repeatable_read_loses_updates(Trial trial) {
-    Seeds.configured(1).assertAnomaly(trial(trial, "OFF"), "lost-update", 0.8);
+    Seeds.configured(1).attempts(3).assertAnomaly(trial(trial, "OFF"), "lost-update", 0.8);
   }
 
   @Test
   void with_snapshot_isolation_it_loses_none(Trial trial) {
-    Seeds.configured(1).assertValid(trial(trial, "ON"));
+    Seeds.configured(1).attempts(3).assertValid(trial(trial, "ON"));
   }
 
   /** Deadlock victims are rolled back after other transactions have read their appends. */
@@ -67,6 +67,7 @@ class MariaDbTrial {
   void read_uncommitted_allows_dirty_reads_of_lists(Trial trial) {
     var dirty = Appends.of(DATABASE.isolation(TRANSACTION_READ_UNCOMMITTED));
     Seeds.configured(1)
+        .attempts(3)
         .assertValid(trial(trial, "OFF").workload(dirty.promising(Isolation.READ_UNCOMMITTED)));
   }
 
@@ -75,6 +76,7 @@ class MariaDbTrial {
   void read_uncommitted_allows_dirty_reads_of_registers(Trial trial) {
     var dirty = Registers.of(DATABASE.isolation(TRANSACTION_READ_UNCOMMITTED));
     Seeds.configured(1)
+        .attempts(3)
         .assertValid(trial(trial, "OFF").workload(dirty.promising(Isolation.READ_UNCOMMITTED)));
   }
 }

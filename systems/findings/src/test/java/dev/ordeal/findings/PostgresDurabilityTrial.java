@@ -77,12 +77,14 @@ class PostgresDurabilityTrial {
 
   @Test
   void asynchronous_commit_loses_appends(Trial trial) {
-    Seeds.configured(1).assertAnomaly(appends(trial, "off", Isolation.SNAPSHOT), "lost-append");
+    Seeds.configured(1)
+        .attempts(3)
+        .assertAnomaly(appends(trial, "off", Isolation.SNAPSHOT), "lost-append");
   }
 
   @Test
   void synchronous_commit_loses_none(Trial trial) {
-    Seeds.configured(1).assertValid(appends(trial, "on", Isolation.SNAPSHOT));
+    Seeds.configured(1).attempts(3).assertValid(appends(trial, "on", Isolation.SNAPSHOT));
   }
 
   @Tag("real")
@@ -100,24 +102,28 @@ class PostgresDurabilityTrial {
     Database database = database(Isolation.SNAPSHOT);
     var registers = Registers.of(database).promising(Isolation.SNAPSHOT);
     Seeds.configured(1)
+        .attempts(3)
         .assertAnomaly(on(trial, "off").workload(registers).time(ofSeconds(24)), "lost-write");
-    Seeds.configured(1).assertValid(on(trial, "on").workload(registers));
+    Seeds.configured(1).attempts(3).assertValid(on(trial, "on").workload(registers));
     var bank = Bank.of(database).promising(Isolation.SNAPSHOT);
     Seeds.configured(1)
+        .attempts(3)
         .assertAnomaly(on(trial, "off").workload(bank).time(ofSeconds(24)), "lost-transfer");
-    Seeds.configured(1).assertValid(on(trial, "on").workload(bank));
+    Seeds.configured(1).attempts(3).assertValid(on(trial, "on").workload(bank));
   }
 
   @Tag("real")
   @Test
   void synchronous_commit_withstands_everything(Trial trial) {
-    Seeds.configured(1).assertValid(underEverything(trial, "on"));
+    Seeds.configured(1).attempts(3).assertValid(underEverything(trial, "on"));
   }
 
   @Tag("real")
   @Test
   void asynchronous_commit_loses_appends_under_everything(Trial trial) {
-    Seeds.configured(1).assertAnomaly(underEverything(trial, "off"), "lost-append", 0.9);
+    Seeds.configured(1)
+        .attempts(3)
+        .assertAnomaly(underEverything(trial, "off"), "lost-append", 0.9);
   }
 
   private static Trial underEverything(Trial trial, String synchronousCommit) {

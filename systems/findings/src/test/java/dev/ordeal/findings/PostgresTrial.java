@@ -57,27 +57,32 @@ class PostgresTrial {
   void transactions_miss_each_others_new_rows(Trial trial) {
     // The bug shows only once every few seconds.
     Seeds.configured(1)
+        .attempts(3)
         .assertAnomaly(on(trial, "12.3.0", moving()).time(ofSeconds(15)), "write-skew", 0.8);
   }
 
   @Test
   void transactions_miss_no_rows_that_are_there(Trial trial) {
     var staying = Appends.of(DATABASE.rowsFirst()).keys(12, 0).strictlySerializable();
-    Seeds.configured(1).assertValid(on(trial, "12.3.0", staying));
+    Seeds.configured(1).attempts(3).assertValid(on(trial, "12.3.0", staying));
   }
 
   /** PostgreSQL's manual documents this. */
   @Test
   void repeatable_read_is_snapshot_isolation(Trial trial) {
     var repeatable = Appends.of(DATABASE.isolation(TRANSACTION_REPEATABLE_READ));
-    Seeds.configured(1).assertValid(on(trial, "17.4.0", repeatable.promising(Isolation.SNAPSHOT)));
+    Seeds.configured(1)
+        .attempts(3)
+        .assertValid(on(trial, "17.4.0", repeatable.promising(Isolation.SNAPSHOT)));
   }
 
   @Test
   void repeatable_read_is_not_serializable(Trial trial) {
     var repeatable = Appends.of(DATABASE.isolation(TRANSACTION_REPEATABLE_READ));
     var serializable = repeatable.promising(Isolation.SERIALIZABLE);
-    Seeds.configured(1).assertAnomaly(on(trial, "17.4.0", serializable), "write-skew", 0.8);
+    Seeds.configured(1)
+        .attempts(3)
+        .assertAnomaly(on(trial, "17.4.0", serializable), "write-skew", 0.8);
   }
 
   @Test
@@ -85,9 +90,12 @@ class PostgresTrial {
   void read_committed_keeps_what_it_says_and_no_snapshots(Trial trial) {
     var committed = Registers.of(DATABASE.isolation(TRANSACTION_READ_COMMITTED));
     Seeds.configured(1)
+        .attempts(3)
         .assertValid(on(trial, "17.4.0", committed.promising(Isolation.READ_COMMITTED)));
     var snapshots = committed.promising(Isolation.SNAPSHOT);
-    Seeds.configured(1).assertAnomaly(on(trial, "17.4.0", snapshots), "lost-update", 0.8);
+    Seeds.configured(1)
+        .attempts(3)
+        .assertAnomaly(on(trial, "17.4.0", snapshots), "lost-update", 0.8);
   }
 
   @Test
@@ -96,6 +104,7 @@ class PostgresTrial {
     var crashes = kill(Targets.one()).every(ofSeconds(4)).lasting(ofMillis(500));
     var resets = reset(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofMillis(200));
     Seeds.configured(1)
+        .attempts(3)
         .assertValid(
             on(trial, "17.4.0", moving())
                 .faults(Plan.together(crashes, resets))

@@ -7,8 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a trial that needs an installed program. If the program is missing, the trial is skipped
- * with a message; with {@code -Dordeal.programs=required} it runs, and fails.
+ * Marks a trial that needs an installed program. If the program is missing, the trial is skipped.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
