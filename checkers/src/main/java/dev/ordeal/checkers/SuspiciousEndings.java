@@ -4,6 +4,7 @@ import dev.ordeal.checkers.internal.endings.Excerpts;
 import dev.ordeal.checkers.internal.endings.ReturnedValues;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -99,7 +100,7 @@ public final class SuspiciousEndings {
                           unsent,
                           all,
                           first.f(),
-                          Excerpts.seconds(first.time()),
+                          Notation.moment(first.time()),
                           Excerpts.brief(first.error())));
     }
 

@@ -10,6 +10,7 @@ import dev.ordeal.checkers.Recovery.Load;
 import dev.ordeal.checkers.Recovery.Outage;
 import dev.ordeal.checkers.Recovery.Wait;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Notation;
 import dev.ordeal.results.report.RecoveryText;
 import java.time.Duration;
 import java.util.Comparator;
@@ -288,6 +289,6 @@ record RecoveryClaims(History history, Recovery recovery, String text) {
   }
 
   private static String time(Duration sinceBegin) {
-    return String.format(Locale.ROOT, "%.3fs", sinceBegin.toNanos() / 1e9);
+    return Notation.moment(sinceBegin.toNanos());
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.endings;
 
 import dev.ordeal.history.History;
+import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -166,9 +167,9 @@ public final class ReturnedValues {
             + " operation.")
         .formatted(
             Excerpts.brief(first.getKey()),
-            Excerpts.seconds(history.time(first.getValue())),
+            Notation.moment(history.time(first.getValue())),
             history.f(invoked),
-            Excerpts.seconds(history.time(history.partner(invoked))),
+            Notation.moment(history.time(history.partner(invoked))),
             all == 1 ? "" : " (and " + (all - 1) + " more like it)");
   }
 }

@@ -5,11 +5,11 @@ import dev.ordeal.checkers.Availability.Sequel;
 import dev.ordeal.checkers.Availability.Spell;
 import dev.ordeal.checkers.Evidence.Span;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.history.Notation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -140,6 +140,6 @@ final class Standstills {
   }
 
   private static String seconds(Duration time) {
-    return String.format(Locale.ROOT, "%.3fs", time.toMillis() / 1e3);
+    return Notation.moment(time.toNanos());
   }
 }

@@ -51,8 +51,7 @@ public final class NodeProbe {
   private ProbeResult look(Node node, boolean leavesProcess) {
     boolean isAlive = processes.alive(node);
     var state = isAlive ? " has a process" : " has no process";
-    var process =
-        node.name() + (processes.isObserved() ? state : " was hit by the backend's action");
+    var process = node.name() + (processes.isObserved() ? state : ": the kill or pause action ran");
     if (isBlind()) {
       return new ProbeResult(
           false,

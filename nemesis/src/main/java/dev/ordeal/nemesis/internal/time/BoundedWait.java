@@ -17,22 +17,21 @@ public final class BoundedWait {
    * background. In simulation the task takes no time, and runs on the calling thread.
    *
    * @param name the name of its thread
-   * @return whether the task ended in time
    */
-  public static boolean run(Cluster cluster, String name, Duration limit, Runnable task)
+  public static void run(Cluster cluster, String name, Duration limit, Runnable task)
       throws InterruptedException {
     if (cluster.capability(VirtualTime.class).isPresent()) {
       task.run();
-      return true;
+      return;
     }
     var running = new FutureTask<>(task, true);
     var thread = new Thread(running, "ordeal-" + name);
     thread.setDaemon(true);
     thread.start();
     try {
-      return running.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      running.get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {
-      return false;
+      // The task continues in the background.
     } catch (ExecutionException failed) {
       throw failed.getCause() instanceof RuntimeException unchecked
           ? unchecked
