@@ -71,7 +71,7 @@
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <ordeal.results>${maven.multiModuleProjectDirectory}/results/runs</ordeal.results>
     <!-- Tests end before the optimising JIT pays: without it they take half the CPU. -->
-    <testJvm>-Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</testJvm>
+    <testJvm>-Xms400m -Xmn200m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</testJvm>
     <!-- Further options of the test JVMs that only some machines support. -->
     <machineJvm/>
     <!-- The order of a module's test classes: those that mostly wait should start first. -->
@@ -302,6 +302,26 @@
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.5.0</version>
+          <executions>
+            <execution>
+              <id>licence</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>copy-resources</goal>
+              </goals>
+              <configuration>
+                <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+                <resources>
+                  <resource>
+                    <directory>${maven.multiModuleProjectDirectory}</directory>
+                    <includes>
+                      <include>LICENSE</include>
+                    </includes>
+                  </resource>
+                </resources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>

@@ -23,23 +23,23 @@ final class SeedSweep {
   private static final int LISTED = 50;
 
   private final Trial trial;
-  private final int attempts;
+  private final Attempts attempts;
   private final String expected;
   private final Predicate<Run> isExpected;
   private final Map<String, Integer> counts = new TreeMap<>();
   private final List<String> surprises = new ArrayList<>();
   private boolean isOne;
   private int seeds;
+  private int repeats;
   private String first = "";
 
   /**
    * Creates a sweep.
    *
-   * @param attempts how often a seed is run at most, if its runs are neither expected nor invalid
    * @param expected the expected outcome, for messages: "valid" or the names of anomalies
    */
-  SeedSweep(Trial trial, int attempts, String expected, Predicate<Run> isExpected) {
-    if (attempts > 1 && trial.cluster().isPresent()) {
+  SeedSweep(Trial trial, Attempts attempts, String expected, Predicate<Run> isExpected) {
+    if (attempts.limit() > 1 && trial.cluster().isPresent()) {
       throw new IllegalStateException(
           "several attempts need a fresh cluster each, but trial "
               + trial.name()
@@ -67,7 +67,13 @@ final class SeedSweep {
       double seconds = (System.nanoTime() - begin) / 1e9;
       System.out.printf(Locale.ROOT, "%s seed %d: %s, %.1f s%n", trial.name(), seed, what, seconds);
     }
-    System.out.printf("%s, %d seeds: %s%n", trial.name(), seeds, counts);
+    System.out.printf(
+        "%s, %d %s: %s%s%n",
+        trial.name(),
+        seeds,
+        isOne ? "seed" : "seeds",
+        counts,
+        repeats == 0 ? "" : "; repeated runs: " + repeats);
     return this;
   }
 
@@ -113,17 +119,18 @@ final class SeedSweep {
 
   private Run lastAttempt(Trial seeded) {
     Run run = seeded.run();
-    for (int attempt = 2; attempt <= attempts && !isFinal(run); attempt++) {
+    for (int attempt = 2; attempt <= attempts.limit() && isRepeated(run); attempt++) {
+      repeats++;
       System.out.printf(
           "%s seed %d: %s; attempt %d of %d%n",
-          trial.name(), seeded.seed(), words(run), attempt, attempts);
+          trial.name(), seeded.seed(), words(run), attempt, attempts.limit());
       run = seeded.run();
     }
     return run;
   }
 
-  private boolean isFinal(Run run) {
-    return run.outcome() == Outcome.INVALID || isExpected.test(run);
+  private boolean isRepeated(Run run) {
+    return !isExpected.test(run) && attempts.isRepeatable().test(run);
   }
 
   private String surprise(long seed, String what, String text) {

@@ -196,8 +196,9 @@ public final class Seeds {
    * Returns a copy that runs each seed up to {@code attempts} times. The default is once. Use it on
    * real nodes, where timing decides whether a race occurs or a fault takes effect.
    *
-   * <p>A seed is run again only if its run was inconclusive, or valid although an anomaly was
-   * expected. An invalid run is final, so repeating never hides a violation.
+   * <p>{@code assertAnomaly} repeats a run that found no violation. {@link #assertValid} repeats an
+   * inconclusive run only if all that it lacks is the effect of a fault. An invalid run is final,
+   * and so is one in which the system did not recover. The trial must start its own cluster.
    *
    * @throws IllegalArgumentException if {@code attempts} is less than 1
    */
@@ -220,7 +221,8 @@ public final class Seeds {
    *     shows the first of their verdicts
    */
   public void assertValid(Trial trial) {
-    new SeedSweep(trial, attempts, "valid", run -> run.outcome() == Outcome.VALID)
+    new SeedSweep(
+            trial, Attempts.atValidRun(attempts), "valid", run -> run.outcome() == Outcome.VALID)
         .run(seeds)
         .demand(0);
   }
@@ -307,7 +309,7 @@ public final class Seeds {
 
   private void assertFound(Trial trial, ExpectedAnomalies expected, double share) {
     int tolerated = toleratedMisses(share);
-    new SeedSweep(trial, attempts, expected.text(), expected::areMetBy)
+    new SeedSweep(trial, Attempts.atAnomaly(attempts), expected.text(), expected::areMetBy)
         .run(seeds)
         .demand(tolerated);
   }

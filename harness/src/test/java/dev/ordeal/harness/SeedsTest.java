@@ -3,7 +3,8 @@ package dev.ordeal.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.trials.NoBackend;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.TestAbortedException;
 
@@ -30,6 +33,8 @@ import org.opentest4j.TestAbortedException;
  * trial across them.
  */
 class SeedsTest {
+  private static final Gap UNCONFIRMED = new Gap(Gap.Cause.OTHER, "The kill was not confirmed.");
+
   @TempDir private Path store;
 
   @BeforeEach
@@ -201,25 +206,33 @@ class SeedsTest {
   }
 
   @Test
-  void an_inconclusive_run_is_repeated_until_one_is_valid() throws IOException {
-    var checks = new AtomicInteger();
-    Workload usual = trial().workload();
-    Checker secondDecides =
-        history ->
-            checks.incrementAndGet() == 1
-                ? Verdict.unknown("too little evidence")
-                : usual.checker().check(history);
-    var workload =
-        new Workload(
-            usual.name(),
-            usual.connector(),
-            usual.generator(),
-            usual.finalGenerator(),
-            usual.checkerName(),
-            secondDecides,
-            usual.expected());
-    Seeds.of("1").attempts(3).assertValid(trial().workload(workload));
+  void a_run_whose_fault_missed_is_repeated_until_one_is_valid() throws IOException {
+    Seeds.of("1")
+        .attempts(3)
+        .assertValid(
+            inconclusiveOnce(
+                UNCONFIRMED, new Gap(Gap.Cause.OVERLAPPING_FAULT, "It overlapped a pause.")));
     assertThat(runs()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @EnumSource(value = Gap.Cause.class, mode = EnumSource.Mode.EXCLUDE, names = "OVERLAPPING_FAULT")
+  void a_run_that_lacks_more_than_a_fault_is_not_repeated(Gap.Cause cause) throws IOException {
+    var trial = inconclusiveOnce(UNCONFIRMED, new Gap(cause, "No read succeeded."));
+    assertThatThrownBy(() -> Seeds.of("1").attempts(3).assertValid(trial))
+        .hasMessageContaining("1 (inconclusive)");
+    assertThat(runs()).hasSize(1);
+  }
+
+  /** Returns a trial whose first run has an unconfirmed kill and these gaps. */
+  private Trial inconclusiveOnce(Gap... gaps) {
+    var checks = new AtomicInteger();
+    var kill = Map.of("kill", new Evidence.FaultTally(1, 0, 1, 0));
+    var evidence = new Evidence(Map.of(), kill, List.of()).and(Evidence.missing(List.of(gaps)));
+    Verdict first = Verdict.unknown("evidence is missing").withEvidence(evidence);
+    return trial()
+        .workload(
+            Registers.judgedBy(history -> checks.incrementAndGet() == 1 ? first : Verdict.valid()));
   }
 
   @Test
