@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the verdict on nodes that crash without being killed by the nemesis. */
 @Timeout(180)
+@Tag("slow")
 class CrashTest {
   private static final String WORK = "work";
   private static final String FINISH = "finish";

@@ -37,6 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the verdict on nodes that fail to restart. Also tests the trial's setup hook. */
 @Timeout(180)
+@Tag("slow")
 class FailedRestartTest {
   private static final String CAUSE = "bad checksum in " + "a/very/long/path/".repeat(10) + "wal";
   private static final Plan KILL_N2 = once(Fault.kill(Targets.named("n2")));

@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * trials with {@code NoSuchMethodError}. The build copies the oldest versions to {@code
  * target/oldest}.
  */
+@Tag("slow")
 class OldestLibrariesTest {
   private static final Path OLDEST = Path.of("target/oldest");
 

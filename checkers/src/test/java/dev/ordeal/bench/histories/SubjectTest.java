@@ -9,12 +9,14 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the histories generated for benchmarks match the requested {@link Shape}, and that
  * they are linearizable unless a violation was requested.
  */
+@Tag("slow")
 class SubjectTest {
   private static final int SEEDS = Integer.getInteger("ordeal.workloads", 20);
 

@@ -19,12 +19,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the checkers handle long histories with the default stack size. A recursion whose
  * depth grows with the history would overflow the stack here.
  */
+@Tag("slow")
 class LongHistoriesTest {
   private static final int MANY = 50_000;
   private static final int RING = 5_000;

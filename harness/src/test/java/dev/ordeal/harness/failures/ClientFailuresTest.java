@@ -18,8 +18,10 @@ import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /** Tests the outcome of a trial whose clients or generator fail, in virtual and in real time. */
+@Tag("slow")
 class ClientFailuresTest extends Matrix {
   private static final Generator BROKEN =
       context -> {

@@ -36,8 +36,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /** Tests the outcome of a trial whose child processes or link proxies fail. */
+@Tag("slow")
 class ProcessFailuresTest extends Matrix {
   private static final Duration SHORT = Duration.ofMillis(100);
 
