@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.testnode.TwoPortsMain;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,36 @@ public abstract class PortsConformance {
 
   private static String text(InetSocketAddress address) {
     return address.getHostString() + ":" + address.getPort();
+  }
+
+  @Test
+  void links_end_streams_as_tcp_does(@TempDir Path folder) throws Exception {
+    try (var cluster = backend().open(new Site(1, folder, folder.resolve("data")))) {
+      var n1 = text(cluster.nodes().get(0).address());
+      var viaN1 = TwoPortsMain.VIA + " " + places.get("n1").peers("peer").get("n2") + " ";
+      for (var route : List.of("", viaN1)) {
+        assertThat(TwoPortsMain.exchange(n1, route + TwoPortsMain.ABORT)).isEqualTo("reset");
+        assertThat(TwoPortsMain.exchange(n1, route + TwoPortsMain.AFTER_EOF)).isEqualTo("complete");
+      }
+      for (var style : Cut.values()) {
+        assertCutStreamIsReset(cluster, style);
+      }
+    }
+  }
+
+  private static void assertCutStreamIsReset(Cluster cluster, Cut style) throws Exception {
+    var address = cluster.nodes().get(0).address();
+    try (var socket = new Socket(address.getAddress(), address.getPort())) {
+      socket.setSoTimeout(20_000);
+      TwoPortsMain.say(socket, TwoPortsMain.STREAM);
+      var response = TwoPortsMain.reader(socket);
+      assertThat(response.readLine()).isEqualTo("partial");
+
+      var network = cluster.capability(Network.class).orElseThrow();
+      network.cut(Grudge.between(List.of(List.of("n1"), List.of(Network.CLIENTS))), style).lift();
+
+      assertThatThrownBy(response::readLine, "after %s", style).isInstanceOf(SocketException.class);
+    }
   }
 
   @Test

@@ -274,6 +274,22 @@ class BeyondTest {
     }
   }
 
+  @Test
+  void with_keep_ends_a_stream_that_lost_data_ends_with_a_reset() throws Exception {
+    Upstream.Handler echoesAByte =
+        socket -> {
+          socket.getOutputStream().write(socket.getInputStream().read());
+          socket.close();
+        };
+    try (Rig rig = new Rig(ToxiproxyServer.builder().keepEnds(true), echoesAByte)) {
+      rig.proxy.toxics().timeout("cut", ToxicDirection.DOWNSTREAM, 0);
+      Socket socket = rig.connect();
+      socket.getOutputStream().write(1);
+      assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketException.class);
+      await().until(() -> array(rig, "/ordeal/connections").isEmpty());
+    }
+  }
+
   private static void resetAfterAByte(Socket socket) throws IOException {
     socket.getInputStream().read();
     socket.setSoLinger(true, 0);

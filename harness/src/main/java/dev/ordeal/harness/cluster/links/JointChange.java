@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Map;
 
 /**
@@ -24,6 +25,21 @@ final class JointChange {
     var entries = new JsonArray();
     wanted.forEach(
         (proxy, state) -> entries.add(entry(proxy.name(), state, others(proxies, proxy.name()))));
+    api.post("/ordeal/change", entries);
+  }
+
+  /**
+   * Makes proxies pass on resets and half-closes. By default they turn both into a normal close, so
+   * a client would mistake an aborted response for a complete one.
+   */
+  void keepEnds(Collection<String> proxies) throws IOException {
+    var entries = new JsonArray();
+    for (String name : proxies) {
+      var entry = new JsonObject();
+      entry.addProperty("name", name);
+      entry.addProperty("keep_ends", true);
+      entries.add(entry);
+    }
     api.post("/ordeal/change", entries);
   }
 

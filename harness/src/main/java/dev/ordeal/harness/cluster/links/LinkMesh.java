@@ -42,7 +42,7 @@ import org.apiguardian.api.API;
  *       bandwidth} and {@code reset_peer} toxics, in whole milliseconds and kilobytes).
  * </ul>
  *
- * <p>Healing closes the connections that were cut, because they have lost bytes, so nodes must
+ * <p>Healing resets the connections that were cut, because they have lost bytes, so nodes must
  * reconnect. The proxy {@code clients->n1} carries the traffic between the clients and n1.
  *
  * @hidden
@@ -94,11 +94,19 @@ public final class LinkMesh implements Network, AutoCloseable {
     try {
       mesh.proxies.create(mesh.control, layout);
       mesh.isJoint = jointly && mesh.control.one("querying its features", mesh.api::isThere);
+      if (mesh.isJoint) {
+        mesh.control.one("configuring the link proxies", mesh::keepEnds);
+      }
       return mesh;
     } catch (IllegalStateException failure) {
       mesh.control.close();
       throw new SetupFailure(String.valueOf(failure.getMessage()), failure);
     }
+  }
+
+  private boolean keepEnds() throws IOException {
+    joint.keepEnds(proxies.byName().keySet());
+    return true;
   }
 
   /** Returns the address of a link's proxy. {@code from} may be {@link #CLIENTS}. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +42,15 @@ class LinkMeshTest {
   /** Returns whether several links are changed atomically, as on Ordeal's own proxy server. */
   boolean jointly() {
     return true;
+  }
+
+  /** Ordeal's server resets a connection that it ends; the original Toxiproxy closes it. */
+  private void assertEnded(EchoPeer.Dialogue connection) throws IOException {
+    if (jointly()) {
+      assertThatThrownBy(connection::next).isInstanceOf(SocketException.class);
+    } else {
+      assertThat(connection.next()).isNull();
+    }
   }
 
   @BeforeEach
@@ -147,7 +157,7 @@ class LinkMeshTest {
     try (var toN2 = dial("n1", "n2")) {
       assertEchoes(toN2, "before");
       mesh.cut(link("n1", "n2"), Cut.REFUSE);
-      assertThat(toN2.next()).isNull();
+      assertEnded(toN2);
       assertThatThrownBy(() -> dial("n1", "n2")).isInstanceOf(ConnectException.class);
     }
     mesh.heal();
@@ -190,7 +200,7 @@ class LinkMeshTest {
       assertEchoes(whole, "before");
       mesh.cut(link("n1", "n2"), Cut.BLACKHOLE);
       mesh.heal();
-      assertThat(cut.next()).isNull();
+      assertEnded(cut);
       assertEchoes(whole, "after");
     }
     try (var again = dial("n1", "n2")) {
@@ -277,7 +287,7 @@ class LinkMeshTest {
       assertEchoes(toTheDead, "alive");
       assertEchoes(fromIt, "alive");
       mesh.drop("n2");
-      assertThat(toTheDead.next()).isNull();
+      assertEnded(toTheDead);
       assertEchoes(fromIt, "still there");
     }
     try (var again = dial("n1", "n2")) {

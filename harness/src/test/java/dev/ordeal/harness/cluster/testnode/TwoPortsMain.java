@@ -7,6 +7,7 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,18 @@ import java.util.concurrent.TimeUnit;
  * contacts that peer and returns its response. On the peer port, it responds with its own name.
  */
 public final class TwoPortsMain {
+  /** A request whose response is aborted with a reset. */
+  public static final String ABORT = "abort";
+
+  /** A request that gets its response after the sender has half-closed the connection. */
+  public static final String AFTER_EOF = "after-eof";
+
+  /** A request whose response begins, and does not end while the sender is connected. */
+  public static final String STREAM = "stream";
+
+  /** The request {@code via ADDRESS REQUEST} makes the node send a request to a peer. */
+  public static final String VIA = "via";
+
   private static final int ANSWER_MILLIS = (int) TimeUnit.SECONDS.toMillis(20);
 
   private TwoPortsMain() {}
@@ -46,12 +59,51 @@ public final class TwoPortsMain {
         try (var socket = server.accept()) {
           var line = reader(socket).readLine();
           if (line != null) {
-            say(socket, answer.to(line));
+            respond(socket, line, answer);
           }
+        } catch (SocketException reset) {
+          // The other side has reset this connection; the next one is unaffected.
         }
       }
     } catch (IOException failure) {
       throw new IllegalStateException(address, failure);
+    }
+  }
+
+  private static void respond(Socket socket, String line, Answer answer) throws IOException {
+    switch (line.split(" ", 2)[0]) {
+      case ABORT -> {
+        say(socket, "partial");
+        socket.setSoLinger(true, 0);
+      }
+      case AFTER_EOF -> {
+        socket.getInputStream().readAllBytes();
+        say(socket, "complete");
+      }
+      case STREAM -> {
+        say(socket, "partial");
+        socket.getInputStream().readAllBytes();
+      }
+      case VIA -> say(socket, exchange(line.split(" ", 3)[1], line.split(" ", 3)[2]));
+      default -> say(socket, answer.to(line));
+    }
+  }
+
+  /** Sends a request. Returns the whole response, or "reset" after a reset. */
+  public static String exchange(String address, String request) throws IOException {
+    int colon = address.lastIndexOf(':');
+    try (var socket =
+        new Socket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)))) {
+      socket.setSoTimeout(ANSWER_MILLIS);
+      say(socket, request);
+      if (request.equals(AFTER_EOF)) {
+        socket.shutdownOutput();
+      }
+      try {
+        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+      } catch (SocketException reset) {
+        return "reset";
+      }
     }
   }
 

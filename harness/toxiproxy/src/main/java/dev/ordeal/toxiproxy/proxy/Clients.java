@@ -113,7 +113,16 @@ final class Clients {
   private void hangUp(SocketChannel client, String upstream, String reason) {
     resources.events().add("dial_failed", proxy, upstream + ": " + reason);
     dials.remove(client);
-    EventLoop.closeQuietly(client);
+    dismiss(client);
+  }
+
+  /** With {@code keepEnds}, only the upstream server may end a stream normally. */
+  private void dismiss(SocketChannel client) {
+    if (terms.get().keepEnds()) {
+      reset(client);
+    } else {
+      EventLoop.closeQuietly(client);
+    }
   }
 
   private void join(SocketChannel client, Peer server, long id, Use use) {
@@ -132,7 +141,7 @@ final class Clients {
       now.toxics().forEach(connection::add);
       connection.start();
     } catch (IOException e) {
-      EventLoop.closeQuietly(client);
+      dismiss(client);
       server.close();
     }
   }
@@ -178,10 +187,10 @@ final class Clients {
   /** Closes every connection immediately, including those that are not established yet. */
   void drop() {
     dials.values().forEach(Dial::cancel);
-    dials.keySet().forEach(EventLoop::closeQuietly);
+    dials.keySet().forEach(this::dismiss);
     dials.clear();
     heldUp.values().forEach(Timer::cancel);
-    heldUp.keySet().forEach(EventLoop::closeQuietly);
+    heldUp.keySet().forEach(this::dismiss);
     heldUp.clear();
     forEach(Connection::close);
     resources.loop().flushCloses();

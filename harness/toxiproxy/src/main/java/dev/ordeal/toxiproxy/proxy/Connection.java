@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A TCP connection through a proxy. It consists of two links, one for each direction. When a link's
  * stream ends, the proxy fully closes the socket to which that link wrote, as Toxiproxy does. With
  * the option {@code keepEnds}, the proxy instead forwards a half-close as a half-close, and a reset
- * as a reset.
+ * as a reset. It also resets a stream that it has cut short, which must not look complete.
  */
 final class Connection {
   /**
@@ -132,7 +132,9 @@ final class Connection {
     if (end == End.RESET) {
       resetBoth();
     } else if (end == End.FINISHED && setup.keepEnds()) {
-      (up ? server : client).finishOutput();
+      if (!(up ? server : client).finishOutput()) {
+        resetBoth();
+      }
     } else {
       (up ? server : client).close();
       (up ? downstream : upstream).endInput(End.FINISHED);
@@ -177,9 +179,9 @@ final class Connection {
 
     @Override
     public void failed(Exception cause) {
-      peer.close();
       to.abort(End.CLOSED);
       from.abort(End.CLOSED);
+      peer.close();
     }
   }
 }

@@ -46,7 +46,7 @@ final class Link {
   /**
    * Creates a link without toxics.
    *
-   * @param keepEnds whether a peer's reset is forwarded as a reset rather than as a normal close
+   * @param keepEnds whether every end except that of a complete stream is a reset
    * @param whenOver called once, when the last byte has been written or discarded
    */
   Link(
@@ -135,7 +135,7 @@ final class Link {
     try {
       bytes.sent(sink.write(buffer));
     } catch (IOException e) {
-      abort(keepEnds ? End.RESET : End.CLOSED);
+      abort(End.CLOSED);
       return;
     }
     if (buffer.hasRemaining()) {
@@ -174,7 +174,7 @@ final class Link {
       before = holdings.moves();
       wake = chain.sweep(loop.now());
       if (!flush()) {
-        abort(keepEnds ? End.RESET : End.CLOSED);
+        abort(End.CLOSED);
         return;
       }
     } while (holdings.moves() != before);
@@ -250,7 +250,7 @@ final class Link {
 
   private void finish(End how) {
     if (ending == null) {
-      ending = how;
+      ending = keepEnds && !isComplete(how) ? End.RESET : how;
       inputEnded = true;
       if (timer != null) {
         timer.cancel();
@@ -263,6 +263,11 @@ final class Link {
       chain.clear();
       whenOver.accept(this);
     }
+  }
+
+  /** Returns whether the sender ended the stream, and no toxic has discarded any of its data. */
+  private boolean isComplete(End how) {
+    return how == End.FINISHED && bytes.sent() == bytes.received();
   }
 
   boolean over() {

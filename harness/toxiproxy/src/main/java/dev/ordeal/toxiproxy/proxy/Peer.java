@@ -91,12 +91,13 @@ final class Peer {
     }
   }
 
-  /** Half-closes the connection. The peer may still send. */
-  void finishOutput() {
+  /** Half-closes the connection, and returns whether that succeeded. The peer may still send. */
+  boolean finishOutput() {
     try {
       channel.shutdownOutput();
+      return true;
     } catch (IOException e) {
-      close();
+      return false;
     }
   }
 

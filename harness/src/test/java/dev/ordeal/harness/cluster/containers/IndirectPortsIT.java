@@ -1,0 +1,16 @@
+package dev.ordeal.harness.cluster.containers;
+
+import dev.ordeal.harness.junit.RequiresContainers;
+import org.junit.jupiter.api.Tag;
+
+/** Runs the tests of {@link ContainerPortsIT} in indirect mode. */
+@RequiresContainers
+@Tag("long")
+@Tag("engine")
+class IndirectPortsIT extends ContainerPortsIT {
+
+  @Override
+  protected ContainerBackend backend() {
+    return super.backend().indirect();
+  }
+}
