@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -166,6 +167,21 @@ public abstract class PacketConformance {
   void what_it_cannot_do_to_links_it_says() {
     assertThat(network().objection(new Disturbance.Severed(Cut.REFUSE))).isEmpty();
     assertThat(network().objection(new Disturbance.Slowed(Duration.ofMillis(1), Duration.ZERO)))
-        .hasValueSatisfying(why -> assertThat(why).contains("packet filter"));
+        .hasValueSatisfying(why -> assertThat(why).contains("packet filter", "remove packets()"));
+  }
+
+  @Test
+  void client_links_support_faults_other_than_partitions() {
+    var link = new Link(Network.CLIENTS, "n1");
+    var reset = new Disturbance.Resetting();
+    var probes = cluster.capability(Probes.class).orElseThrow();
+    var timeout = Duration.ofSeconds(20);
+    assertThat(network().objection(Set.of(link, new Link("n1", "n2")), reset)).isPresent();
+    assertThat(network().objection(Set.of(link), reset)).isEmpty();
+
+    var fault = network().impose(Set.of(link), reset);
+    assertThat(probes.links(List.of(link), 1, timeout).get(link).answer()).isEqualTo(Answer.RESET);
+    fault.lift();
+    assertThat(probes.links(List.of(link), 1, timeout).get(link)).matches(this::isResponse);
   }
 }

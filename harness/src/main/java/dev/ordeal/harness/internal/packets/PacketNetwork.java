@@ -53,11 +53,25 @@ public final class PacketNetwork implements Network {
   public Optional<String> objection(Disturbance disturbance) {
     return disturbance instanceof Severed
         ? Optional.empty()
-        : Optional.of("the packet filter supports only partitions");
+        : Optional.of(
+            "with packets(), the packet filter between nodes supports only partitions; use a"
+                + " partition, target only the clients' links, or remove packets()");
+  }
+
+  @Override
+  public Optional<String> objection(Set<Link> links, Disturbance disturbance) {
+    return areOfClients(links) ? clients.objection(links, disturbance) : objection(disturbance);
+  }
+
+  private static boolean areOfClients(Set<Link> links) {
+    return !links.isEmpty() && links.stream().allMatch(PacketNetwork::isOfClients);
   }
 
   @Override
   public synchronized Imposed impose(Set<Link> links, Disturbance disturbance) {
+    if (areOfClients(links)) {
+      return clients.impose(links, disturbance);
+    }
     if (!(disturbance instanceof Severed severed)) {
       throw new IllegalStateException(objection(disturbance).orElseThrow());
     }
