@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.internal.nodes.AccessMode;
 import dev.ordeal.results.run.Commit;
 import dev.ordeal.results.run.Environment;
 import dev.ordeal.results.run.RunInfo;
@@ -30,9 +31,10 @@ final class Describe {
   /** Describes a cluster that is running. */
   static ClusterInfo open(Cluster cluster, String description) {
     var machines = cluster.capability(Machines.class).map(Machines::words);
+    var mode = cluster.capability(AccessMode.class).map(AccessMode::describe);
     return new ClusterInfo(
         cluster.backend(),
-        description + machines.map("; "::concat).orElse(""),
+        description + mode.map("; "::concat).orElse("") + machines.map("; "::concat).orElse(""),
         names(cluster.nodes()),
         names(Roles.serving(cluster)));
   }

@@ -3,6 +3,7 @@ package dev.ordeal.harness;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.nodes.AccessMode;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.Settings;
@@ -392,6 +393,7 @@ public final class Trial {
     var settings = new LinkedHashMap<String, String>();
     settings.put(SEED_PROPERTY, Long.toString(seed));
     said.ifPresent(plan -> settings.put(PlanReader.PROPERTY, plan));
+    Settings.find(AccessMode.SETTING).ifPresent(mode -> settings.put(AccessMode.SETTING, mode));
     return again.apply(settings);
   }
 

@@ -63,6 +63,17 @@ class TrialSettingsTest {
   }
 
   @Test
+  void the_reproduce_command_keeps_the_container_mode() {
+    System.setProperty("ordeal.containers.direct", "false");
+    try {
+      assertThat(Trial.named("t").seed(1).again("run it").again())
+          .isEqualTo("run it -Dordeal.seed=1 -Dordeal.containers.direct=false");
+    } finally {
+      System.clearProperty("ordeal.containers.direct");
+    }
+  }
+
+  @Test
   void a_trial_changes_by_copies() {
     var trial = Trial.named("t").seed(1).again("run it");
     var changed = trial.seed(2);

@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.links.LinkMesh;
 import dev.ordeal.harness.cluster.links.LinkMeshes;
 import dev.ordeal.harness.internal.InParallel;
+import dev.ordeal.harness.internal.nodes.AccessMode;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,9 +85,15 @@ final class ClusterLinks implements AutoCloseable {
 
   /** Registers the source ports of probes. In indirect mode, the gateway marks probes instead. */
   void probesComeFrom(Collection<Integer> ports) {
-    if (servers.values().stream().anyMatch(server -> server.access().isDirect())) {
+    if (mode() == AccessMode.DIRECT) {
       mesh.probesComeFrom(ports);
     }
+  }
+
+  AccessMode mode() {
+    return servers.values().stream().anyMatch(server -> server.access().isDirect())
+        ? AccessMode.DIRECT
+        : AccessMode.INDIRECT;
   }
 
   /** Describes how a proxy container exited, or returns empty if all are running. */

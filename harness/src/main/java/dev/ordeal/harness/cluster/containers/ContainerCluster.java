@@ -18,6 +18,7 @@ import dev.ordeal.harness.cluster.links.LinkMeshes;
 import dev.ordeal.harness.cluster.links.TcpProbes;
 import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
+import dev.ordeal.harness.internal.nodes.AccessMode;
 import dev.ordeal.harness.internal.nodes.DataFolders;
 import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
@@ -67,6 +68,7 @@ final class ContainerCluster extends RealCluster {
         .withAny(Traffic.class, this::traffic)
         .with(Pressure.class, () -> new ContainerPressure(this::process))
         .withAny(Machines.class, fleet::machines)
+        .with(AccessMode.class, () -> links().mode())
         .withAny(Clocks.class, () -> clocks)
         .with(Jvms.class, () -> new LocalJvms(node -> process(node).localPids()))
         .with(Storage.class, this::storage);

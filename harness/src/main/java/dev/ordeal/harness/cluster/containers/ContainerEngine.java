@@ -4,8 +4,10 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.nodes.AccessMode;
 import dev.ordeal.harness.internal.platform.Architecture;
 import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.results.Settings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -41,7 +43,6 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 @API(status = API.Status.INTERNAL)
 public final class ContainerEngine {
   private static final Duration BOUND = Duration.ofSeconds(90);
-  private static final String DIRECT = "ordeal.containers.direct";
   private static final int BRIDGE_DIGITS = 12;
   private static final Object LOCK = new Object();
   private static final Set<String> UNOBTAINABLE = ConcurrentHashMap.newKeySet();
@@ -215,7 +216,7 @@ public final class ContainerEngine {
    * id. Its address is not unique: a remote or rootless engine may use the same one.
    */
   boolean isAttachedTo(String network) {
-    if ("false".equals(System.getProperty(DIRECT))) {
+    if (Settings.find(AccessMode.SETTING).filter("false"::equals).isPresent()) {
       return false;
     }
     try {

@@ -40,7 +40,7 @@ final class ContainerPressure implements Pressure {
                         "the processes of container "
                             + node.name()
                             + " are not visible on this machine: this requires a local engine and"
-                            + " root")
+                            + " root. Use starveCpu or starveMemory, or run the nodes as processes")
                     : Optional.empty());
   }
 

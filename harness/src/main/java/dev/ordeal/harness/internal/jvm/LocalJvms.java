@@ -58,7 +58,10 @@ public final class LocalJvms implements Jvms {
     }
     var jvm = AttachedJvm.among(processes);
     if (jvm.isEmpty()) {
-      return Optional.of(node.name() + " is not a JVM: its processes have not loaded libjvm.so");
+      return Optional.of(
+          node.name()
+              + " is not a JVM: its processes have not loaded libjvm.so; use pause or"
+              + " starveMemory instead");
     }
     return deed == Deed.EXHAUST_HEAP && !jvm.get().loadsAgents()
         ? Optional.of(

@@ -42,7 +42,9 @@ public final class ProcessLimits {
   public static Optional<String> obstacle() {
     var platform = Platform.current();
     if (!platform.proc().exists()) {
-      return Optional.of("this requires the Linux /proc file system; run the trial on Linux");
+      return Optional.of(
+          "this requires the Linux /proc file system; run the trial on Linux, or use starveCpu or"
+              + " starveMemory with ContainerBackend");
     }
     return platform.program("prlimit").isPresent()
         ? Optional.empty()

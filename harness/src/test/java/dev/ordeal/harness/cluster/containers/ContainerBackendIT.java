@@ -11,6 +11,7 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
+import dev.ordeal.harness.internal.nodes.AccessMode;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,6 +146,7 @@ class ContainerBackendIT {
       System.clearProperty(DIRECT);
 
       assertThat(cluster.nodes().get(0).address().getAddress().isLoopbackAddress()).isTrue();
+      assertThat(cluster.capability(AccessMode.class)).contains(AccessMode.INDIRECT);
       TestNodes.assertApiIsPrivate();
     }
   }
