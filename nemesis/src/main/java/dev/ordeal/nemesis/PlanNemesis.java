@@ -52,6 +52,7 @@ final class PlanNemesis implements Nemesis {
       };
 
   private final Map<String, Nemesis> byF = new LinkedHashMap<>();
+  private final Holds holds = new Holds();
   private final Plan plan;
 
   private PlanNemesis(Plan plan) {
@@ -65,8 +66,8 @@ final class PlanNemesis implements Nemesis {
         plan.faults().stream()
             .flatMap(fault -> Stream.of(fault.inject(), fault.heal()))
             .collect(Collectors.toSet());
-    var holds = new Holds();
-    FaultKinds.ALL.forEach(kind -> nemesis.add(new FaultNemesis(kind, SELECTOR, holds), wanted));
+    FaultKinds.ALL.forEach(
+        kind -> nemesis.add(new FaultNemesis(kind, SELECTOR, nemesis.holds), wanted));
     var watching = new TriggerNemesis(words -> condition(Trigger.parse(words)));
     for (var own : List.of(watching, new ProgressMarks())) {
       nemesis.add(own, own.fs());
@@ -90,6 +91,7 @@ final class PlanNemesis implements Nemesis {
 
   @Override
   public void connect(Signals signals) {
+    holds.runStarts();
     distinct().forEach(nemesis -> nemesis.connect(signals));
   }
 

@@ -81,7 +81,7 @@ class LinkTrafficTest extends SimulatedFaults {
     assertThat(inject(nemesis, PAIR).get("bit")).isEqualTo(false);
     assertThat(heal(nemesis, PAIR).get("probe"))
         .asString()
-        .contains("but not shortly before or during the fault");
+        .contains("but only at startup or long before the fault");
   }
 
   @Test

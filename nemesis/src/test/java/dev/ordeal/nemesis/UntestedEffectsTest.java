@@ -15,7 +15,9 @@ import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.ForwardingCluster;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.results.RunStore;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +43,16 @@ class UntestedEffectsTest extends SimulatedFaults {
   void a_partition_whose_traffic_cannot_be_observed_has_a_note() {
     assertThat(verdict("partition halves, every 2 s", without(Traffic.class)))
         .contains("It was not verified that the system uses the disturbed links");
+  }
+
+  @Test
+  void a_partition_of_nodes_whose_direct_connections_cannot_be_observed_has_a_note() {
+    var blind = new DirectTraffic(Set.of(), true);
+    var cluster = new Lacking(world.cluster(), Map.of(Traffic.class, Optional.of(blind)));
+    assertThat(verdict("partition halves, every 2 s", cluster))
+        .contains(
+            "not verified that the nodes communicate only through the proxies",
+            "use .packets() to cut those too");
   }
 
   @Test

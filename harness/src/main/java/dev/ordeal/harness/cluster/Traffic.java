@@ -36,6 +36,14 @@ public interface Traffic {
     return Set.of();
   }
 
+  /**
+   * Returns whether nodes may have direct connections that {@link #pastTheNetwork} cannot detect,
+   * for example because their sockets are not visible from this machine. The default is false.
+   */
+  default boolean mayMissBypass() {
+    return false;
+  }
+
   /** An observation of the traffic since a point in time. */
   interface Ear {
 

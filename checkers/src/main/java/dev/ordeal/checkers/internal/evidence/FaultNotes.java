@@ -31,7 +31,12 @@ final class FaultNotes {
           + " folders were empty. Keep the nodes' data in place.data().";
   private static final String UNVERIFIED_TRAFFIC =
       "It was not verified that the system uses the disturbed links: the proxies do not report"
-          + " traffic. For containers, use ProxyServer.embedded().";
+          + " traffic. For containers, use ProxyServer.embedded() or .packets().";
+
+  private static final String UNVERIFIED_BYPASS =
+      "It was not verified that the nodes communicate only through the proxies: their sockets could"
+          + " not be read. Network faults miss direct connections; use .packets() to cut those"
+          + " too.";
 
   private FaultNotes() {}
 
@@ -51,6 +56,9 @@ final class FaultNotes {
     }
     if (timeline.faults().stream().anyMatch(AppliedFault::isTrafficUnverified)) {
       notes.add(UNVERIFIED_TRAFFIC);
+    }
+    if (timeline.faults().stream().anyMatch(AppliedFault::isBypassUnverified)) {
+      notes.add(UNVERIFIED_BYPASS);
     }
     kinds.forEach(kind -> unconfirmed(kind).ifPresent(notes::add));
     kinds.forEach(kind -> unapplied(kind).ifPresent(notes::add));

@@ -10,6 +10,7 @@ import dev.ordeal.checkers.timeline.internal.shared.FailedStep;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.FaultWindows;
 import dev.ordeal.checkers.timeline.internal.shared.KindRecord;
+import dev.ordeal.checkers.timeline.internal.shared.Observations;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
@@ -100,11 +101,18 @@ final class FaultTallies {
             + failures.get(tries - 1).reason();
   }
 
-  /** Prefers the latest observation, because a probe at the heal is the more informative one. */
+  /**
+   * Prefers the latest observation, because a probe at the heal is the more informative one. An
+   * unfinished probe is reported only if there is no other observation.
+   */
   private static String lastObservation(KindRecord kind) {
     return kind.applied().stream()
         .filter(fault -> !fault.probe().observation().isEmpty())
-        .sorted(Comparator.comparingInt(fault -> fault.probe().reported().position()))
+        .sorted(
+            Comparator.comparing(
+                    (AppliedFault fault) ->
+                        !fault.probe().observation().equals(Observations.UNFINISHED))
+                .thenComparingInt(fault -> fault.probe().reported().position()))
         .map(fault -> ": " + fault.probe().observation())
         .reduce(", because it was not probed", (before, last) -> last);
   }

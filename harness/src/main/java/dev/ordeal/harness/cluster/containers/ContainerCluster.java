@@ -1,7 +1,6 @@
 package dev.ordeal.harness.cluster.containers;
 
 import dev.ordeal.harness.cluster.Clocks;
-import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Jvms;
 import dev.ordeal.harness.cluster.Machines;
@@ -19,12 +18,13 @@ import dev.ordeal.harness.cluster.links.TcpProbes;
 import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.nodes.AccessMode;
+import dev.ordeal.harness.internal.nodes.BypassDetector;
 import dev.ordeal.harness.internal.nodes.DataFolders;
-import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
 import dev.ordeal.harness.internal.nodes.ProxiedNode;
 import dev.ordeal.harness.internal.nodes.RealCluster;
 import dev.ordeal.harness.internal.packets.PacketLinks;
+import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,6 +53,8 @@ final class ContainerCluster extends RealCluster {
   private final Map<String, NodeContainer> containers = new LinkedHashMap<>();
   private @Nullable ClusterLinks links;
   private final Sidecars sidecars = new Sidecars();
+  private final BypassDetector bypass =
+      new BypassDetector(() -> ContainerSockets.between(Proc.LOCAL, containers));
   private volatile Optional<PacketLinks> packets = Optional.empty();
   private Optional<ContainerClocks> clocks = Optional.empty();
 
@@ -279,13 +281,7 @@ final class ContainerCluster extends RealCluster {
   }
 
   private Optional<Traffic> traffic() {
-    return packets.map(PacketLinks::traffic).or(() -> mesh().traffic(this::directConnections));
-  }
-
-  private Set<Link> directConnections() {
-    var pids = new TreeMap<String, List<Long>>();
-    containers.forEach((name, container) -> pids.put(name, container.localPids()));
-    return DirectConnections.between(pids);
+    return packets.map(PacketLinks::traffic).or(() -> mesh().traffic(Set::of).map(bypass::addTo));
   }
 
   private Probes probes() {

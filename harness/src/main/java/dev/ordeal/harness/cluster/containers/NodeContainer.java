@@ -253,6 +253,14 @@ final class NodeContainer {
         .toList();
   }
 
+  /** Returns the process id on the engine's machine, or empty if the node is down or paused. */
+  Optional<Long> activePid() {
+    return state()
+        .filter(state -> Boolean.TRUE.equals(state.getRunning()))
+        .filter(state -> !Boolean.TRUE.equals(state.getPaused()))
+        .map(InspectContainerResponse.ContainerState::getPidLong);
+  }
+
   private static Stream<Long> family(long pid) {
     var children =
         ProcessHandle.of(pid).stream().flatMap(ProcessHandle::descendants).map(ProcessHandle::pid);

@@ -1,7 +1,6 @@
 package dev.ordeal.harness.cluster.processes;
 
 import dev.ordeal.harness.cluster.Clocks;
-import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Jvms;
 import dev.ordeal.harness.cluster.Network;
@@ -17,6 +16,7 @@ import dev.ordeal.harness.cluster.links.LinkLayout;
 import dev.ordeal.harness.cluster.links.LinkMesh;
 import dev.ordeal.harness.cluster.links.TcpProbes;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
+import dev.ordeal.harness.internal.nodes.BypassDetector;
 import dev.ordeal.harness.internal.nodes.DataFolders;
 import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
@@ -24,6 +24,7 @@ import dev.ordeal.harness.internal.nodes.ProxiedNode;
 import dev.ordeal.harness.internal.nodes.RealCluster;
 import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 final class ProcessCluster extends RealCluster {
   static final String BACKEND = "processes";
 
+  private final BypassDetector bypass = new BypassDetector(this::directConnections);
   private final ProcessSettings settings;
   private final Homes homes;
   private final TempFolders temporary = new TempFolders();
@@ -68,7 +70,9 @@ final class ProcessCluster extends RealCluster {
         .withAny(
             Traffic.class,
             () ->
-                packets.map(PacketLinks::traffic).or(() -> mesh().traffic(this::directConnections)))
+                packets
+                    .map(PacketLinks::traffic)
+                    .or(() -> mesh().traffic(Set::of).map(bypass::addTo)))
         .with(Pressure.class, () -> new ProcessPressure(this::process))
         .withAny(Clocks.class, () -> clocks)
         .with(Jvms.class, () -> new LocalJvms(node -> process(node).pids()))
@@ -272,10 +276,10 @@ final class ProcessCluster extends RealCluster {
     return List.copyOf(deaths);
   }
 
-  private Set<Link> directConnections() {
+  private DirectConnections directConnections() {
     var pids = new TreeMap<String, List<Long>>();
     processes.forEach((name, process) -> pids.put(name, process.pids()));
-    return DirectConnections.between(pids);
+    return DirectConnections.between(Proc.LOCAL, pids);
   }
 
   private Probes probes() {

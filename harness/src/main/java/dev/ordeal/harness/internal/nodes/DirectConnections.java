@@ -4,7 +4,6 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -13,28 +12,69 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds TCP connections between nodes that bypass the proxies, by matching both ends of a
- * connection in proc(5). It finds none if {@code /proc} is missing or not readable.
+ * The TCP connections between nodes that bypass the proxies. They are found by matching both ends
+ * of a connection in the socket tables of proc(5).
+ *
+ * @param links a link from the connecting node to the accepting node for each connection
+ * @param isComplete whether the sockets of every node could be read; if not, links may be missing
  */
-public final class DirectConnections {
-
-  private DirectConnections() {}
+public record DirectConnections(Set<Link> links, boolean isComplete) {
+  private static final int INODE = 9;
 
   /**
-   * Returns the direct connections that exist now.
+   * Returns the direct connections that exist now between processes of this machine.
    *
    * @param pids the processes of each node, by name
-   * @return a link from the connecting node to the accepting node for each connection
    */
-  public static Set<Link> between(Map<String, List<Long>> pids) {
+  public static DirectConnections between(Proc proc, Map<String, List<Long>> pids) {
     var tables = new Tables(new HashMap<>());
     var sockets = new TreeMap<String, Sockets>();
-    pids.forEach((name, ofNode) -> sockets.put(name, Sockets.of(ofNode, tables)));
+    boolean isComplete = proc.exists();
+    for (var node : pids.entrySet()) {
+      var own = Sockets.none();
+      for (long pid : node.getValue()) {
+        isComplete &= own.addProcess(proc, pid, tables);
+      }
+      sockets.put(node.getKey(), own);
+    }
+    return new DirectConnections(match(sockets), isComplete);
+  }
+
+  /**
+   * Returns the direct connections between nodes that each have a network namespace of their own.
+   *
+   * @param tables the lines of {@code net/tcp} and {@code net/tcp6} of each running node, by name;
+   *     empty for a node whose tables could not be read
+   */
+  public static DirectConnections inNamespaces(Map<String, Optional<List<String>>> tables) {
+    var sockets = new TreeMap<String, Sockets>();
+    tables.forEach(
+        (name, lines) -> lines.ifPresent(read -> sockets.put(name, Sockets.ofNamespace(read))));
+    return new DirectConnections(match(sockets), sockets.size() == tables.size());
+  }
+
+  /** Returns the lines of a process's TCP socket tables. A kernel without IPv6 has only one. */
+  public static List<String> tables(Proc proc, long pid) {
+    return Stream.of("tcp", "tcp6")
+        .flatMap(table -> proc.lines(pid + "/net/" + table).stream())
+        .toList();
+  }
+
+  /** Splits each socket's line into its fields: number, local end, remote end, state, and more. */
+  private static Stream<String[]> fields(List<String> lines) {
+    return lines.stream()
+        .map(line -> line.strip().split(" +"))
+        .filter(fields -> fields.length > INODE);
+  }
+
+  private static Set<Link> match(Map<String, Sockets> sockets) {
     var found = new LinkedHashSet<Link>();
     sockets.forEach(
         (from, its) ->
@@ -59,35 +99,13 @@ public final class DirectConnections {
    * may have thousands of entries, so it is read only once for all its processes.
    */
   private record Tables(Map<Path, Map<String, String[]>> byNetwork) {
-    private static final int INODE = 9;
-
-    /**
-     * Returns the sockets in this process's namespace as fields: number, local end, remote end,
-     * state, and more.
-     */
-    Map<String, String[]> of(Path process) throws IOException {
-      var network = Files.readSymbolicLink(process.resolve("ns/net"));
-      var known = byNetwork.get(network);
-      if (known == null) {
-        known = read(process);
-        byNetwork.put(network, known);
+    Map<String, String[]> of(Proc proc, long pid) throws IOException {
+      var network = Files.readSymbolicLink(proc.of(pid).resolve("ns/net"));
+      var known = byNetwork.computeIfAbsent(network, any -> new HashMap<>());
+      if (known.isEmpty()) {
+        fields(tables(proc, pid)).forEach(socket -> known.put(socket[INODE], socket));
       }
       return known;
-    }
-
-    private static Map<String, String[]> read(Path process) throws IOException {
-      var sockets = new HashMap<String, String[]>();
-      for (String table : List.of("tcp", "tcp6")) {
-        var lines =
-            Files.readAllLines(process.resolve("net/" + table), StandardCharsets.ISO_8859_1);
-        for (String line : lines) {
-          var fields = line.strip().split(" +");
-          if (fields.length > INODE) {
-            sockets.put(fields[INODE], fields);
-          }
-        }
-      }
-      return sockets;
     }
   }
 
@@ -96,20 +114,32 @@ public final class DirectConnections {
     private static final String ESTABLISHED = "01";
     private static final String LISTENING = "0A";
     private static final String IPV4_IN_IPV6 = "0000000000000000FFFF0000";
+    private static final Pattern LOOPBACK = Pattern.compile("(\\w{6}7F|0{24}01000000):\\w+");
 
-    static Sockets of(List<Long> pids, Tables tables) {
-      var sockets = new Sockets(new HashSet<>(), new HashSet<>());
-      for (long pid : pids) {
-        try {
-          var process = Proc.LOCAL.of(pid);
-          var inodes = inodes(process.resolve("fd"));
-          var table = tables.of(process);
-          inodes.stream().map(table::get).filter(Objects::nonNull).forEach(sockets::add);
-        } catch (IOException | UncheckedIOException gone) {
-          // The process has ended, or belongs to another user.
-        }
-      }
+    static Sockets none() {
+      return new Sockets(new HashSet<>(), new HashSet<>());
+    }
+
+    /** Omits loopback sockets: their addresses mean something else in each namespace. */
+    static Sockets ofNamespace(List<String> lines) {
+      var sockets = none();
+      fields(lines)
+          .filter(socket -> !LOOPBACK.matcher(plain(socket[1])).matches())
+          .forEach(sockets::add);
       return sockets;
+    }
+
+    /** Adds the sockets of a process. Returns false if it is running but may not be inspected. */
+    boolean addProcess(Proc proc, long pid, Tables tables) {
+      try {
+        var inodes = inodes(proc.of(pid).resolve("fd"));
+        var table = tables.of(proc, pid);
+        inodes.stream().map(table::get).filter(Objects::nonNull).forEach(this::add);
+        return true;
+      } catch (IOException | UncheckedIOException unreadable) {
+        // A process that has ended has no command line, even while it is a zombie.
+        return proc.lines(pid + "/cmdline").isEmpty();
+      }
     }
 
     private static Set<String> inodes(Path descriptors) throws IOException {

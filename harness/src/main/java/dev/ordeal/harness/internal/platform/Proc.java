@@ -19,6 +19,11 @@ public record Proc(Path root) {
   /** A process file system that does not exist, as on macOS and Windows. */
   public static final Proc ABSENT = new Proc(Path.of("/proc/absent"));
 
+  /** Returns the path of a file such as {@code net/tcp} in a Linux container, on any host. */
+  public static String inContainer(String file) {
+    return "/proc/" + file;
+  }
+
   /** Returns whether the file system is mounted. */
   public boolean exists() {
     return Files.exists(path("self/status"));

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.evidence;
 
+import dev.ordeal.checkers.timeline.internal.shared.Observations;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Traffic;
@@ -24,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class LinkObserver {
   private static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Duration CHECK_LIMIT = Duration.ofSeconds(2);
-  private static final ProbeResult CUT_SHORT =
-      new ProbeResult(false, "the probe had not finished yet; let the fault last longer");
+  private static final ProbeResult CUT_SHORT = new ProbeResult(false, Observations.UNFINISHED);
   private static final ProbeResult MASKED =
       new ProbeResult(
           false,
@@ -180,8 +180,15 @@ public final class LinkObserver {
   /** Returns the result once the links are restored; replies that came in time still count. */
   public ProbeResult result() {
     var last = stateAfterCheck();
-    return last.stage() == Stage.LISTENING
-        ? new ProbeResult(false, traffic.silence(links))
-        : last.seen();
+    if (last.stage() == Stage.DECIDED) {
+      return last.seen();
+    }
+    return traffic
+        .bypass(links)
+        .orElseGet(
+            () ->
+                last.stage() == Stage.LISTENING
+                    ? traffic.afterHeal(links, Duration.ofNanos(now() - imposedAt))
+                    : last.seen());
   }
 }

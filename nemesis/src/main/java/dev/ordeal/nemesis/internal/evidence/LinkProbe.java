@@ -284,7 +284,10 @@ public final class LinkProbe {
    */
   private ProbeResult told(List<ProbeResult> results, Optional<Reply> undisturbed) {
     if (results.isEmpty()) {
-      return new ProbeResult(false, "none of the links responded to a probe before the fault");
+      return new ProbeResult(
+          false,
+          "none of the links responded to a probe before the fault; use .probe(...) on the backend"
+              + " to send a request that the nodes respond to");
     }
     var example =
         results.stream().filter(result -> !result.confirmed()).findFirst().orElse(results.get(0));

@@ -1,9 +1,16 @@
 package dev.ordeal.nemesis.internal.evidence;
 
+import dev.ordeal.checkers.timeline.internal.shared.Observations;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network.Cut;
+import dev.ordeal.harness.cluster.Network.Disturbance;
+import dev.ordeal.harness.cluster.Network.Disturbance.Resetting;
+import dev.ordeal.harness.cluster.Network.Disturbance.Severed;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.nemesis.internal.time.Polling;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
@@ -23,25 +30,71 @@ public final class LinkTraffic {
   /** The maximum number of times that a shape is evaluated to find links that are in use. */
   private static final int DRAWS = 200;
 
+  /**
+   * The start of a run, in which real nodes and clients may use a link only once, to discover
+   * another address. Traffic from this period counts only if the link is used again.
+   */
+  private static final Duration STARTUP = Duration.ofSeconds(2);
+
+  /** The longest time by which a heal waits for a link from the startup to be used again. */
+  private static final Duration AFTER_HEAL = Duration.ofSeconds(1);
+
+  /** The longest such wait before a fault that hides the traffic on its links. */
+  private static final Duration BEFORE_FAULT = Duration.ofMillis(250);
+
+  private final Cluster cluster;
   private final Optional<Traffic> traffic;
   private final Set<Link> used;
+  private volatile boolean mayBeHandshake;
 
-  private LinkTraffic(Optional<Traffic> traffic) {
+  private LinkTraffic(Cluster cluster, Optional<Traffic> traffic, boolean mayBeHandshake) {
+    this.cluster = cluster;
     this.traffic = traffic;
     this.used = traffic.map(links -> links.since(SHORTLY).heard()).orElse(Set.of());
+    this.mayBeHandshake = mayBeHandshake;
   }
 
   /**
    * Records recent traffic, before the links are probed and disturbed. If the backend cannot
    * observe traffic, all links count as used.
+   *
+   * @param sinceStart the real time since the workload started
    */
-  public static LinkTraffic shortlyBefore(Cluster cluster) {
-    return new LinkTraffic(cluster.capability(Traffic.class));
+  public static LinkTraffic shortlyBefore(Cluster cluster, Duration sinceStart) {
+    boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
+    boolean isEarly = sinceStart.minus(SHORTLY).compareTo(STARTUP) < 0;
+    return new LinkTraffic(cluster, cluster.capability(Traffic.class), isReal && isEarly);
   }
 
   /** Returns an instance for which every link counts as used. */
-  public static LinkTraffic ignored() {
-    return new LinkTraffic(Optional.empty());
+  public static LinkTraffic ignored(Cluster cluster) {
+    return new LinkTraffic(cluster, Optional.empty(), false);
+  }
+
+  /**
+   * Waits briefly for links from the startup to be used again, if the disturbance closes their
+   * connections. A proxy cannot observe attempts to use them while such a fault is active.
+   */
+  public void prepareFor(Disturbance disturbance, Set<Link> disturbed) throws InterruptedException {
+    boolean closes =
+        disturbance instanceof Resetting
+            || (disturbance instanceof Severed severed && severed.style() == Cut.REFUSE);
+    if (closes && isUsedAgain(disturbed, Duration.ZERO, BEFORE_FAULT)) {
+      mayBeHandshake = false;
+    }
+  }
+
+  /**
+   * Waits for more traffic on those of the links whose recent traffic may have been a handshake.
+   */
+  private boolean isUsedAgain(Set<Link> disturbed, Duration ago, Duration timeout)
+      throws InterruptedException {
+    var doubtful = disturbed.stream().filter(used::contains).toList();
+    if (!mayBeHandshake || doubtful.isEmpty()) {
+      return false;
+    }
+    var ear = since(ago);
+    return Polling.until(cluster, timeout, () -> !Collections.disjoint(ear.heard(), doubtful));
   }
 
   /**
@@ -56,9 +109,14 @@ public final class LinkTraffic {
     return isInUse(drawn.links()) ? drawn : first;
   }
 
-  /** Returns whether the backend can observe the system's traffic. */
-  public boolean isObservable() {
-    return traffic.isPresent();
+  /** Returns what the backend cannot observe about the use of these links, if anything. */
+  public Optional<String> unverified(Set<Link> disturbed) {
+    if (traffic.isEmpty()) {
+      return Optional.of("traffic");
+    }
+    return !disturbed.stream().allMatch(UnusedLinks::isOfClients) && traffic.get().mayMissBypass()
+        ? Optional.of(Observations.BYPASS)
+        : Optional.empty();
   }
 
   private boolean isInUse(Set<Link> links) {
@@ -73,10 +131,15 @@ public final class LinkTraffic {
     if (traffic.isEmpty() || !probed.confirmed()) {
       return Optional.of(probed);
     }
-    return new UnusedLinks(traffic.get(), disturbed)
-        .past()
-        .map(bypass -> new ProbeResult(false, bypass))
-        .or(() -> isInUse(disturbed) ? Optional.of(probed) : Optional.empty());
+    boolean isUsed = isInUse(disturbed) && !mayBeHandshake;
+    return bypass(disturbed).or(() -> isUsed ? Optional.of(probed) : Optional.empty());
+  }
+
+  /** Returns an unconfirmed result if nodes bypass any of these links. */
+  Optional<ProbeResult> bypass(Set<Link> disturbed) {
+    return traffic
+        .flatMap(observed -> new UnusedLinks(observed, disturbed).past())
+        .map(how -> new ProbeResult(false, how));
   }
 
   /** Listens to the traffic since this long ago. Requires that it is observable. */
@@ -84,8 +147,21 @@ public final class LinkTraffic {
     return traffic.orElseThrow().since(ago);
   }
 
-  /** Explains why these links had no traffic. Requires that it is observable. */
-  String silence(Set<Link> disturbed) {
-    return new UnusedLinks(traffic.orElseThrow(), disturbed).silence();
+  /**
+   * Returns the result of a healed fault during which no traffic was observed. Requires that
+   * traffic is observable.
+   *
+   * @param ago the time since the injection
+   */
+  ProbeResult afterHeal(Set<Link> disturbed, Duration ago) {
+    try {
+      if (isUsedAgain(disturbed, ago, AFTER_HEAL)) {
+        return new ProbeResult(true, "the system used these links before and after the injection");
+      }
+    } catch (InterruptedException early) {
+      Thread.currentThread().interrupt();
+    }
+    var unused = new UnusedLinks(traffic.orElseThrow(), disturbed);
+    return new ProbeResult(false, unused.silence());
   }
 }

@@ -87,12 +87,17 @@ final class UnusedLinks {
             .sorted(BY_NAME)
             .toList();
     if (!pairs.isEmpty()) {
-      return neverSpoke(pairs.get(0)) + others(pairs) + IF_MEANT;
+      return neverSpoke(pairs.get(0)) + others(pairs) + fixes();
+    }
+    if (silent.isEmpty() && disturbed.stream().allMatch(UnusedLinks::isOfClients)) {
+      return "the clients used these links, but only at startup or long before the fault:"
+          + " do they switch from node.address() to an advertised address?"
+          + IF_MEANT;
     }
     return silent.isEmpty()
-        ? "the system used these links, but not shortly before or during the fault: do nodes"
+        ? "the system used these links, but only at startup or long before the fault: do nodes"
             + " advertise addresses other than those of place.peers()?"
-            + IF_MEANT
+            + fixes()
         : "no client ever used the address of "
             + silent.stream()
                 .map(UnusedLinks::node)
@@ -103,7 +108,14 @@ final class UnusedLinks {
             + IF_MEANT;
   }
 
-  private static boolean isOfClients(Link link) {
+  /** Dropping packets does not help with clients, which always connect through the proxies. */
+  private String fixes() {
+    return traffic.isAvoidable() && !disturbed.stream().allMatch(UnusedLinks::isOfClients)
+        ? " To cut direct connections, use .packets() on the backend." + IF_MEANT
+        : IF_MEANT;
+  }
+
+  static boolean isOfClients(Link link) {
     return link.from().equals(Network.CLIENTS) || link.to().equals(Network.CLIENTS);
   }
 

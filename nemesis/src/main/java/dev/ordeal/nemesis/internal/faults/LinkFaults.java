@@ -125,9 +125,13 @@ public final class LinkFaults {
 
       var network = Capabilities.require(cluster, Network.class, what);
       boolean isSilenceMeant = parameters.has(TRAFFIC);
-      var traffic = isSilenceMeant ? LinkTraffic.ignored() : LinkTraffic.shortlyBefore(cluster);
+      var traffic =
+          isSilenceMeant
+              ? LinkTraffic.ignored(cluster)
+              : LinkTraffic.shortlyBefore(cluster, undo.links().sinceStart());
       Grudge grudge = traffic.firstInUse(parameters.links(cluster));
       Disturbance wanted = disturbance.apply(parameters);
+      traffic.prepareFor(wanted, grudge.links());
       long start = System.nanoTime();
       var probe = LinkProbe.at(cluster, grudge.links(), wanted);
       var claim = undo.links().claim(grudge.links());
@@ -136,12 +140,13 @@ public final class LinkFaults {
       var done = new LinkedHashMap<String, Object>();
       done.put(parameters.text(Parameters.SHAPE), new TreeMap<String, Object>(grudge.plain()));
       done.putAll(parameters.without(Parameters.SHAPE));
-      if (!isSilenceMeant && !traffic.isObservable()) {
-        done.put("unverified", TRAFFIC);
-      }
+
       var observer = new LinkObserver(cluster, probe, claim, traffic);
       undo.add(observer::end);
       observer.begin(probeWait(Duration.ofNanos(System.nanoTime() - start)));
+      if (!isSilenceMeant) {
+        traffic.unverified(grudge.links()).ifPresent(aspect -> done.put("unverified", aspect));
+      }
       var decided = observer.decided();
       if (decided.isEmpty()) {
         undo.probeAtHeal(observer::result);

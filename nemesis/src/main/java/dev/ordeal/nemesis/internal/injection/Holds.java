@@ -19,6 +19,11 @@ public final class Holds {
   /** Creates a record in which no node is held down. */
   public Holds() {}
 
+  /** Records that the workload starts now. */
+  public void runStarts() {
+    links.runStarts();
+  }
+
   DisturbedLinks links() {
     return links;
   }

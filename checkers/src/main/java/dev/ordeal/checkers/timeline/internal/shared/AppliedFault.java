@@ -79,6 +79,11 @@ public record AppliedFault(
     return NemesisValue.of(injection.value()).isTrafficUnverified();
   }
 
+  /** Returns whether the backend could not observe if nodes bypassed the disturbed links. */
+  public boolean isBypassUnverified() {
+    return NemesisValue.of(injection.value()).isBypassUnverified();
+  }
+
   /** Returns whether it can make a node lose data on disk. */
   public boolean losesDiskData() {
     return LOSE_DISK_DATA.contains(kind) && !isAppliedAsKill();

@@ -74,6 +74,10 @@ public final class NemesisValue {
     return "effect".equals(fields.get("unverified"));
   }
 
+  boolean isBypassUnverified() {
+    return Observations.BYPASS.equals(fields.get("unverified"));
+  }
+
   boolean isTrafficUnverified() {
     return "traffic".equals(fields.get("unverified"));
   }

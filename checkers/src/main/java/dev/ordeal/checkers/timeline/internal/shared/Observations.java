@@ -1,0 +1,13 @@
+package dev.ordeal.checkers.timeline.internal.shared;
+
+/** The texts that a nemesis stores in a history, and that the checkers must recognize. */
+public final class Observations {
+  /** The observation of a probe that was still running when its fault was healed. */
+  public static final String UNFINISHED =
+      "the probe had not finished yet; let the fault last longer";
+
+  /** The value of {@code unverified} if direct connections between nodes could not be observed. */
+  public static final String BYPASS = "bypass";
+
+  private Observations() {}
+}
