@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.checkers.Evidence.FaultTally;
 import dev.ordeal.checkers.Evidence.Tally;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.timeline.internal.shared.Observations;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.List;
@@ -68,6 +69,21 @@ class EvidenceOfTest {
         .containsExactly(
             "The fault cut took effect, but no client operation was in flight while it was"
                 + " active.");
+  }
+
+  @Test
+  void an_unfinished_probe_does_not_hide_an_earlier_observation() {
+    var history =
+        """
+        1s p0 invoke read
+        2s nemesis invoke cut
+        3s nemesis info cut {bit false, probe "n3 bypasses n1"}
+        4s nemesis invoke cut
+        5s nemesis info cut {bit false, probe "%s"}
+        6s p0 ok read 1
+        """;
+    assertThat(of(history.formatted(Observations.UNFINISHED)).gaps())
+        .containsExactly("The fault cut was never confirmed to take effect: n3 bypasses n1.");
   }
 
   @Test
