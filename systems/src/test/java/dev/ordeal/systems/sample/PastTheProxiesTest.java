@@ -24,6 +24,7 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Shape;
+import dev.ordeal.systems.RealNodes;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests partitions of a system whose nodes use the proxy addresses that they are given, and checks
  * that the run is inconclusive when some nodes bypass the proxies.
  */
+@Tag("slow")
 class PastTheProxiesTest {
   static final Workload REGISTER =
       new Workload(
@@ -106,7 +109,7 @@ class PastTheProxiesTest {
 
   @Test
   void a_system_that_uses_its_links_is_acquitted(Trial trial) {
-    partitioned(trial, partition(Shape.HALVES)).run().assertValid();
+    RealNodes.seed().assertValid(partitioned(trial, partition(Shape.HALVES)));
   }
 
   @Test
@@ -135,6 +138,6 @@ class PastTheProxiesTest {
   @Test
   void a_plan_may_say_that_it_is_meant(Trial trial) {
     var meant = partition(Shape.HALVES).withoutTraffic();
-    partitioned(trial, meant).on(nodes(Set.of("n2", "n3"))).run().assertValid();
+    RealNodes.seed().assertValid(partitioned(trial, meant).on(nodes(Set.of("n2", "n3"))));
   }
 }
