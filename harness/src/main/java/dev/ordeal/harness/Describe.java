@@ -5,7 +5,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
-import dev.ordeal.harness.internal.nodes.AccessMode;
+import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.results.run.Commit;
 import dev.ordeal.results.run.Environment;
 import dev.ordeal.results.run.RunInfo;

@@ -3,7 +3,7 @@ package dev.ordeal.harness;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.internal.nodes.AccessMode;
+import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.Settings;

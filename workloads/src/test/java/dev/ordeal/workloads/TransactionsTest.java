@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the bank, register and list-append workloads pass a correct transactional store and
  * report the right anomaly for each buggy one.
  */
-@Tag("slow")
 class TransactionsTest {
   private static final int SEEDS = Integer.getInteger("ordeal.workload.seeds", 1);
   private static final Map<String, Function<Client.Connector, Workload>> WORKLOADS =

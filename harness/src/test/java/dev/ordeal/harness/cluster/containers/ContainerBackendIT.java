@@ -11,7 +11,7 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
-import dev.ordeal.harness.internal.nodes.AccessMode;
+import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;

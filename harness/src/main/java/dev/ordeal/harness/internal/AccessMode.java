@@ -1,4 +1,4 @@
-package dev.ordeal.harness.internal.nodes;
+package dev.ordeal.harness.internal;
 
 /** How the test's JVM reaches containers. A cluster reports it as a capability. */
 public enum AccessMode {
