@@ -7,6 +7,10 @@
 has() { PATH="$PATH:/usr/sbin" command -v "$1" >/dev/null; }
 
 packages=()
+for program in git perl iptables; do
+  has "$program" || packages+=("$program")
+done
+has ip || packages+=(iproute2)
 has redis-server || packages+=(redis-server)
 has mariadbd || packages+=(mariadb-server-core mariadb-client-core)
 { has chromium && has chromedriver; } || packages+=(chromium chromium-driver)

@@ -40,7 +40,7 @@ class ProcessPacketsTest extends PacketConformance {
     if ("required".equals(System.getProperty("ordeal.containers"))) {
       assertThat(problem).as("what keeps nodes from having addresses").isEmpty();
     }
-    assumeTrue(problem.isEmpty(), () -> "skipped: " + problem.orElseThrow());
+    assumeTrue(problem.isEmpty(), problem::orElseThrow);
   }
 
   @Override
