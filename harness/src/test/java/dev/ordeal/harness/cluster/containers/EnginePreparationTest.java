@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.harness.cluster.SetupFailure;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,11 @@ import org.junit.jupiter.api.Test;
 class EnginePreparationTest {
   private static final Map<String, String> NO_CLEANER =
       Map.of("TESTCONTAINERS_RYUK_DISABLED", "true");
+
+  @BeforeAll
+  static void requires_the_default_registry() {
+    FakeEngine.assumeDefaultRegistry();
+  }
 
   private static EnginePreparation preparation(
       FakeEngine engine, Map<String, String> environment, boolean hostKnown) {

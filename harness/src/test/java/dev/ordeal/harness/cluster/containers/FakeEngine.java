@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Assumptions;
+import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 
@@ -72,6 +74,18 @@ final class FakeEngine implements AutoCloseable {
         DockerClientProviderStrategy.getClientForConfig(
             TransportConfig.builder().dockerHost(host).build());
     return new ContainerEngine(client, new EngineApi(host, null), "127.0.0.1");
+  }
+
+  /**
+   * Skips the test if there is no real engine. For an image name without a registry, Testcontainers
+   * requests the default registry from that engine in order to find credentials.
+   */
+  static void assumeDefaultRegistry() {
+    try {
+      DockerClientFactory.instance().getInfo();
+    } catch (IllegalStateException noEngine) {
+      Assumptions.abort("pulls need a container engine, which names the default registry");
+    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.platform.Platform;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,11 @@ import org.testcontainers.utility.TestcontainersConfiguration;
 /** Tests how image names are resolved (default tag, registry mirror) and when images are pulled. */
 class ImagesTest {
   private static final String MIRROR = "hub.image.name.prefix";
+
+  @BeforeAll
+  static void requires_the_default_registry() {
+    FakeEngine.assumeDefaultRegistry();
+  }
 
   @AfterEach
   void forget_the_mirror() {
