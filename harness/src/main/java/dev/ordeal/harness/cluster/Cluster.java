@@ -22,8 +22,8 @@ public interface Cluster extends AutoCloseable {
    * Returns a capability of this cluster, or empty if its backend does not offer it. The
    * capabilities are {@link Network}, {@link Processes}, {@link VirtualTime}, {@link Leadership},
    * {@link Deaths}, {@link Logs}, {@link Storage}, {@link Membership}, {@link Disks}, {@link
-   * Clocks}, {@link Pressure}, {@link Jvms}, {@link Probes}, {@link Traffic}, {@link Roles} and
-   * {@link Machines}.
+   * Clocks}, {@link Pressure}, {@link Jvms}, {@link Probes}, {@link Traffic}, {@link Roles}, {@link
+   * Services} and {@link Machines}.
    */
   <C> Optional<C> capability(Class<C> kind);
 

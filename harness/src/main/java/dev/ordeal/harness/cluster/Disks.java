@@ -2,6 +2,7 @@ package dev.ordeal.harness.cluster;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
 
 /**
  * The capability to inject disk faults into each node. Each method returns when its change has
@@ -11,6 +12,10 @@ import java.util.Collection;
  * outlives the process. Only a power loss discards data that was not fsynced.
  */
 public interface Disks {
+  /** Returns why the given node does not support disk faults, or empty if it does. */
+  default Optional<String> obstacle(Node node) {
+    return Optional.empty();
+  }
 
   /**
    * Simulates a power loss: the node stops immediately, and data that it has not fsynced is lost.

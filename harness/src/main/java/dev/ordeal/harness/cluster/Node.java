@@ -31,6 +31,25 @@ public interface Node {
         name() + " has no port named " + port + ": declare the port on the backend");
   }
 
+  /**
+   * Returns an address at which this JVM reaches the main port of a node of the same cluster,
+   * bypassing all network faults. Use it to observe or prepare the system, not for the operations
+   * under test. It may change when that node restarts.
+   *
+   * @param name the name of a node, or of a service, which stands for its first node
+   * @throws IllegalArgumentException if there is no such node or service
+   * @throws UnsupportedOperationException if the nodes have no addresses, as in a simulation
+   */
+  default HostPort direct(String name) {
+    return direct(name, "");
+  }
+
+  /** Returns the address of a named port, as {@link #direct(String)} does for the main port. */
+  default HostPort direct(String name, String port) {
+    throw new UnsupportedOperationException(
+        name() + " has no direct address for " + name + ": this requires a cluster of real nodes");
+  }
+
   /** Returns a new connection for newline-delimited JSON messages. It works on every backend. */
   Rpc rpc();
 }

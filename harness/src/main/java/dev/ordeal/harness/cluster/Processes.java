@@ -27,6 +27,11 @@ public interface Processes {
     return Optional.empty();
   }
 
+  /** Returns why the given node does not support the given kind of fault, or empty if it does. */
+  default Optional<String> objection(Deed deed, Node node) {
+    return objection(deed);
+  }
+
   /** Kills a node immediately, as SIGKILL does. Data that it has not fsynced may be lost. */
   void kill(Node node);
 
@@ -105,5 +110,10 @@ public interface Processes {
    */
   default boolean isObserved() {
     return true;
+  }
+
+  /** Returns whether the backend can observe the process of the given node. */
+  default boolean isObserved(Node node) {
+    return isObserved();
   }
 }

@@ -4,6 +4,10 @@ import java.util.Optional;
 
 /** The capability to erase the durable data of nodes. */
 public interface Storage {
+  /** Returns why the data of the given node cannot be erased, or empty if it can. */
+  default Optional<String> obstacle(Node node) {
+    return Optional.empty();
+  }
 
   /**
    * Deletes all durable data of a node, so that it next starts like a new node.
