@@ -1,5 +1,6 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.actions.ActionCheckers;
 import dev.ordeal.checkers.detectors.DetectorCheckers;
 import dev.ordeal.checkers.elections.ElectionCheckers;
 import dev.ordeal.checkers.linearizable.Linearizable;
@@ -64,6 +65,7 @@ public final class Checkers {
     checkers.put("log-durable", ServiceCheckers::durableLog);
     checkers.put("log-linearizable", ServiceCheckers::linearizableLog);
     checkers.put("idempotent", ServiceCheckers::idempotent);
+    checkers.put("actions", ActionCheckers::actions);
     checkers.put("decisions", ServiceCheckers::decisions);
     checkers.put("jobs-once", ServiceCheckers::jobsOnce);
     checkers.put("jobs-durable", ServiceCheckers::durableJobs);

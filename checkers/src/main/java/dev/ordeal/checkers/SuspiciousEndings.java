@@ -6,6 +6,7 @@ import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,7 +52,7 @@ public final class SuspiciousEndings {
     ReturnedValues.of(history).ifPresent(notes::add);
     var endings = new Endings();
     for (int at = 0; at < history.size(); at++) {
-      if (history.type(at).completes() && history.process(at) != Op.NEMESIS) {
+      if (history.type(at).completes() && Observers.isLoad(history, at)) {
         endings.add(history, at);
       }
     }

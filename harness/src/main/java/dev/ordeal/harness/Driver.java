@@ -210,7 +210,7 @@ final class Driver {
     var work =
         Generators.any(
             trial.workload().generator().onClients(),
-            trial.faults().schedule(cluster).onNemesisHearingAll());
+            new IgnoringObservers(trial.faults().schedule(cluster)).onNemesisHearingAll());
     boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
     return isReal && !trial.faults().kinds().isEmpty()
         ? new TimeFromFirstSuccess(work, trial.time())

@@ -1,6 +1,7 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.checkers.vocabulary.LiveReader;
+import dev.ordeal.harness.internal.shared.CannotDecide;
 import dev.ordeal.harness.interpreter.OpLog;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;
@@ -30,15 +31,6 @@ final class Recorder implements OpLog {
     this.listener = listener;
   }
 
-  /** Thrown once, for the first op that the checker cannot parse. */
-  static final class NotUnderstood extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    NotUnderstood(String message) {
-      super(message);
-    }
-  }
-
   @Override
   public void add(Op op) {
     check.run();
@@ -50,7 +42,7 @@ final class Recorder implements OpLog {
           .ifPresent(
               misunderstanding -> {
                 isUnderstood = false;
-                throw new NotUnderstood(misunderstanding.text());
+                throw new CannotDecide(misunderstanding.text());
               });
     }
   }

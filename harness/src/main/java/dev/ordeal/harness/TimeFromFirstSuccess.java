@@ -3,6 +3,7 @@ package dev.ordeal.harness;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.time.Duration;
 
 /**
@@ -27,7 +28,7 @@ record TimeFromFirstSuccess(Generator work, Duration time) implements Generator 
   @Override
   public Generator update(Context context, Op event) {
     Generator updated = work.update(context, event);
-    return event.type() == Op.Type.OK
+    return event.type() == Op.Type.OK && !Observers.isObservation(event.f())
         ? updated.timeLimit(time)
         : new TimeFromFirstSuccess(updated, time);
   }

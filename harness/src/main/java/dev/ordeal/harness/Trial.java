@@ -127,6 +127,11 @@ public final class Trial {
     return with(trial -> trial.workload = newWorkload);
   }
 
+  /** Returns a copy of this trial that uses the workload that a builder describes. */
+  public Trial workload(Workload.Builder builder) {
+    return workload(builder.workload());
+  }
+
   /**
    * Returns a copy of this trial that runs on the given backend. Each run starts a new cluster and
    * closes it at the end.

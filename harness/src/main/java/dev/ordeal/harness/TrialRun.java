@@ -4,7 +4,6 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.EvidenceOf;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
-import dev.ordeal.harness.Recorder.NotUnderstood;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Deaths;
@@ -13,6 +12,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
+import dev.ordeal.harness.internal.shared.CannotDecide;
 import dev.ordeal.history.History;
 import dev.ordeal.results.Deadlines;
 import dev.ordeal.results.NoSuchRunException;
@@ -264,7 +264,7 @@ final class TrialRun {
       var message = "the checker failed on the history: " + failure + kept;
       throw harnessFailure(message, true, failure, history);
     }
-    if (broke instanceof NotUnderstood what) {
+    if (broke instanceof CannotDecide what) {
       verdict = endedBy(what, verdict);
     } else if (broke instanceof MachineLost lost) {
       if (verdict.validity() == Validity.INVALID) {
@@ -296,7 +296,7 @@ final class TrialRun {
   }
 
   /** Returns the verdict of a trial that ended early, without the evidence gaps caused by that. */
-  private static Verdict endedBy(NotUnderstood what, Verdict verdict) {
+  private static Verdict endedBy(CannotDecide what, Verdict verdict) {
     return verdict.validity() == Validity.INVALID
         ? verdict
         : Verdict.unknown(String.valueOf(what.getMessage()))

@@ -92,6 +92,12 @@ public record Workload(
     return judgedBy(checker.ignoring(fs)).expecting(others);
   }
 
+  /** A description of a workload that {@link Trial#workload(Builder)} accepts directly. */
+  public interface Builder {
+    /** Returns the workload. */
+    Workload workload();
+  }
+
   private Workload judgedBy(Checker other) {
     return new Workload(name, connector, generator, finalGenerator, checkerName, other, expected);
   }

@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
  * @param nodes the number of nodes to poll; process p polls the node whose index is p modulo this
  *     number
  */
-record Schedule(long start, long deadline, long stability, int nodes) {
+public record Schedule(long start, long deadline, long stability, int nodes) {
   private static final long SHORTEST_PAUSE = Duration.ofMillis(50).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofSeconds(1).toNanos();
   private static final int PAUSE_SHARE = 4;
@@ -28,7 +28,7 @@ record Schedule(long start, long deadline, long stability, int nodes) {
   private static final Duration DEFAULT_RECOVERY = Duration.ofSeconds(20);
 
   /** Returns a generator that is built from the history when the final phase begins. */
-  static Generator whenFinal(BiFunction<History, Schedule, Generator> build) {
+  public static Generator whenFinal(BiFunction<History, Schedule, Generator> build) {
     return context -> {
       History history = context.finalPhase().map(FinalPhase::history).orElse(History.of(List.of()));
       return build.apply(history, of(history, context)).next(context);
@@ -47,12 +47,12 @@ record Schedule(long start, long deadline, long stability, int nodes) {
   }
 
   /** Returns the node that a process polls. */
-  int node(int process) {
+  public int node(int process) {
     return process % nodes;
   }
 
   /** Returns when to poll next: less often as time passes, and once just before the deadline. */
-  long nextPoll(long now) {
+  public long nextPoll(long now) {
     long pause = Math.min(LONGEST_PAUSE, (now - start) / PAUSE_SHARE);
     return now + Math.max(SHORTEST_PAUSE, Math.min(pause, deadline - SHORTEST_PAUSE - now));
   }

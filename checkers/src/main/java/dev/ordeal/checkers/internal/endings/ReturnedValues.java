@@ -3,6 +3,7 @@ package dev.ordeal.checkers.internal.endings;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -143,7 +144,7 @@ public final class ReturnedValues {
   }
 
   private boolean isClients(int at, Op.Type type) {
-    return history.type(at) == type && history.process(at) != Op.NEMESIS;
+    return history.type(at) == type && Observers.isLoad(history, at);
   }
 
   private static void scalars(@Nullable Object value, Scalars found) {

@@ -10,6 +10,7 @@ import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -157,7 +158,7 @@ final class Exercise {
       if (history.process(at) == Op.NEMESIS) {
         lastNemesisOp = at;
         interval += interval < starts.size() && starts.get(interval).position() == at ? 1 : 0;
-      } else {
+      } else if (Observers.isLoad(history, at)) {
         invocations += history.type(at) == Op.Type.INVOKE ? 1 : 0;
         usages.computeIfAbsent(history.f(at), any -> new Usage()).add(at, interval, lastNemesisOp);
       }

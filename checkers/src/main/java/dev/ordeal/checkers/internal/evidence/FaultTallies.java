@@ -13,6 +13,7 @@ import dev.ordeal.checkers.timeline.internal.shared.KindRecord;
 import dev.ordeal.checkers.timeline.internal.shared.Observations;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -137,7 +138,7 @@ final class FaultTallies {
     var windows = new FaultWindows(faults);
     int inFlight = 0;
     for (int at = 0; at < history.size() && !faults.isEmpty(); at++) {
-      if (history.type(at) == Op.Type.INVOKE && history.process(at) != Op.NEMESIS) {
+      if (history.type(at) == Op.Type.INVOKE && Observers.isLoad(history, at)) {
         int end = history.partner(at);
         long until = end < 0 ? Long.MAX_VALUE : history.time(end);
         inFlight += windows.meet(history.time(at), until) ? 1 : 0;

@@ -12,6 +12,7 @@ import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.RecordedFaults;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,6 +105,6 @@ public final class RunEvidence {
   }
 
   private static boolean isInvocation(History history, int at) {
-    return history.type(at) == Op.Type.INVOKE && history.process(at) != Op.NEMESIS;
+    return history.type(at) == Op.Type.INVOKE && Observers.isLoad(history, at);
   }
 }

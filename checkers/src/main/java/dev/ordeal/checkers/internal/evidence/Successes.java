@@ -9,6 +9,7 @@ import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -67,7 +68,7 @@ final class Successes {
       while (next < injections.size() && injections.get(next).began().position() <= at) {
         open.add(injections.get(next++));
       }
-      if (history.type(at) == Op.Type.INVOKE && history.process(at) != Op.NEMESIS) {
+      if (history.type(at) == Op.Type.INVOKE && Observers.isLoad(history, at)) {
         successes.add(history, at, phases(history, at, open, next > 0, mark));
       }
     }

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.NodeFault.How;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class UnaskedNodes {
     long first = 0;
     for (int at = 0; at < history.size() && !silences.isEmpty(); at++) {
       int end = history.partner(at);
-      if (history.type(at) != Op.Type.INVOKE || history.process(at) == Op.NEMESIS || end < 0) {
+      if (history.type(at) != Op.Type.INVOKE || !Observers.isLoad(history, at) || end < 0) {
         continue;
       }
       long from = history.time(at);

@@ -11,6 +11,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.Observers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,6 +95,7 @@ public final class NodeLiveness {
     String name = responses.nodes().get(node);
     if (history
         .invocations()
+        .filter(at -> Observers.isLoad(history, at))
         .noneMatch(at -> history.process(at) % responses.nodes().size() == node)) {
       notes.add(
           "No client used %s, so its state was not checked: raise the concurrency."

@@ -9,6 +9,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.internal.shared.ActiveNodes;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -136,7 +137,7 @@ public final class NodeResponses {
   /** Returns the node of the op at a position, or -1 if the op is ignored. */
   public int node(int at) {
     int process = history.process(at);
-    return process == Op.NEMESIS
+    return !Observers.isLoad(history, at)
             || nodes.isEmpty()
             || exempt.contains(history.f(at))
             || isUnheld(at)

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.FaultWindows;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class AvailabilityMeter {
 
   private Availability measure() {
     for (int at = 0; at < history.size() && !watches.isEmpty(); at++) {
-      if (history.type(at) == Op.Type.INVOKE && history.process(at) != Op.NEMESIS) {
+      if (history.type(at) == Op.Type.INVOKE && Observers.isLoad(history, at)) {
         operation(at);
       }
     }
@@ -106,7 +107,7 @@ public final class AvailabilityMeter {
     long[] calm = new long[Long.SIZE];
     long[] any = new long[Long.SIZE];
     for (int at = 0; at < history.size(); at++) {
-      if (history.type(at) == Op.Type.OK) {
+      if (history.type(at) == Op.Type.OK && Observers.isLoad(history, at)) {
         long from = history.time(history.partner(at));
         int bits = Long.SIZE - Long.numberOfLeadingZeros(history.time(at) - from);
         any[bits]++;

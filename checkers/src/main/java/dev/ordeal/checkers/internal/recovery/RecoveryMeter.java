@@ -10,6 +10,7 @@ import dev.ordeal.checkers.timeline.internal.shared.FaultWindows;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.shared.Observers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,9 +69,9 @@ public final class RecoveryMeter {
     for (int at = 0; at < history.size(); at++) {
       if (next < watches.size() && injections.get(next).began().position() == at) {
         begin(watches.get(next++));
-      } else if (history.process(at) != Op.NEMESIS) {
+      } else if (Observers.isLoad(history, at)) {
         client(at);
-      } else {
+      } else if (history.process(at) == Op.NEMESIS) {
         end(at);
       }
       if (at == mainEnd && inFlight == 0) {

@@ -32,7 +32,7 @@ public final class ActiveNodes {
       if (history.process(at) == Op.NEMESIS) {
         lastOk.clear();
         alternations.clear();
-      } else if (history.type(at) == Op.Type.OK) {
+      } else if (history.type(at) == Op.Type.OK && Observers.isLoad(history, at)) {
         String f = function(history, at);
         int node = history.process(at) % nodes;
         Integer before = lastOk.put(f, node);

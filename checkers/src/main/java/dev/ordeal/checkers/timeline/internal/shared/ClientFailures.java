@@ -2,6 +2,7 @@ package dev.ordeal.checkers.timeline.internal.shared;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,7 @@ final class ClientFailures {
 
   private Optional<String> failure(int at) {
     Op.Type type = history.type(at);
-    return history.process(at) != Op.NEMESIS && type.completes() && type != Op.Type.OK
+    return Observers.isLoad(history, at) && type.completes() && type != Op.Type.OK
         ? Optional.of("a client's " + history.f(at) + " failed: " + history.get(at).error())
         : Optional.empty();
   }

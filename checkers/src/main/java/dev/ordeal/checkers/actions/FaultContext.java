@@ -1,0 +1,61 @@
+package dev.ordeal.checkers.actions;
+
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Notation;
+import java.util.Comparator;
+import java.util.List;
+
+/** Describes the faults that were active at some time, for a witness. */
+final class FaultContext {
+  private static final int SHOWN = 2;
+
+  private final List<AppliedFault> faults;
+
+  FaultContext(History history) {
+    faults = FaultTimeline.inferred(history).faults();
+  }
+
+  /** Returns whether a fault may have been active between two times. */
+  boolean isActive(long from, long to) {
+    return faults.stream().anyMatch(fault -> fault.overlaps(from, to));
+  }
+
+  /** Returns a phrase such as {@code during kill db}, or names the nearest fault. */
+  String during(long from, long to) {
+    var active = faults.stream().filter(fault -> fault.overlaps(from, to)).toList();
+    if (!active.isEmpty()) {
+      return "during "
+          + listed(active.stream().map(FaultContext::name).distinct().toList(), " and ");
+    }
+    return faults.stream()
+        .min(Comparator.comparingLong(fault -> distance(fault, from, to)))
+        .map(
+            fault ->
+                Notation.moment(distance(fault, from, to))
+                    + (fault.began().time() > to ? " before " : " after ")
+                    + name(fault))
+        .orElse("without any fault");
+  }
+
+  private static long distance(AppliedFault fault, long from, long to) {
+    return fault.began().time() > to ? fault.began().time() - to : from - fault.healed().time();
+  }
+
+  private static String name(AppliedFault fault) {
+    List<String> targets =
+        fault.targets().nodes().isEmpty()
+            ? fault.targets().links().stream()
+                .map(link -> link.from() + "->" + link.to())
+                .sorted()
+                .toList()
+            : fault.targets().nodes();
+    return (fault.kind() + " " + listed(targets, ", ")).strip();
+  }
+
+  private static String listed(List<String> names, String separator) {
+    return String.join(separator, names.subList(0, Math.min(SHOWN, names.size())))
+        + (names.size() > SHOWN ? " and " + (names.size() - SHOWN) + " more" : "");
+  }
+}

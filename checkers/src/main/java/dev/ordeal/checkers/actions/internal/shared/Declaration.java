@@ -1,0 +1,62 @@
+package dev.ordeal.checkers.actions.internal.shared;
+
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The meaning of an observer. Each invocation of the observer carries it, so that the checker needs
+ * nothing but the history.
+ *
+ * @param subject the action of an effect, or the effect of a compensation; empty for an invariant
+ */
+public record Declaration(String name, Rule rule, String subject) {
+  private static final String RULE = "rule";
+  private static final String SUBJECT = "of";
+
+  /** Returns the declaration in an observer's invocation, or empty if it is malformed. */
+  public static Optional<Declaration> in(Op invocation) {
+    if (!(invocation.value() instanceof Map<?, ?> input)) {
+      return Optional.empty();
+    }
+    String name = invocation.f().substring(Observers.PREFIX.length());
+    String subject = input.get(SUBJECT) instanceof String text ? text : "";
+    return Stream.of(Rule.values())
+        .filter(rule -> rule.key().equals(input.get(RULE)))
+        .filter(rule -> rule.isInvariant() == subject.isEmpty())
+        .findFirst()
+        .map(rule -> new Declaration(name, rule, subject));
+  }
+
+  /** Returns the function of the observer's operations. */
+  public String f() {
+    return Observers.PREFIX + name;
+  }
+
+  /** Returns an invocation of the observer. */
+  public Op invocation() {
+    var input = new LinkedHashMap<String, Object>();
+    input.put(RULE, rule.key());
+    if (!subject.isEmpty()) {
+      input.put(SUBJECT, subject);
+    }
+    return Op.invoke(f(), input);
+  }
+
+  /** Returns the cause and the fix for an observer that has never succeeded. */
+  public String neverSucceeded(String error) {
+    return "the observer %s never succeeded: %s. Correct its query or address; it must also work"
+            .formatted(name, error.replaceAll("[.\\s]+$", ""))
+        + " before the first action";
+  }
+
+  /** Returns the cause and the fix for an invariant that the initial state violates. */
+  public String violatedInitially(String items) {
+    return "the invariant %s was already violated before the first action, by %s. Reset the data,"
+            .formatted(name, items)
+        + " or restrict the invariant to the data of this run";
+  }
+}

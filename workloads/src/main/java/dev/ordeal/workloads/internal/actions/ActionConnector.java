@@ -1,0 +1,185 @@
+package dev.ordeal.workloads.internal.actions;
+
+import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.harness.RunConnector;
+import dev.ordeal.harness.client.AsyncClient;
+import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.history.FailureCause;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.PlainData;
+import dev.ordeal.history.internal.shared.Observers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens clients that perform both actions and observations. The client of an action is opened on
+ * first use, so that observers also work while a node is down.
+ */
+public record ActionConnector(
+    List<ActionKind> kinds, Map<Declaration, Source> observers, Duration timeout)
+    implements RunConnector {
+  /** More offending items would only enlarge the history. */
+  private static final int MOST_ITEMS = 1_000;
+
+  /** The function behind an observer. */
+  @FunctionalInterface
+  public interface Source {
+    /** Returns ids or offending items. */
+    Collection<?> read(Node node) throws Exception;
+  }
+
+  @Override
+  public Client.Connector forRun() {
+    var fresh =
+        kinds.stream()
+            .map(
+                kind ->
+                    kind.connector() instanceof RunConnector shared
+                        ? new ActionKind(kind.name(), shared.forRun(), kind.rate())
+                        : kind);
+    return new ActionConnector(fresh.toList(), observers, timeout);
+  }
+
+  @Override
+  public Client connect(Node node) {
+    return new Session(node);
+  }
+
+  /** Runs an observer on a thread of its own, which is abandoned if it hangs. */
+  private Op observe(Op op, Node node) throws InterruptedException {
+    Declaration declared = Declaration.in(op).orElseThrow();
+    Source source = Objects.requireNonNull(observers.get(declared));
+    var task = new FutureTask<>(() -> op.ok(plain(source.read(node), declared)));
+    var thread = new Thread(task, "ordeal-observer");
+    thread.setDaemon(true);
+    thread.start();
+    try {
+      return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException late) {
+      return op.fail(
+          FailureCause.NO_RESPONSE,
+          "no result within the observerTimeout of " + timeout.toMillis() / 1e3 + " s");
+    } catch (ExecutionException failure) {
+      return op.fail(FailureCause.ERROR, text(Objects.requireNonNull(failure.getCause())));
+    } finally {
+      task.cancel(true);
+    }
+  }
+
+  private static List<?> plain(@Nullable Collection<?> result, Declaration declared) {
+    if (result == null) {
+      throw new IllegalStateException("the observer returned null instead of a collection");
+    }
+    // Unlike iteration, toArray is atomic for synchronized collections.
+    Stream<@Nullable Object> items = Arrays.stream(result.toArray());
+    return declared.rule().isInvariant()
+        ? items.limit(MOST_ITEMS).map(ActionConnector::plainItem).toList()
+        : items.map(ObservedIds::normalized).toList();
+  }
+
+  private static @Nullable Object plainItem(@Nullable Object item) {
+    try {
+      return PlainData.of(item);
+    } catch (IllegalArgumentException notPlain) {
+      return String.valueOf(item);
+    }
+  }
+
+  private static String text(Throwable thrown) {
+    String message = thrown.getMessage();
+    return thrown.getClass().getSimpleName()
+        + (message == null ? "" : ": " + message.strip().replaceAll("\\s+", " "));
+  }
+
+  /** Blocks in real time, and passes on the asynchronous operations of a simulation. */
+  private final class Session implements AsyncClient {
+    private final Node node;
+    private final Map<String, Client> clients = new ConcurrentHashMap<>();
+    private volatile boolean isClosed;
+
+    Session(Node node) {
+      this.node = node;
+    }
+
+    @Override
+    public Op invoke(Op op) throws Exception {
+      return client(op.f()).invoke(op);
+    }
+
+    @Override
+    public CompletionStage<Op> begin(Op op) {
+      try {
+        Client client = client(op.f());
+        return client instanceof AsyncClient async
+            ? async.begin(op)
+            : CompletableFuture.completedFuture(client.invoke(op));
+      } catch (InterruptedException interrupt) {
+        Thread.currentThread().interrupt();
+        return CompletableFuture.failedFuture(interrupt);
+      } catch (Exception thrown) {
+        return CompletableFuture.failedFuture(thrown);
+      }
+    }
+
+    private Client client(String f) throws IOException {
+      if (Observers.isObservation(f)) {
+        return op -> observe(op, node);
+      }
+      Client client = clients.get(f);
+      if (client != null) {
+        return client;
+      }
+      var kind = kinds.stream().filter(one -> one.name().equals(f)).findFirst().orElseThrow();
+      try {
+        client = kind.connector().connect(node);
+      } catch (ClientContractException broken) {
+        throw broken;
+      } catch (Exception refused) {
+        String why = "cannot connect to " + node.name() + ": " + text(refused);
+        return op -> op.fail(FailureCause.NOT_SENT, why);
+      }
+      if (client == null) {
+        throw new ClientContractException("the connector of " + f + " returned null");
+      }
+      clients.put(f, client);
+      if (isClosed) {
+        close();
+        return op -> op.fail(FailureCause.NOT_SENT, "the client was closed");
+      }
+      return client;
+    }
+
+    @Override
+    public void close() throws IOException {
+      isClosed = true;
+      close(kinds.iterator());
+    }
+
+    /** Closes every client, even if closing one of them fails. */
+    private void close(Iterator<ActionKind> rest) throws IOException {
+      if (rest.hasNext()) {
+        try (Client unused = clients.remove(rest.next().name())) {
+          close(rest);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.ordeal.workloads.internal.actions;
+
+import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.shared.CannotDecide;
+import dev.ordeal.history.Op;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Runs every observer before the first action, and then begins the load. This records the data that
+ * already exists, and finds a broken observer at once.
+ *
+ * @param done how many observers have been run
+ * @param failures how often the current observer has failed
+ * @param since when the current observer first failed
+ */
+public record Baseline(
+    List<ActionKind> kinds,
+    List<Declaration> observers,
+    Set<Object> existing,
+    int done,
+    int failures,
+    long since,
+    long notBefore)
+    implements Generator {
+  private static final long IN_FLIGHT = Long.MAX_VALUE;
+  private static final long PAUSE = Duration.ofMillis(200).toNanos();
+  private static final long RETRY_TIME = Duration.ofSeconds(3).toNanos();
+  private static final int ATTEMPTS = 3;
+
+  /** Returns the generator for the main phase. */
+  public static Generator before(List<ActionKind> kinds, List<Declaration> observers) {
+    return new Baseline(kinds, observers, Set.of(), 0, 0, 0, 0);
+  }
+
+  @Override
+  public Next next(Context context) {
+    if (done == observers.size()) {
+      return Load.of(kinds, observers, IdSequence.random(context, existing)).next(context);
+    }
+    if (context.time() < notBefore) {
+      return new Pending(notBefore, this);
+    }
+    var waiting = new Baseline(kinds, observers, existing, done, failures, since, IN_FLIGHT);
+    Next next = Generators.once(observers.get(done).invocation()).next(context);
+    return next instanceof Emit emit ? new Emit(emit.op(), waiting) : next.withRest(any -> this);
+  }
+
+  @Override
+  public Generator update(Context context, Op event) {
+    if (!event.type().completes()) {
+      return this;
+    }
+    Declaration observer = observers.get(done);
+    if (event.type() == Op.Type.OK) {
+      List<?> items = ObservedIds.items(event.value());
+      if (observer.rule() == Rule.ALWAYS && !items.isEmpty()) {
+        throw new CannotDecide(observer.violatedInitially(ObservedIds.excerpt(items)));
+      }
+      var all = new HashSet<>(existing);
+      all.addAll(ObservedIds.counts(items).keySet());
+      return new Baseline(kinds, observers, all, done + 1, 0, 0, 0);
+    }
+    if (context.disturbed() > 0) {
+      // A fault may be the cause, so the observer is not known to be broken.
+      return new Baseline(kinds, observers, existing, done + 1, 0, 0, 0);
+    }
+    long first = failures == 0 ? event.time() : since;
+    if (failures + 1 >= ATTEMPTS && event.time() - first >= RETRY_TIME) {
+      throw new CannotDecide(observer.neverSucceeded(String.valueOf(event.error())));
+    }
+    return new Baseline(
+        kinds, observers, existing, done, failures + 1, first, event.time() + PAUSE);
+  }
+}

@@ -1,0 +1,86 @@
+package dev.ordeal.workloads.internal.actions;
+
+import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.EffectRules;
+import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What the final phase knows: the outcome of every action, and the latest result of each observer.
+ *
+ * @param load the completions of the actions of the main phase, by id
+ * @param probes the completions of the actions of the final phase, by id
+ * @param latest the counts of the actions' ids, or of an invariant's offending items
+ */
+record Ledger(
+    List<Declaration> observers,
+    Map<Object, Op> load,
+    Map<Object, Op> probes,
+    Map<Declaration, Map<Object, Integer>> latest) {
+
+  static Ledger of(List<Declaration> observers, History history) {
+    var load = new HashMap<Object, Op>();
+    history
+        .invocations()
+        .filter(at -> Observers.isLoad(history, at))
+        .mapToObj(history::get)
+        .forEach(
+            op -> load.put(ObservedIds.normalized(op.value()), history.completion(op).orElse(op)));
+    return new Ledger(observers, load, Map.of(), Map.of());
+  }
+
+  Ledger withProbe(long id, Op completion) {
+    var more = new HashMap<>(probes);
+    more.put(id, completion);
+    return new Ledger(observers, load, more, latest);
+  }
+
+  /** Returns this very ledger if the result changes nothing that polling waits for. */
+  Ledger withResult(Declaration observer, Op result) {
+    var counts = ObservedIds.counts(result.value());
+    if (observer.rule() != Rule.EVENTUALLY) {
+      boolean isEffect = observer.rule() != Rule.ALWAYS;
+      counts
+          .keySet()
+          .removeIf(id -> !isEffect || !(load.containsKey(id) || probes.containsKey(id)));
+    }
+    if (counts.equals(latest.get(observer))) {
+      return this;
+    }
+    var more = new HashMap<>(latest);
+    more.put(observer, counts);
+    return new Ledger(observers, load, probes, more);
+  }
+
+  /** Returns whether all effects agree with the actions, and the eventual invariants hold. */
+  boolean isConsistent() {
+    if (latest.size() < observers.size()
+        || observers.stream().anyMatch(one -> one.rule().isInvariant() && !counts(one).isEmpty())) {
+      return false;
+    }
+    var rules = new HashMap<String, EffectRules>();
+    return Stream.concat(probes.entrySet().stream(), load.entrySet().stream())
+        .allMatch(
+            action ->
+                rules
+                    .computeIfAbsent(action.getValue().f(), f -> new EffectRules(f, observers))
+                    .violations(action.getValue().type(), one -> range(one, action.getKey()))
+                    .isEmpty());
+  }
+
+  private Map<Object, Integer> counts(Declaration observer) {
+    return latest.getOrDefault(observer, Map.of());
+  }
+
+  private EffectRules.Range range(Declaration observer, Object id) {
+    int count = counts(observer).getOrDefault(id, 0);
+    return new EffectRules.Range(count, count);
+  }
+}
