@@ -32,6 +32,7 @@ final class Guarantees {
       ALL.put(kept + "durable", "no acknowledged write is lost");
     }
     ALL.put("counter-exact", "the counter includes each acknowledged increment exactly once");
+    ALL.put("actions", "every action has all of its effects or none, and the invariants hold");
     ALL.put("bank", "transfers are atomic, and no money is created or lost");
     ALL.put("list-append", WHOLE);
     ALL.put("multi-register", WHOLE);

@@ -1,8 +1,8 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.history.History;
-import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.shared.Observers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -49,7 +49,7 @@ final class PagePlots {
     int open = 0;
     int last = 0;
     for (int at = 0; at < history.size(); at++) {
-      if (history.process(at) == Op.NEMESIS) {
+      if (!Observers.isLoad(history, at)) {
         continue;
       }
       int place = (int) (history.time(at) / length);
