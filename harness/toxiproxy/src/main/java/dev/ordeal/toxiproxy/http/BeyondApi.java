@@ -3,6 +3,7 @@ package dev.ordeal.toxiproxy.http;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.ordeal.toxiproxy.model.ConnectFault;
+import dev.ordeal.toxiproxy.model.ConnectionFault;
 import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.Event;
 import dev.ordeal.toxiproxy.model.Fields;
@@ -16,9 +17,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Implements Ordeal's extensions of the Toxiproxy API, all under {@code /ordeal/}.
@@ -53,9 +56,36 @@ final class BeyondApi {
     api.on("GET", "/ordeal/connections", (request, names) -> connections());
     api.on("GET", "/ordeal/proxies/*/connections", (request, names) -> connections(names.get(0)));
     api.on("POST", "/ordeal/proxies/*/reset", (request, names) -> reset(names.get(0)));
+    api.on("POST", "/ordeal/faults/*", (request, names) -> addFault(names.get(0), request));
+    api.on(
+        "GET",
+        "/ordeal/faults/*",
+        (request, names) -> counts(() -> proxies.affectedBy(names.get(0))));
+    api.on(
+        "DELETE",
+        "/ordeal/faults/*",
+        (request, names) -> counts(() -> proxies.removeFault(names.get(0))));
     api.on("GET", "/ordeal/traffic", (request, names) -> traffic());
     api.on("POST", "/ordeal/probes", (request, names) -> probes(request));
     api.on("GET", "/ordeal/events", (request, names) -> events(request));
+  }
+
+  private Response addFault(String name, Request request) {
+    Fields fields = Fields.of("a fault", Json.firstValue(request.body()));
+    fields.allowOnly("a fault", List.of("type", "proxies", "probability", "status"));
+    ConnectionFault fault = ConnectionFault.of(fields);
+    List<String> on = fields.texts("proxies");
+    if (on.isEmpty()) {
+      throw Refusal.badRequest("missing required field: proxies");
+    }
+    calls.run(() -> proxies.addFault(name, on, fault));
+    return Response.empty(204);
+  }
+
+  private Response counts(Supplier<Map<String, Long>> byProxy) {
+    JsonObject object = new JsonObject();
+    calls.call(byProxy::get).forEach(object::addProperty);
+    return Response.json(200, object);
   }
 
   private Response list() {

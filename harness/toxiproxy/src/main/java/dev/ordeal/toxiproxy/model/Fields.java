@@ -1,5 +1,6 @@
 package dev.ordeal.toxiproxy.model;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -81,6 +82,22 @@ public final class Fields {
               }
               throw wrong(key, "a string", value);
             });
+  }
+
+  /** Returns the strings of an array, or none if the field is absent. */
+  public List<String> texts(String key) {
+    JsonElement value = get(key).orElseGet(JsonArray::new);
+    if (!value.isJsonArray()) {
+      throw wrong(key, "an array of strings", value);
+    }
+    List<String> texts = new ArrayList<>();
+    for (JsonElement entry : value.getAsJsonArray()) {
+      if (!(entry instanceof JsonPrimitive primitive && primitive.isString())) {
+        throw wrong(key, "an array of strings", value);
+      }
+      texts.add(primitive.getAsString());
+    }
+    return texts;
   }
 
   /** Returns a boolean field, or empty if it is absent. */

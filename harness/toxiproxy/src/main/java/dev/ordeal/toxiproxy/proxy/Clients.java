@@ -3,6 +3,7 @@ package dev.ordeal.toxiproxy.proxy;
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import dev.ordeal.toxiproxy.loop.Timer;
 import dev.ordeal.toxiproxy.model.ConnectFault;
+import dev.ordeal.toxiproxy.model.ConnectionFault;
 import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.LastUse;
 import dev.ordeal.toxiproxy.model.Stream;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
  * Tracks the client connections of one proxy. Each connection is being delayed by a fault, is
  * waiting for the proxy to connect to the upstream server, or is established.
  */
-final class Clients {
+final class Clients implements Connection.Owner {
   private static final Logger LOG = System.getLogger(Clients.class.getName());
 
   /** The current settings of the proxy, which apply to a newly accepted client. */
@@ -52,6 +53,8 @@ final class Clients {
   private final Map<SocketChannel, Timer> heldUp = new HashMap<>();
   private final Map<SocketChannel, Dial> dials = new HashMap<>();
   private final Set<Connection> connections = new LinkedHashSet<>();
+  private final Set<SilentConnection> silent = new LinkedHashSet<>();
+  private final ConnectionFaults faults;
   private final Use ofAll;
   private long accepted;
 
@@ -60,6 +63,7 @@ final class Clients {
     this.proxy = proxy;
     this.seed = Seeds.derive(resources.seed(), proxy.hashCode());
     this.terms = terms;
+    this.faults = new ConnectionFaults(seed);
     this.ofAll = Use.begun(resources.loop());
   }
 
@@ -131,11 +135,7 @@ final class Clients {
       Terms now = terms.get();
       Connection connection =
           new Connection(
-              resources,
-              setup(now, id, use),
-              Peer.of(resources.loop(), client),
-              server,
-              this::ended);
+              resources, setup(now, id, use), Peer.of(resources.loop(), client), server, this);
       connections.add(connection);
       resources.events().add("connected", proxy, "connection " + id);
       now.toxics().forEach(connection::add);
@@ -154,14 +154,47 @@ final class Clients {
         resources.events().now(),
         now.keepEnds(),
         new LinkBytes(totals(Stream.UPSTREAM, now), use.upstream()),
-        new LinkBytes(totals(Stream.DOWNSTREAM, now), use.downstream()));
+        new LinkBytes(totals(Stream.DOWNSTREAM, now), use.downstream()),
+        use.equals(ofAll) ? faults : new ConnectionFaults(seed));
   }
 
   private Traffic.Totals totals(Stream stream, Terms now) {
     return resources.traffic().of(new Traffic.Labels(stream, proxy, now.listen(), now.upstream()));
   }
 
-  private void ended(Connection connection) {
+  ConnectionFaults faults() {
+    return faults;
+  }
+
+  /** Adds a connection fault, unless one of this name is active. Probes are not affected. */
+  void add(String name, ConnectionFault fault) {
+    if (faults.has(name)) {
+      return;
+    }
+    ConnectionFaults.Active active = faults.add(name, fault);
+    resources.events().add("fault_added", proxy, name + ": " + fault);
+    if (fault.kind() == ConnectionFault.Kind.SILENCE) {
+      List.copyOf(connections).stream()
+          .filter(connection -> connection.isSubjectTo(faults))
+          .forEach(connection -> connection.silence(active::count, false));
+    }
+  }
+
+  @Override
+  public SilentConnection adopt(Peer client, Peer server, Runnable whenUsed) {
+    var adopted = new SilentConnection(resources.loop(), client, server, whenUsed, silent::remove);
+    silent.add(adopted);
+    adopted.start();
+    return adopted;
+  }
+
+  /** Closes the silent connections, which {@link #drop} and {@link #resetNow} leave open. */
+  void closeSilent() {
+    List.copyOf(silent).forEach(SilentConnection::close);
+  }
+
+  @Override
+  public void ended(Connection connection) {
     connections.remove(connection);
     ConnectionView view = connection.view();
     resources

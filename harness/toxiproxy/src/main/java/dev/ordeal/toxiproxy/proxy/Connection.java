@@ -5,6 +5,7 @@ import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.Stream;
 import dev.ordeal.toxiproxy.toxic.End;
 import dev.ordeal.toxiproxy.toxic.Toxic;
+import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.time.Instant;
 import java.util.function.Consumer;
@@ -24,6 +25,7 @@ final class Connection {
    * @param keepEnds whether half-closes and resets are forwarded unchanged
    * @param upstream the counter of bytes to the server
    * @param downstream the counter of bytes to the client
+   * @param faults the connection faults that apply to it
    */
   record Setup(
       String proxy,
@@ -32,7 +34,17 @@ final class Connection {
       Instant opened,
       boolean keepEnds,
       LinkBytes upstream,
-      LinkBytes downstream) {}
+      LinkBytes downstream,
+      ConnectionFaults faults) {}
+
+  /** The owner of a connection. */
+  interface Owner {
+    /** Called once, when both links have ended. */
+    void ended(Connection connection);
+
+    /** Takes over the sockets of a connection that has gone silent. */
+    SilentConnection adopt(Peer client, Peer server, Runnable whenUsed);
+  }
 
   private static final String OPEN = "open";
 
@@ -41,27 +53,24 @@ final class Connection {
   private final Peer server;
   private final Link upstream;
   private final Link downstream;
-  private final Consumer<Connection> whenOver;
+  private final Owner owner;
+  private final Exchanges exchanges;
   private final String clientAddress;
   private final String serverAddress;
   private String ending = OPEN;
   private boolean over;
 
-  /**
-   * Joins two connected sockets. No data flows before {@link #start()}.
-   *
-   * @param whenOver called once, when both links have ended
-   */
-  Connection(
-      Resources resources, Setup setup, Peer client, Peer server, Consumer<Connection> whenOver) {
+  /** Joins two connected sockets. No data flows before {@link #start()}. */
+  Connection(Resources resources, Setup setup, Peer client, Peer server, Owner owner) {
     this.setup = setup;
     this.client = client;
     this.server = server;
-    this.whenOver = whenOver;
+    this.owner = owner;
     this.clientAddress = client.remote();
     this.serverAddress = server.remote();
     this.upstream = link(resources, client, server, setup.upstream());
     this.downstream = link(resources, server, client, setup.downstream());
+    this.exchanges = new Exchanges(setup.faults(), this, upstream, downstream);
   }
 
   private Link link(Resources resources, Peer source, Peer sink, LinkBytes bytes) {
@@ -69,8 +78,32 @@ final class Connection {
   }
 
   void start() {
-    client.start(new Side(client, upstream, downstream));
-    server.start(new Side(server, downstream, upstream));
+    client.start(new Side(client, upstream, downstream, exchanges::fromClient));
+    server.start(new Side(server, downstream, upstream, exchanges::fromServer));
+  }
+
+  /** Returns whether the given faults apply to this connection. None apply to a probe. */
+  boolean isSubjectTo(ConnectionFaults faults) {
+    return setup.faults() == faults;
+  }
+
+  /**
+   * Discards buffered data, and hands both sockets over to a {@link SilentConnection}.
+   *
+   * @param whenUsed called when data is discarded for the first time
+   * @param hasLostData whether the caller has already discarded data
+   */
+  void silence(Runnable whenUsed, boolean hasLostData) {
+    boolean isUsed = hasLostData || upstream.held() + downstream.held() > 0;
+    ended("silenced by the proxy");
+    over = true;
+    upstream.abort(End.CLOSED);
+    downstream.abort(End.CLOSED);
+    owner.ended(this);
+    SilentConnection silent = owner.adopt(client, server, whenUsed);
+    if (isUsed) {
+      silent.used();
+    }
   }
 
   void add(PlacedToxic placed) {
@@ -126,6 +159,9 @@ final class Connection {
   }
 
   private void linkOver(Link link) {
+    if (over) {
+      return;
+    }
     boolean up = link == upstream;
     End end = link.ending();
     ended(words(up, end));
@@ -143,7 +179,7 @@ final class Connection {
       over = true;
       client.close();
       server.close();
-      whenOver.accept(this);
+      owner.ended(this);
     }
   }
 
@@ -166,11 +202,12 @@ final class Connection {
   }
 
   /** One of the two sockets: the source of one link and the sink of the other. */
-  private record Side(Peer peer, Link from, Link to) implements ReadyHandler {
+  private record Side(Peer peer, Link from, Link to, Consumer<ByteBuffer> reader)
+      implements ReadyHandler {
     @Override
     public void ready(SelectionKey key) {
       if (key.isReadable()) {
-        from.readable();
+        from.readable(reader);
       }
       if (key.isValid() && key.isWritable()) {
         to.pump();

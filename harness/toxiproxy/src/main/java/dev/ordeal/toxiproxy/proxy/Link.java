@@ -43,6 +43,9 @@ final class Link {
   private @Nullable End ending;
   private boolean inputEnded;
 
+  /** The bytes that this link was given to forward, which a connection fault may have edited. */
+  private long accepted;
+
   /**
    * Creates a link without toxics.
    *
@@ -82,8 +85,12 @@ final class Link {
     pump();
   }
 
-  /** Called when the source has data or has reached the end of its stream. */
-  void readable() {
+  /**
+   * Called when the source has data or has reached the end of its stream.
+   *
+   * @param reader receives the data, and passes it to {@link #take} or {@link #send}
+   */
+  void readable(Consumer<ByteBuffer> reader) {
     for (int i = 0; i < READS_PER_TURN && !inputEnded; i++) {
       ByteBuffer buffer = loop.readBuffer().clear();
       if (!chain.isEmpty()) {
@@ -95,8 +102,8 @@ final class Link {
       }
       bytes.received(count);
       boolean full = !buffer.hasRemaining();
-      take(buffer.flip());
-      if (!full || !roomForMore()) {
+      reader.accept(buffer.flip());
+      if (!full || !hasRoom()) {
         return;
       }
     }
@@ -116,7 +123,21 @@ final class Link {
     }
   }
 
-  private void take(ByteBuffer buffer) {
+  /** Forwards a copy of the bytes, unless the input has ended. */
+  void send(ByteBuffer piece) {
+    if (piece.hasRemaining() && !inputEnded) {
+      accepted += piece.remaining();
+      chain.inlet().add(copy(piece));
+      pump();
+    }
+  }
+
+  /** Forwards the event loop's read buffer, without a copy if possible. */
+  void take(ByteBuffer buffer) {
+    if (inputEnded) {
+      return;
+    }
+    accepted += buffer.remaining();
     if (chain.isEmpty() && outbox.isEmpty() && leftover == null) {
       writeThrough(buffer);
     } else {
@@ -188,7 +209,7 @@ final class Link {
 
   private void arrange(long wake) {
     wakeAt(wake);
-    source.wantRead(!inputEnded && roomForMore());
+    source.wantRead(!inputEnded && hasRoom());
     sink.wantWrite(leftover != null || !outbox.isEmpty());
   }
 
@@ -229,7 +250,7 @@ final class Link {
     return true;
   }
 
-  private boolean roomForMore() {
+  boolean hasRoom() {
     return leftover == null && chain.inlet().hasRoom() && holdings.roomForMore();
   }
 
@@ -267,7 +288,7 @@ final class Link {
 
   /** Returns whether the sender ended the stream, and no toxic has discarded any of its data. */
   private boolean isComplete(End how) {
-    return how == End.FINISHED && bytes.sent() == bytes.received();
+    return how == End.FINISHED && bytes.sent() == accepted;
   }
 
   boolean over() {

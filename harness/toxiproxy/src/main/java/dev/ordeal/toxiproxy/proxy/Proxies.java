@@ -1,6 +1,7 @@
 package dev.ordeal.toxiproxy.proxy;
 
 import dev.ordeal.toxiproxy.model.ConnectFault;
+import dev.ordeal.toxiproxy.model.ConnectionFault;
 import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.Event;
 import dev.ordeal.toxiproxy.model.FullProxyView;
@@ -226,6 +227,35 @@ public final class Proxies {
     proxy.become(ConnectFault.NONE);
     proxy.update(proxy.enabled() ? Optional.empty() : Optional.of(listen), Optional.empty(), true);
     proxy.toxics().removeAll();
+    proxy.clients().faults().clear();
+  }
+
+  /**
+   * Adds a connection fault to all the given proxies, or to none. Idempotent.
+   *
+   * @throws Refusal with status 404 if a proxy does not exist
+   */
+  public void addFault(String name, List<String> on, ConnectionFault fault) {
+    on.stream().map(this::proxy).toList().forEach(proxy -> proxy.clients().add(name, fault));
+  }
+
+  /** Returns how much a connection fault has affected, for each proxy on which it is active. */
+  public Map<String, Long> affectedBy(String fault) {
+    Map<String, Long> affected = new TreeMap<>();
+    proxies.values().stream()
+        .filter(proxy -> proxy.clients().faults().has(fault))
+        .forEach(proxy -> affected.put(proxy.name(), proxy.clients().faults().affected(fault)));
+    return affected;
+  }
+
+  /** Removes a connection fault, and returns what {@link #affectedBy} last returned. Idempotent. */
+  public Map<String, Long> removeFault(String fault) {
+    Map<String, Long> affected = affectedBy(fault);
+    for (String name : affected.keySet()) {
+      proxy(name).clients().faults().remove(fault);
+      resources.events().add("fault_removed", name, fault);
+    }
+    return affected;
   }
 
   /**

@@ -55,6 +55,10 @@ final class Proxy {
     return toxics;
   }
 
+  Clients clients() {
+    return clients;
+  }
+
   ConnectFault fault() {
     return fault;
   }
@@ -119,6 +123,7 @@ final class Proxy {
   /** Stops listening and drops every connection. */
   void stop() {
     closePort();
+    clients.closeSilent();
     clients.drop();
   }
 

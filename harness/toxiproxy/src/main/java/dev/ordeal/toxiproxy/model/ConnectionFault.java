@@ -1,0 +1,63 @@
+package dev.ordeal.toxiproxy.model;
+
+import java.util.Locale;
+import org.apiguardian.api.API;
+
+/**
+ * A fault that affects whole connections, or single requests on them, rather than a byte stream.
+ *
+ * @param probability the share of the requests or responses that it affects
+ * @param status the HTTP status, for the two HTTP kinds
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
+public record ConnectionFault(Kind kind, double probability, int status) {
+  /**
+   * What the fault does.
+   *
+   * @hidden
+   */
+  public enum Kind {
+    /** Discards a response, and resets its connection. */
+    LOSE_AND_RESET,
+    /** Discards a response, and silences its connection. */
+    LOSE_AND_SILENCE,
+    /** Silences the connections that are open when the fault is added. */
+    SILENCE,
+    /** Responds to an HTTP/1.1 request with an error, and does not forward it. */
+    HTTP_BEFORE,
+    /** Replaces the response to an HTTP/1.1 request with an error. */
+    HTTP_AFTER
+  }
+
+  /**
+   * Returns the fault that the fields of an API request describe.
+   *
+   * @throws Refusal with status 400 if a value is invalid
+   */
+  public static ConnectionFault of(Fields fields) {
+    Kind kind = kind(fields.text("type").orElse(""));
+    double probability = fields.fraction("probability").orElse(1.0);
+    if (!(probability > 0 && probability <= 1)) {
+      throw Refusal.badRequest("probability must be above 0 and at most 1, but was " + probability);
+    }
+    long status = fields.whole("status").orElse(503L);
+    if (status < 400 || status > 599) {
+      throw Refusal.badRequest("status must be from 400 to 599, but was " + status);
+    }
+    return new ConnectionFault(kind, probability, (int) status);
+  }
+
+  private static Kind kind(String word) {
+    for (Kind kind : Kind.values()) {
+      if (kind.name().toLowerCase(Locale.ROOT).equals(word)) {
+        return kind;
+      }
+    }
+    throw Refusal.badRequest(
+        "type must be one of lose_and_reset, lose_and_silence, silence, http_before, http_after,"
+            + " but was '"
+            + word
+            + "'");
+  }
+}

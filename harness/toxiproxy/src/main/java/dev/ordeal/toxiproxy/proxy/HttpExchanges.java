@@ -1,0 +1,196 @@
+package dev.ordeal.toxiproxy.proxy;
+
+import dev.ordeal.toxiproxy.model.ConnectionFault.Kind;
+import dev.ordeal.toxiproxy.proxy.ConnectionFaults.Active;
+import dev.ordeal.toxiproxy.proxy.HttpFraming.Step;
+import dev.ordeal.toxiproxy.toxic.End;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the HTTP/1.1 requests and responses of one connection, and replaces some of them with
+ * errors. It follows every connection from its first byte, because a fault may be added later.
+ *
+ * <p>No byte is ever held back: a message is chosen only if its first read contains its whole start
+ * line. Once the connection turns out to carry anything else, all its data passes unchanged.
+ */
+final class HttpExchanges {
+  private static final Pattern REQUEST = Pattern.compile("(?!CONNECT )[A-Z-]+ \\S+ HTTP/1\\.1");
+  private static final Pattern RESPONSE =
+      Pattern.compile("HTTP/1\\.[01] (?!101)[1-5][0-9]{2}(?s: .*)?");
+  private static final int STATUS_AT = "HTTP/1.1 ".length();
+  private static final int MOST_PIPELINED = 1024;
+
+  private final ConnectionFaults faults;
+  private final Link upstream;
+  private final Link downstream;
+  private final HttpFraming requests = new HttpFraming(REQUEST);
+  private final HttpFraming responses = new HttpFraming(RESPONSE);
+
+  /** For each forwarded request that awaits the end of its response, whether it is a HEAD. */
+  private final Queue<Boolean> awaited = new ArrayDeque<>();
+
+  /** The fault that discards the current request. */
+  private @Nullable Active rejecting;
+
+  /** The fault that discards the current response. */
+  private @Nullable Active replacing;
+
+  private boolean isForeign;
+
+  HttpExchanges(ConnectionFaults faults, Link upstream, Link downstream) {
+    this.faults = faults;
+    this.upstream = upstream;
+    this.downstream = downstream;
+  }
+
+  /** Returns whether the connection is known to carry HTTP, and the request is still incomplete. */
+  boolean isWithinRequest() {
+    return !isForeign && !awaited.isEmpty() && !requests.isBetweenMessages();
+  }
+
+  void fromClient(ByteBuffer bytes) {
+    boolean edits = !isForeign && (!faults.isEmpty() || rejecting != null);
+    ByteBuffer rest = isForeign ? bytes : bytes.duplicate();
+    for (Step step = Step.END; !isForeign && hasMore(step, rest); ) {
+      // An error must not overtake the response to a pipelined request.
+      if (edits && requests.isBetweenMessages() && awaited.isEmpty() && downstream.hasRoom()) {
+        rejecting = requests.peek(rest).isEmpty() ? null : faults.draw(Kind.HTTP_BEFORE);
+      }
+      int from = rest.position();
+      step = requests.advance(rest);
+      if (edits && rejecting == null) {
+        upstream.send(rest.slice(from, rest.position() - from));
+      }
+      afterRequest(step);
+    }
+    finish(upstream, edits, bytes, rest);
+  }
+
+  private static boolean hasMore(Step last, ByteBuffer rest) {
+    return last == Step.HEAD || rest.hasRemaining();
+  }
+
+  private static void finish(Link link, boolean edits, ByteBuffer bytes, ByteBuffer rest) {
+    if (edits) {
+      link.send(rest);
+    } else {
+      link.take(bytes);
+    }
+  }
+
+  private void afterRequest(Step step) {
+    boolean isHead = requests.startLine().startsWith("HEAD ");
+    if (step == Step.INVALID || awaited.size() > MOST_PIPELINED) {
+      giveUp();
+    } else if (step == Step.HEAD) {
+      requests.beginBody(true, 0);
+      if (rejecting == null) {
+        awaited.add(isHead);
+      } else if (requests.expectsContinue()) {
+        respond("HTTP/1.1 100 Continue\r\n\r\n");
+      }
+    } else if (step == Step.END && rejecting != null) {
+      fail(rejecting, isHead, requests.closes());
+      rejecting = null;
+      if (requests.closes()) {
+        downstream.endInput(End.FINISHED);
+        upstream.endInput(End.FINISHED);
+      }
+    }
+  }
+
+  void fromServer(ByteBuffer bytes) {
+    boolean edits = !isForeign && (!faults.isEmpty() || replacing != null);
+    ByteBuffer rest = isForeign ? bytes : bytes.duplicate();
+    for (Step step = Step.END; !isForeign && hasMore(step, rest); ) {
+      if (awaited.isEmpty()) {
+        giveUp();
+        break;
+      }
+      if (edits && responses.isBetweenMessages() && !isWithinRequest()) {
+        String line = responses.peek(rest);
+        replacing = line.isEmpty() || isInterim(line) ? null : faults.draw(Kind.HTTP_AFTER);
+      }
+      int from = rest.position();
+      step = responses.advance(rest);
+      if (edits && replacing == null) {
+        downstream.send(rest.slice(from, rest.position() - from));
+      }
+      afterResponse(step);
+    }
+    finish(downstream, edits, bytes, rest);
+  }
+
+  private static boolean isInterim(String statusLine) {
+    return statusLine.charAt(STATUS_AT) == '1';
+  }
+
+  private void afterResponse(Step step) {
+    String line = responses.startLine();
+    if (step == Step.INVALID) {
+      giveUp();
+    } else if (step == Step.HEAD) {
+      boolean isHead = awaited.element();
+      boolean hasBody =
+          !isHead
+              && !isInterim(line)
+              && !line.startsWith("204", STATUS_AT)
+              && !line.startsWith("304", STATUS_AT);
+      if (replacing != null) {
+        // A body without a length may never end, so the client must not reuse the connection.
+        fail(replacing, isHead, responses.closes() || (hasBody && !responses.hasLength()));
+      }
+      responses.beginBody(hasBody, Long.MAX_VALUE);
+    } else if (step == Step.END && !isInterim(line)) {
+      replacing = null;
+      // After an early response, the client may or may not send the rest of its request.
+      isForeign = awaited.size() == 1 && isWithinRequest() && requests.expectsContinue();
+      awaited.remove();
+    }
+  }
+
+  /** Stops following the connection. If a part of a message was discarded, it cannot continue. */
+  private void giveUp() {
+    isForeign = true;
+    if (rejecting != null || replacing != null) {
+      upstream.abort(End.RESET);
+    }
+  }
+
+  private void fail(Active fault, boolean isHead, boolean closes) {
+    fault.count();
+    String reason = reason(fault.status());
+    String body = reason + " (injected by Ordeal)\n";
+    respond(
+        "HTTP/1.1 "
+            + fault.status()
+            + " "
+            + reason
+            + "\r\nContent-Type: text/plain\r\nContent-Length: "
+            + body.length()
+            + (fault.status() == 429 ? "\r\nRetry-After: 1" : "")
+            + (closes ? "\r\nConnection: close" : "")
+            + "\r\n\r\n"
+            + (isHead ? "" : body));
+  }
+
+  private static String reason(int status) {
+    return switch (status) {
+      case 429 -> "Too Many Requests";
+      case 500 -> "Internal Server Error";
+      case 502 -> "Bad Gateway";
+      case 503 -> "Service Unavailable";
+      case 504 -> "Gateway Timeout";
+      default -> "Error";
+    };
+  }
+
+  private void respond(String text) {
+    downstream.send(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+  }
+}
