@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.results.run.Commit;
 import dev.ordeal.results.run.Environment;
@@ -36,7 +37,16 @@ final class Describe {
         cluster.backend(),
         description + mode.map("; "::concat).orElse("") + machines.map("; "::concat).orElse(""),
         names(cluster.nodes()),
-        names(Roles.serving(cluster)));
+        names(Roles.serving(cluster)),
+        cluster.capability(Services.class).stream()
+            .flatMap(services -> services.all().stream())
+            .map(Describe::service)
+            .toList());
+  }
+
+  private static RunInfo.ServiceInfo service(Services.Member one) {
+    return new RunInfo.ServiceInfo(
+        one.name(), one.kind(), one.nodes(), one.dependencies(), one.isExempt(), one.isHttp());
   }
 
   private static List<String> names(List<Node> nodes) {

@@ -85,6 +85,7 @@ final class PageData {
         "anomalies",
         PageAnomalies.of(anomalies, cycles, one -> LossSuspects.of(history, one, faults)));
     data.put("faults", PageFaults.of(faults, info.cluster().nodes(), summary::name));
+    data.put("services", PageServices.of(info.cluster(), faults));
     data.put("ops", PageOps.of(history, values, shown, held(values, shown, operations)));
     data.put("density", shown.size() < operations ? detail.density(end) : null);
     data.put("plots", PagePlots.of(history, end));

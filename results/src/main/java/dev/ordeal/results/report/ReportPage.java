@@ -33,6 +33,7 @@ public final class ReportPage {
           "marks.js",
           "plots.js",
           "ask.js",
+          "services.js",
           "main.js");
 
   private static final HtmlPage PAGE =

@@ -151,18 +151,52 @@ public record RunInfo(
    * @param nodes the names of the nodes
    * @param clientsAt the nodes that clients connect to; process p uses the node whose index is p
    *     modulo the size of this list
+   * @param services the services, each after its dependencies; empty if the cluster has none
    */
   public record ClusterInfo(
-      String backend, String description, List<String> nodes, List<String> clientsAt) {
+      String backend,
+      String description,
+      List<String> nodes,
+      List<String> clientsAt,
+      List<ServiceInfo> services) {
     /** Creates a cluster description with copies of the lists. */
     public ClusterInfo {
       nodes = List.copyOf(nodes);
       clientsAt = List.copyOf(clientsAt);
+      services = List.copyOf(services);
+    }
+
+    /** Creates the description of a cluster without services. */
+    public ClusterInfo(
+        String backend, String description, List<String> nodes, List<String> clientsAt) {
+      this(backend, description, nodes, clientsAt, List.of());
     }
 
     /** Creates the description of a cluster whose clients connect to all nodes. */
     public ClusterInfo(String backend, String description, List<String> nodes) {
       this(backend, description, nodes, nodes);
+    }
+  }
+
+  /**
+   * A service of the cluster.
+   *
+   * @param kind what ran it: {@code processes}, {@code containers} or {@code running}
+   * @param dependencies the names of the services to which it connects
+   * @param isExempt whether its nodes were exempt from faults
+   * @param isHttp whether its main port serves plain HTTP/1.1
+   */
+  public record ServiceInfo(
+      String name,
+      String kind,
+      List<String> nodes,
+      List<String> dependencies,
+      boolean isExempt,
+      boolean isHttp) {
+    /** Creates a service description with copies of the lists. */
+    public ServiceInfo {
+      nodes = List.copyOf(nodes);
+      dependencies = List.copyOf(dependencies);
     }
   }
 

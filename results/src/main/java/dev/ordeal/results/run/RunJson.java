@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.INTERNAL)
 public final class RunJson {
   /**
-   * The format version of the run directory. Version 2 lets nemesis ops overlap, and version 3 adds
-   * node crashes and the kinds of notes.
+   * The format version of the run directory. Version 2 lets nemesis ops overlap, version 3 adds
+   * node crashes and the kinds of notes, and version 4 adds services.
    */
-  static final int VERSION = 3;
+  static final int VERSION = 4;
 
   private static final int INFO_BYTES = 4 << 20;
   private static final int CONCLUSION_BYTES = 64 << 20;
@@ -97,6 +97,9 @@ public final class RunJson {
     if (!info.cluster().clientsAt().equals(info.cluster().nodes())) {
       cluster.put("clients_at", info.cluster().clientsAt());
     }
+    if (!info.cluster().services().isEmpty()) {
+      cluster.put("services", info.cluster().services().stream().map(RunJson::plain).toList());
+    }
     json.put("cluster", cluster);
     json.put("concurrency", info.concurrency());
     json.put("time_limit", info.timeLimit().toString());
@@ -131,6 +134,27 @@ public final class RunJson {
     json.put("exempt", List.copyOf(expected.exempt()));
     expected.lease().ifPresent(lease -> json.put("lease", plain(lease)));
     return json;
+  }
+
+  private static Map<String, @Nullable Object> plain(RunInfo.ServiceInfo service) {
+    var json = new LinkedHashMap<String, @Nullable Object>();
+    json.put("name", service.name());
+    json.put("kind", service.kind());
+    json.put("nodes", service.nodes());
+    json.put("dependencies", service.dependencies());
+    json.put("exempt", service.isExempt());
+    json.put("http", service.isHttp());
+    return json;
+  }
+
+  private static RunInfo.ServiceInfo service(JsonFields fields) {
+    return new RunInfo.ServiceInfo(
+        fields.text("name"),
+        fields.text("kind"),
+        fields.texts("nodes"),
+        fields.texts("dependencies"),
+        fields.maybeTruth("exempt").orElse(false),
+        fields.maybeTruth("http").orElse(false));
   }
 
   private static Map<String, @Nullable Object> plain(Lease lease) {
@@ -178,7 +202,10 @@ public final class RunJson {
             cluster.text("backend"),
             cluster.text("description"),
             cluster.texts("nodes"),
-            cluster.maybeTexts("clients_at").orElseGet(() -> cluster.texts("nodes"))),
+            cluster.maybeTexts("clients_at").orElseGet(() -> cluster.texts("nodes")),
+            cluster.plain("services") == null
+                ? List.of()
+                : cluster.objects("services", RunJson::service)),
         fields.count("concurrency"),
         fields.duration("time_limit"),
         new RunInfo.Faults(faults.text("plan"), faults.entries("kinds", JsonFields::text)),

@@ -72,6 +72,7 @@ function main() {
     }
     showAnomaly(0);
   }
+  listServices();
   legend();
   listDownloads();
   on(byId('ask'), 'submit', (event) => event.preventDefault());

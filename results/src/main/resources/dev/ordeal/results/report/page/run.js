@@ -39,6 +39,7 @@ let Anomaly;
  * @typedef {{trial: string, outcome: string, reason: string, promise: string, about: !Object<string, string>,
  *   facts: !Array<!Array<string>>, text: string, end: number, nodes: !Array<string>, clientsAt: !Array<string>,
  *   lanes: number, operations: number, anomalies: !Array<!Anomaly>, faults: !Array<!Fault>,
+ *   services: !Array<{name: string, about: string, isLink: boolean, faults: !Array<number>}>,
  *   ops: {count: number, at: string, begin: string, took: string, process: string, f: string,
  *     end: string, input: string, output: string, keys: string, held: string, fits: string,
  *     turn: string, texts: !Array<string>, functions: !Array<string>},

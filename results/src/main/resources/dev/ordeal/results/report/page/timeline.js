@@ -1,4 +1,3 @@
-const NAMES = 92;
 const AXIS = 22;
 const NODE_ROW = 18;
 
@@ -8,14 +7,24 @@ const pen = /** @type {!CanvasRenderingContext2D} */ (canvas.getContext('2d'));
 /** The position of the pointer, at which the crosshair is drawn. */
 const pointer = {x: -1, y: -1};
 
-/** The network faults, each placed in the first row that is free at its time. */
-const linkRows = (() => {
+/** Returns the rows for some network faults, each placed in the first row that is free at its time. */
+function rowsOfLinks(name, faults) {
   const rows = [];
-  run.faults.filter((fault) => !fault.nodes.length).forEach((fault) => {
+  faults.forEach((fault) => {
     const row = rows.find((one) => (one[one.length - 1].to ?? Infinity) <= fault.from);
     if (row) row.push(fault); else rows.push([fault]);
   });
-  return rows;
+  return rows.map((some, i) => ({kind: 'links', name: i ? '' : name, faults: some, height: NODE_ROW}));
+}
+
+/** The rows of each link between services, and those of all other network faults. */
+const linkRows = (() => {
+  const links = run.services.filter((one) => one.isLink);
+  const placed = new Set(links.flatMap((link) => link.faults));
+  return [
+    ...links.flatMap((link) => rowsOfLinks(link.name, link.faults.map((at) => run.faults[at]))),
+    ...rowsOfLinks('links', run.faults.filter((fault, at) => !fault.nodes.length && !placed.has(at))),
+  ];
 })();
 
 /** The client lanes, grouped by node. */
@@ -28,7 +37,7 @@ const clientRow = lanes.length > 30 ? 9 : 14;
 
 /** All rows from top to bottom, each with its height and its name. */
 const rows = [
-  ...linkRows.map((faults, i) => ({kind: 'links', name: i ? '' : 'links', faults, height: NODE_ROW})),
+  ...linkRows,
   ...run.nodes.map((name) => ({kind: 'node', name, height: NODE_ROW,
     faults: run.faults.filter((fault) => fault.nodes.includes(name))})),
   ...lanes.map((lane) => ({kind: 'client', lane, faults: [], height: clientRow,
@@ -42,6 +51,9 @@ const rows = [
   });
   canvas.style.height = y + 4 + 'px';
 }
+
+/** The width of the column of names, which grows with the names of services. */
+const NAMES = Math.min(240, Math.max(92, ...rows.map((row) => 8 + 7 * row.name.length)));
 const rowOfLane = new Map(rows.filter((row) => row.kind === 'client').map((row) => [row.lane, row]));
 
 /** The width at the last draw, cached because querying the browser for each mark is slow. */
