@@ -210,7 +210,8 @@ final class Driver {
     var work =
         Generators.any(
             trial.workload().generator().onClients(),
-            new IgnoringObservers(trial.faults().schedule(cluster)).onNemesisHearingAll());
+            new IgnoringObservers(trial.faults().schedule(cluster, trial.time()))
+                .onNemesisHearingAll());
     boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
     return isReal && !trial.faults().kinds().isEmpty()
         ? new TimeFromFirstSuccess(work, trial.time())

@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -36,9 +37,17 @@ public interface FaultPlan {
     return schedule();
   }
 
-  /** Returns the schedule for an open cluster. A trial calls this method. */
+  /** Returns the schedule for an open cluster. */
   default Generator schedule(Cluster cluster) {
     return schedule(cluster.nodes().stream().map(Node::name).toList());
+  }
+
+  /**
+   * Returns the schedule for an open cluster and a trial of the given length. A trial calls this
+   * method. The default ignores the length.
+   */
+  default Generator schedule(Cluster cluster, Duration time) {
+    return schedule(cluster);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.ordeal.harness;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.Op;
@@ -22,15 +23,24 @@ import org.jspecify.annotations.Nullable;
  * whether any fault is active, and records the nodes that crashed or cannot start.
  */
 final class NodeWatch implements AutoCloseable {
-  private final Trial trial;
+
   private final Map<String, String> heals;
   private final Optional<Supervision> supervision;
 
   /** The injections whose heal has not begun. */
+  private final Optional<List<String>> fragile;
+
   private final List<Op> active = new ArrayList<>();
 
   NodeWatch(Trial trial, Cluster cluster) {
-    this.trial = trial;
+    this.fragile =
+        trial
+            .fragileNodes()
+            .map(
+                all ->
+                    all.stream()
+                        .flatMap(name -> Services.nodesNamed(cluster, name).stream())
+                        .toList());
     this.heals = trial.faults().kinds();
     this.supervision = cluster.capability(Supervision.class);
   }
@@ -115,13 +125,13 @@ final class NodeWatch implements AutoCloseable {
   }
 
   private boolean isExpected(String node) {
-    return trial.fragileNodes().filter(all -> all.isEmpty() || all.contains(node)).isPresent();
+    return fragile.filter(all -> all.isEmpty() || all.contains(node)).isPresent();
   }
 
   /** Throws a {@code SetupFailure} if the trial expects a failed restart of an unknown node. */
   void requireKnown(List<Node> nodes) {
     var names = nodes.stream().map(Node::name).toList();
-    for (String name : trial.fragileNodes().orElse(List.of())) {
+    for (String name : fragile.orElse(List.of())) {
       if (!names.contains(name)) {
         throw new SetupFailure(
             "expectsFailedRestarts was given the node " + name + ", but the nodes are " + names);

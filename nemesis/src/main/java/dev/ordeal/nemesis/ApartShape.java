@@ -1,6 +1,8 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.Services;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -10,8 +12,17 @@ record ApartShape(String node) implements Shape {
 
   @Override
   public Grudge grudge(List<String> nodes, RandomGenerator random) {
-    var others = nodes.stream().filter(other -> !other.equals(node)).toList();
-    return Grudge.between(List.of(List.of(node), others));
+    return apart(List.of(node), nodes);
+  }
+
+  @Override
+  public Grudge grudge(Cluster cluster, RandomGenerator random) {
+    return apart(Services.nodesNamed(cluster, node), PlanSchedule.names(cluster));
+  }
+
+  private static Grudge apart(List<String> some, List<String> nodes) {
+    var others = nodes.stream().filter(other -> !some.contains(other)).toList();
+    return Grudge.between(List.of(some, others));
   }
 
   @Override

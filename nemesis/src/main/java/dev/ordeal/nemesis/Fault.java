@@ -3,6 +3,7 @@ package dev.ordeal.nemesis;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Network.Disturbance.Narrowed;
 import dev.ordeal.nemesis.internal.faults.ClockFaults;
+import dev.ordeal.nemesis.internal.faults.ConnectionFaults;
 import dev.ordeal.nemesis.internal.faults.DiskFaults;
 import dev.ordeal.nemesis.internal.faults.FaultKinds;
 import dev.ordeal.nemesis.internal.faults.JvmFaults;
@@ -117,6 +118,57 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    */
   public static Fault reset(Shape shape) {
     return of(LinkFaults.RESET, shape.word());
+  }
+
+  /**
+   * Returns a fault that delivers requests, but loses some of their responses and resets those
+   * connections. It works for any protocol in which the side that connects sends requests.
+   *
+   * @param probability the share of the responses that are lost; keep it low, such as 0.1, to reach
+   *     the last statement of a transaction
+   */
+  public static Fault loseResponses(Shape shape, double probability) {
+    return of(ConnectionFaults.LOSE_RESPONSES, shape.word(), Double.toString(probability), "reset");
+  }
+
+  /**
+   * Returns a fault like {@link #loseResponses}, after which each affected connection stays
+   * {@linkplain #silence silent} instead of being reset.
+   */
+  public static Fault loseResponsesSilently(Shape shape, double probability) {
+    return of(
+        ConnectionFaults.LOSE_RESPONSES, shape.word(), Double.toString(probability), "silence");
+  }
+
+  /**
+   * Returns a fault that silences the open connections for good, as a failover or a NAT timeout
+   * does. New connections work. No heal ends the silence: only the side that connected can, by
+   * closing the connection.
+   */
+  public static Fault silence(Shape shape) {
+    return of(ConnectionFaults.SILENCE, shape.word());
+  }
+
+  /**
+   * Returns a fault that responds to plain HTTP/1.1 requests with an error, and does not deliver
+   * them.
+   *
+   * @param status from 400 to 599
+   * @param probability the share of the requests that fail
+   */
+  public static Fault httpErrorBefore(Shape shape, int status, double probability) {
+    return of(ConnectionFaults.HTTP_ERROR, shape.word(), "" + status, "before", "" + probability);
+  }
+
+  /**
+   * Returns a fault that delivers plain HTTP/1.1 requests, and replaces their responses with an
+   * error.
+   *
+   * @param status from 400 to 599
+   * @param probability the share of the requests that fail
+   */
+  public static Fault httpErrorAfter(Shape shape, int status, double probability) {
+    return of(ConnectionFaults.HTTP_ERROR, shape.word(), "" + status, "after", "" + probability);
   }
 
   /**

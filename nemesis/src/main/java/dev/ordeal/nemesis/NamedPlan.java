@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * A predefined plan that combines many faults under one name. Faults that the cluster does not
  * support are left out, and the verdict lists them.
  */
-public sealed interface NamedPlan extends Plan permits Everything, Turnover, Shifts {
+public sealed interface NamedPlan extends Plan
+    permits Everything, Turnover, Shifts, DependenciesOf {
 
   /** Returns the faults that are left out of this plan. */
   List<Fault> without();
@@ -62,7 +63,7 @@ public sealed interface NamedPlan extends Plan permits Everything, Turnover, Shi
     NamedPlan possible = this;
     var lacks = new ArrayList<String>();
     for (Fault fault : new LinkedHashSet<>(faults())) {
-      var lack = lackFor(NamedPlans.fitted(fault, this, PlanSchedule.names(cluster)), cluster);
+      var lack = lackFor(NamedPlans.fitted(fault, this, cluster), cluster);
       if (lack.isPresent() && possible.faults().contains(fault)) {
         possible = possible.without(fault);
         lacks.add("The fault '" + fault.words() + "' was left out: " + lack.get() + ".");

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.text.TimeText;
@@ -21,8 +22,8 @@ final class NamedPlans {
    * Returns a fault of a named plan as it is injected among these nodes. A single node has links
    * only to its clients, and fewer than three nodes have no minority.
    */
-  static Fault fitted(Fault fault, NamedPlan plan, List<String> nodes) {
-    long targeted = nodes.stream().filter(node -> !plan.exempt().contains(node)).count();
+  static Fault fitted(Fault fault, List<String> exempt, List<String> nodes) {
+    long targeted = nodes.stream().filter(node -> !exempt.contains(node)).count();
     var aim = new LinkedHashMap<>(fault.aim());
     if (targeted == 1) {
       aim.replace(Parameters.SHAPE, Shape.CLIENTS.word());
@@ -33,19 +34,34 @@ final class NamedPlans {
     return new Fault(fault.inject(), fault.heal(), aim);
   }
 
+  /** Returns a fault of the plan, adapted to the nodes of the cluster that it may target. */
+  static Fault fitted(Fault fault, NamedPlan plan, Cluster cluster) {
+    var exempt = ClusterNames.nodes(plan.exempt(), cluster);
+    var aim = new LinkedHashMap<>(fitted(fault, exempt, PlanSchedule.names(cluster)).aim());
+    if (!exempt.isEmpty() && aim.containsKey(Parameters.TARGETS)) {
+      aim.put(Parameters.EXEMPT, String.join(",", exempt));
+    }
+    return new Fault(fault.inject(), fault.heal(), aim);
+  }
+
   /** Returns every fault of a plan as it is injected among these nodes. */
-  static Stream<Fault> faults(Plan plan, List<String> nodes) {
+  static Stream<Fault> faults(Plan plan, Cluster cluster) {
+    if (plan instanceof DependenciesOf derived) {
+      derived.requireFitted(cluster);
+    }
     if (plan instanceof NamedPlan named) {
-      requireKnown(named.exempt(), nodes);
-      return named.faults().stream().map(fault -> fitted(fault, named, nodes));
+      requireKnown(named.exempt(), cluster);
+      return named.faults().stream().map(fault -> fitted(fault, named, cluster));
     }
     var parts = plan instanceof Triggered triggered ? List.of(triggered.plan()) : plan.plans();
     return parts.isEmpty()
         ? plan.faults().stream()
-        : parts.stream().flatMap(part -> faults(part, nodes));
+        : parts.stream().flatMap(part -> faults(part, cluster));
   }
 
-  private static void requireKnown(List<String> exempt, List<String> nodes) {
+  static void requireKnown(List<String> names, Cluster cluster) {
+    var exempt = ClusterNames.nodes(names, cluster);
+    var nodes = PlanSchedule.names(cluster);
     if (!nodes.containsAll(exempt) || exempt.containsAll(nodes)) {
       throw new SetupFailure(
           "the nodes exempted from faults must be some, but not all, of the nodes "

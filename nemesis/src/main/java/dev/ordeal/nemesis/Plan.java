@@ -3,7 +3,6 @@ package dev.ordeal.nemesis;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
-import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -53,6 +53,18 @@ public sealed interface Plan extends FaultPlan
    */
   static Everything everything() {
     return new Everything(List.of());
+  }
+
+  /**
+   * Returns the named plan that tests how a service handles faults of its dependencies: HTTP
+   * errors, crashes while a dependency is slow, lost responses, outages, pauses and silent
+   * connections. The faults are derived from the cluster's services, and their times from the
+   * length of the trial, which should be at least a minute.
+   *
+   * @param service the name of the service under test
+   */
+  static DependenciesOf dependenciesOf(String service) {
+    return new DependenciesOf(service);
   }
 
   /**
@@ -203,13 +215,17 @@ public sealed interface Plan extends FaultPlan
 
   @Override
   default Generator schedule(List<String> nodes) {
-    return new PlanSchedule(nodes, false).of(this);
+    return new PlanSchedule(nodes, Optional.empty(), PlanSchedule.USUAL_TIME).of(this);
   }
 
   @Override
   default Generator schedule(Cluster cluster) {
-    boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
-    return new PlanSchedule(PlanSchedule.names(cluster), isReal).of(this);
+    return schedule(cluster, PlanSchedule.USUAL_TIME);
+  }
+
+  @Override
+  default Generator schedule(Cluster cluster, Duration time) {
+    return new PlanSchedule(PlanSchedule.names(cluster), Optional.of(cluster), time).of(this);
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.history.Op;
@@ -27,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,6 +50,19 @@ final class PlanNemesis implements Nemesis {
         @Override
         public Grudge links(String shape, Cluster cluster, RandomGenerator random) {
           return Shape.of(shape).grudge(cluster, random);
+        }
+
+        @Override
+        public List<Node> candidates(String word, Cluster cluster) {
+          Targets targets = Targets.of(word);
+          Targets widest =
+              targets instanceof Targets.OfRole some ? Targets.allOf(some.role()) : Targets.all();
+          return (isNamed(word) ? targets : widest).choose(cluster, new SplittableRandom(0));
+        }
+
+        @Override
+        public boolean isNamed(String targets) {
+          return Targets.of(targets) instanceof Targets.Named;
         }
       };
 
@@ -108,7 +123,8 @@ final class PlanNemesis implements Nemesis {
         log.nodes().requireSupport(cluster);
       }
     }
-    for (Fault fault : NamedPlans.faults(plan, PlanSchedule.names(cluster)).distinct().toList()) {
+    for (Fault fault : NamedPlans.faults(plan, cluster).distinct().toList()) {
+      requireLinks(fault.aim().get(Parameters.SHAPE), cluster);
       if (byF.get(fault.inject()) instanceof FaultNemesis kind) {
         kind.requireSupport(fault.aim(), cluster);
       }
@@ -116,7 +132,6 @@ final class PlanNemesis implements Nemesis {
       if (word != null) {
         Targets.of(word).requireSupport(cluster);
       }
-      requireLinks(fault.aim().get(Parameters.SHAPE), cluster);
     }
   }
 
@@ -129,9 +144,13 @@ final class PlanNemesis implements Nemesis {
     var known = new ArrayList<>(cluster.nodes().stream().map(Node::name).toList());
     known.add(Network.CLIENTS);
     for (String name : shape.named()) {
-      if (!known.contains(name)) {
+      if (!known.containsAll(Services.nodesNamed(cluster, name))) {
         throw new SetupFailure(
-            "a fault targets the links of unknown node " + name + "; the valid names are " + known);
+            "a fault targets the links of unknown node "
+                + name
+                + "; the valid names are "
+                + known
+                + ClusterNames.services(cluster));
       }
     }
   }

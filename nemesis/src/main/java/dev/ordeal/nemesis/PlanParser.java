@@ -106,7 +106,7 @@ final class PlanParser {
         () ->
             switch (first.kind() == Kind.WORD ? first.text() : "") {
               case "no" -> calm();
-              case "everything", "turnover", "shifts" -> named();
+              case "everything", "turnover", "shifts", DependenciesOf.WORD -> named();
               case "immediately" -> immediate();
               case "phases" -> phases();
               case "when", "whenever" -> triggered();
@@ -131,6 +131,7 @@ final class PlanParser {
         switch (take()) {
           case "turnover" -> Plan.turnover(within());
           case "shifts" -> Plan.shifts(within());
+          case DependenciesOf.WORD -> Plan.dependenciesOf(faults.text("the name of a service"));
           default -> Plan.everything();
         };
     if (scanner.takeIf("exempting")) {

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis;
 
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.Op;
@@ -36,9 +37,39 @@ import java.util.function.LongFunction;
  * plan.
  *
  * @param nodes the names of the cluster's nodes
- * @param isReal whether the nodes run in real time
+ * @param cluster the cluster, if it is known
+ * @param time the length of the trial
+ * @param longest the time that this part of the plan has: that of its phase, or of the trial
  */
-record PlanSchedule(List<String> nodes, boolean isReal) {
+record PlanSchedule(
+    List<String> nodes, Optional<Cluster> cluster, Duration time, Duration longest) {
+  /** The length of a trial, if the caller does not give it. */
+  static final Duration USUAL_TIME = Duration.ofMinutes(1);
+
+  PlanSchedule(List<String> nodes, Optional<Cluster> cluster, Duration time) {
+    this(nodes, cluster, time, time);
+  }
+
+  private boolean isReal() {
+    return cluster.filter(open -> open.capability(VirtualTime.class).isEmpty()).isPresent();
+  }
+
+  private Fault listingNodes(Fault fault) {
+    return cluster.map(open -> ClusterNames.listingNodes(fault, open)).orElse(fault);
+  }
+
+  private List<String> eligible(Fault fault) {
+    return cluster.map(open -> ClusterNames.eligible(fault, open)).orElse(nodes);
+  }
+
+  private CycleTurns turns(Cycle cycle) {
+    if (cycle.what() instanceof Rolling rolling) {
+      var listed = new Cycle(new Rolling(listingNodes(rolling.fault())), cycle.rhythm());
+      return new CycleTurns(listed, eligible(rolling.fault()), PlanSchedule::ops, Duration.ZERO);
+    }
+    return new CycleTurns(cycle, nodes, PlanSchedule::ops, Duration.ZERO);
+  }
+
   static List<String> names(Cluster cluster) {
     return cluster.nodes().stream().map(Node::name).toList();
   }
@@ -56,7 +87,7 @@ record PlanSchedule(List<String> nodes, boolean isReal) {
       return Generators.any(all(together.plans(), place, this::first));
     }
     Generator schedule = of(plan, place);
-    if (!isReal || definesItsStart(plan)) {
+    if (!isReal() || definesItsStart(plan)) {
       return schedule;
     }
     return plan instanceof NamedPlan
@@ -77,8 +108,7 @@ record PlanSchedule(List<String> nodes, boolean isReal) {
 
   private Generator unordered(Plan plan, Place place) {
     if (plan instanceof Cycle cycle) {
-      return CycleSchedule.of(
-          new CycleTurns(cycle, nodes, PlanSchedule::ops, Duration.ZERO), place);
+      return CycleSchedule.of(turns(cycle), place);
     } else if (plan instanceof Immediate immediate) {
       return of(immediate.plan(), place);
     } else if (plan instanceof Together together) {
@@ -93,10 +123,17 @@ record PlanSchedule(List<String> nodes, boolean isReal) {
       return SwizzleSchedule.of(swizzled(swizzle), place);
     } else if (plan instanceof Everything everything) {
       LongFunction<PlanRound> rounds =
-          isReal ? EverythingRounds::real : EverythingRounds::simulated;
+          isReal() ? EverythingRounds::real : EverythingRounds::simulated;
       return paced(everything, rounds, place);
-    } else if (plan instanceof Turnover turnover && isReal) {
+    } else if (plan instanceof Turnover turnover && isReal()) {
       return paced(turnover, turnover::round, place);
+    } else if (plan instanceof DependenciesOf derived) {
+      return new DependencySchedule(
+              derived.stages(),
+              (cycles, at) -> cycles(derived, cycles, Duration.ZERO, at),
+              time.toNanos(),
+              longest.toNanos())
+          .at(place);
     } else if (plan instanceof NamedPlan named) {
       return cycles(named, named.whole(), Duration.ZERO, place);
     } else if (plan instanceof Script script) {
@@ -127,8 +164,9 @@ record PlanSchedule(List<String> nodes, boolean isReal) {
   private Generator cycles(NamedPlan plan, List<Cycle> cycles, Duration start, Place place) {
     var kept =
         cycles.stream().filter(one -> Collections.disjoint(one.faults(), plan.without())).toList();
+    var exempt = cluster.map(open -> ClusterNames.nodes(plan.exempt(), open)).orElse(plan.exempt());
     Function<Fault, FaultOps> ops =
-        fault -> ops(NamedPlans.fitted(fault, plan, nodes)).exempting(plan.exempt());
+        fault -> ops(NamedPlans.fitted(fault, exempt, nodes)).exempting(exempt);
     return Generators.any(
         all(
             kept,
@@ -153,7 +191,9 @@ record PlanSchedule(List<String> nodes, boolean isReal) {
       value.put("name", phase.name());
       value.put("length", TimeText.of(phase.length()));
       parts.add(Generators.invoke(ProgressMarks.PHASE, value));
-      var inner = of(phase.plan(), place.at(phase.name() + ++number));
+      var inner =
+          new PlanSchedule(nodes, cluster, time, phase.length())
+              .of(phase.plan(), place.at(phase.name() + ++number));
       parts.add(TimeLimit.of(inner, phase.length(), heals(phase.plan())));
     }
     return Generators.sequence(parts.toArray(Generator[]::new));
@@ -181,8 +221,10 @@ record PlanSchedule(List<String> nodes, boolean isReal) {
   }
 
   private Swizzled swizzled(Swizzle swizzle) {
+    Fault listed = listingNodes(swizzle.fault());
+    List<String> eligible = eligible(swizzle.fault());
     return new Swizzled(
-        random -> swizzle.fault().names(nodes, random),
+        random -> listed.names(eligible, random),
         node -> ops(swizzle.fault().on(node)),
         swizzle.step(),
         swizzle.calm(),

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Script(List<Op> steps) implements Plan {
   /** The harness's final heal, and the markers that do not affect the cluster. */
-  private static final Set<String> LEFT_OUT = Set.of("heal", "watch", "unwatch", "hit", "skip");
+  private static final Set<String> LEFT_OUT =
+      Set.of("heal", "watch", "unwatch", "hit", "skip", "agenda");
 
   /**
    * Copies the script's steps, converting each to an invocation by the nemesis.

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * nodes, or between a node and the clients. A shape is immutable, prints as {@linkplain #word text}
  * such as {@code halves}, and can be {@linkplain #of parsed} from that text.
  */
-public sealed interface Shape permits DrawnShape, PairShape, ApartShape, AnyShape {
+public sealed interface Shape permits DrawnShape, PairShape, LinkShape, ApartShape, AnyShape {
   /** Separates one node from all others. The node is chosen at random for each injection. */
   Shape ISOLATE_ONE = DrawnShape.ISOLATE_ONE;
 
@@ -83,6 +83,16 @@ public sealed interface Shape permits DrawnShape, PairShape, ApartShape, AnyShap
     return new PairShape(one, other);
   }
 
+  /**
+   * Returns the one-way links from a node or service to another, written {@code app->db}. For a
+   * fault of connections, such as {@link Fault#silence}, {@code from} is the side that connects.
+   *
+   * @param from a node, a service, or {@code clients}
+   */
+  static Shape link(String from, String to) {
+    return new LinkShape(from, to);
+  }
+
   /** Returns a shape that separates the named node from all other nodes. */
   static Shape apart(String node) {
     return new ApartShape(node);
@@ -141,6 +151,10 @@ public sealed interface Shape permits DrawnShape, PairShape, ApartShape, AnyShap
     if (word.endsWith(ApartShape.REST)) {
       return apart(word.substring(0, word.length() - ApartShape.REST.length()));
     }
+    int arrow = word.indexOf(LinkShape.ARROW);
+    if (arrow >= 0) {
+      return link(word.substring(0, arrow), word.substring(arrow + LinkShape.ARROW.length()));
+    }
     int bar = word.indexOf('|');
     if (bar > 0) {
       return pair(word.substring(0, bar), word.substring(bar + 1));
@@ -156,6 +170,6 @@ public sealed interface Shape permits DrawnShape, PairShape, ApartShape, AnyShap
             + word
             + "'; the valid shapes are "
             + words
-            + ", n1|n2, n1|rest, and lists such as n1|n2,n2|n3");
+            + ", n1|n2, n1->n2, n1|rest, and lists such as n1|n2,n2|n3");
   }
 }

@@ -250,7 +250,8 @@ public sealed interface Targets {
   record Named(List<String> names) implements Targets {
     @Override
     public List<Node> choose(Cluster cluster, RandomGenerator random) {
-      return cluster.nodes().stream().filter(node -> names.contains(node.name())).toList();
+      var wanted = ClusterNames.nodes(names, cluster);
+      return cluster.nodes().stream().filter(node -> wanted.contains(node.name())).toList();
     }
 
     @Override
@@ -266,10 +267,14 @@ public sealed interface Targets {
     @Override
     public void requireSupport(Cluster cluster) {
       var known = cluster.nodes().stream().map(Node::name).toList();
-      for (String name : names) {
+      for (String name : ClusterNames.nodes(names, cluster)) {
         if (!known.contains(name)) {
           throw new SetupFailure(
-              "a fault targets unknown node " + name + "; the nodes are " + known);
+              "a fault targets unknown node "
+                  + name
+                  + "; the nodes are "
+                  + known
+                  + ClusterNames.services(cluster));
         }
       }
     }

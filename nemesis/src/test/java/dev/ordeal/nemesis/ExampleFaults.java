@@ -30,6 +30,10 @@ final class ExampleFaults {
           Map.entry("for", "400 ms"),
           Map.entry("offset", "2 s"),
           Map.entry("interval", "50 ms"),
+          Map.entry("probability", "0.5"),
+          Map.entry("then", "reset"),
+          Map.entry("status", "503"),
+          Map.entry("processing", "after"),
           Map.entry("rate", "1.5"));
 
   private ExampleFaults() {}

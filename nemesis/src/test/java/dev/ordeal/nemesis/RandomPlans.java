@@ -57,13 +57,14 @@ final class RandomPlans {
             () -> Plan.everything().without(fault()).exempting("n2", "n3").without(fault()),
             () -> Plan.turnover(time()).without(fault()),
             () -> Plan.shifts(time()).without(fault()),
+            () -> Plan.dependenciesOf("a" + word()).exempting("db").without(ofConnections()),
             () -> cycle(depth),
             () -> new Together(plans(depth)),
             () -> new Sequence(plans(depth)),
             () -> new Phases(phases(depth)),
             () -> Plan.immediately(plan(depth - 1)),
             () -> new Triggered(trigger(), maybe(), plan(depth - 1), random.nextBoolean()));
-    return kinds.get(random.nextInt(depth > 0 ? kinds.size() : 8)).get();
+    return kinds.get(random.nextInt(depth > 0 ? kinds.size() : 9)).get();
   }
 
   private List<Plan> plans(int depth) {
@@ -131,6 +132,18 @@ final class RandomPlans {
       case 4 -> Fault.pause(Targets.leader());
       default -> unknown();
     };
+  }
+
+  private Fault ofConnections() {
+    var link = one(List.of(Shape.link("app-1", "db"), shape()));
+    double probability = one(List.of(1.0, 0.25, 0.00001));
+    return one(
+        List.of(
+            Fault.silence(link),
+            Fault.loseResponses(link, probability),
+            Fault.loseResponsesSilently(link, probability),
+            Fault.httpErrorBefore(link, 429, probability),
+            Fault.httpErrorAfter(link, 500, probability)));
   }
 
   private Fault slow() {

@@ -8,7 +8,9 @@ import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Disks;
+import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.Op;
@@ -76,7 +78,12 @@ class TurnoverTest {
 
     @Override
     public Generator schedule() {
-      return new PlanSchedule(List.of("n1", "n2", "n3", "n4", "n5"), true).of(plan);
+      return plan.schedule();
+    }
+
+    @Override
+    public Generator schedule(Cluster cluster) {
+      return plan.schedule(Lacking.of(cluster, VirtualTime.class));
     }
 
     @Override

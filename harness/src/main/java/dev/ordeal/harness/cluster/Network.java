@@ -2,6 +2,7 @@ package dev.ordeal.harness.cluster;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -63,6 +64,30 @@ public interface Network {
      * too, for as long as the fault is active.
      */
     record Resetting() implements Disturbance {}
+
+    /**
+     * A fault of the connections that a link's sender opens to its receiver. It spares probes, and
+     * is confirmed by {@link Imposed#affected} instead. Only Ordeal's proxies implement it.
+     */
+    sealed interface OfConnections extends Disturbance {}
+
+    /**
+     * Delivers each request, and loses its response with the given probability.
+     *
+     * @param silences whether the connection then goes silent, instead of being reset
+     */
+    record LosingResponses(double probability, boolean silences) implements OfConnections {}
+
+    /** Silences the open connections until their clients close them. New connections work. */
+    record Silencing() implements OfConnections {}
+
+    /**
+     * Responds to each HTTP/1.1 request with an error status, with the given probability.
+     *
+     * @param isProcessed whether the request still reaches the server
+     */
+    record FailingHttp(int status, boolean isProcessed, double probability)
+        implements OfConnections {}
   }
 
   /** A handle for an active network fault. */
@@ -74,6 +99,15 @@ public interface Network {
      * @throws IllegalStateException if the fault is still active afterwards
      */
     void lift();
+
+    /**
+     * Returns how many of the system's requests, responses or connections a {@linkplain
+     * Disturbance.OfConnections connection fault} has affected on each link, up to its heal. The
+     * map is empty for other faults.
+     */
+    default Map<Link, Long> affected() {
+      return Map.of();
+    }
   }
 
   /** Returns why this network does not support the given kind of fault, or empty if it does. */

@@ -40,6 +40,27 @@ public record Services(List<Member> all) {
     all = List.copyOf(all);
   }
 
+  /**
+   * Returns the names of the nodes that a name stands for: those of the service or role with that
+   * name, or else the name itself.
+   */
+  public static List<String> nodesNamed(Cluster cluster, String name) {
+    if (cluster.nodes().stream().anyMatch(node -> node.name().equals(name))) {
+      return List.of(name);
+    }
+    return cluster
+        .capability(Services.class)
+        .flatMap(services -> services.named(name))
+        .map(Member::nodes)
+        .or(
+            () ->
+                cluster
+                    .capability(Roles.class)
+                    .map(roles -> roles.nodes().get(name))
+                    .map(List::copyOf))
+        .orElse(List.of(name));
+  }
+
   /** Returns the service with the given name, or empty if there is none. */
   public Optional<Member> named(String service) {
     return all.stream().filter(one -> one.name().equals(service)).findFirst();

@@ -39,11 +39,14 @@ public final class RunEvidence {
     var faults = new FaultTallies(timeline, true);
     gaps.addAll(faults.gaps());
     gaps.addAll(missedTriggers(history));
+    var agenda = Agenda.of(timeline);
+    gaps.addAll(agenda.gaps());
     var standstills = new Standstills(AvailabilityMeter.measure(timeline, expected.exempt()));
     gaps.addAll(standstills.gaps());
     gaps.addAll(Exercise.gaps(timeline, expected.exempt()));
     return new Evidence(tallies, faults.all(), List.of())
         .and(FaultNotes.of(timeline))
+        .and(Evidence.noting(NoteKind.UNTESTED, agenda.notes()))
         .and(SuspiciousEndings.evidence(history))
         .and(Evidence.noting(NoteKind.OBSERVATION, standstills.notes()))
         .and(Evidence.missing(gaps));

@@ -58,6 +58,7 @@ public final class LinkMesh implements Network, AutoCloseable {
   private final OrdealApi api;
   private final JointChange joint;
   private final LinkProxies proxies;
+  private final ProxyFaults faults;
   private final LinkLayout layout;
   private final List<Imposition> impositions = new ArrayList<>();
   private final Set<String> unserved = new LinkedHashSet<>();
@@ -70,6 +71,7 @@ public final class LinkMesh implements Network, AutoCloseable {
     this.api = new OrdealApi(control, bound);
     this.joint = new JointChange(api);
     this.proxies = new LinkProxies(new LinkedHashSet<>(nodes));
+    this.faults = new ProxyFaults(this.control, api, proxies);
   }
 
   /**
@@ -214,7 +216,27 @@ public final class LinkMesh implements Network, AutoCloseable {
   }
 
   @Override
+  public Optional<String> objection(Disturbance disturbance) {
+    return disturbance instanceof Disturbance.OfConnections && !isJoint
+        ? Optional.of("the original Toxiproxy does not have this fault; use ProxyServer.embedded()")
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> objection(Set<Link> links, Disturbance disturbance) {
+    return disturbance instanceof Disturbance.OfConnections
+            && links.stream().noneMatch(proxies::isThere)
+        ? Optional.of(
+            "no connection on these links passes through a proxy; name the side that opens the"
+                + " connections first, as in Shape.link(\"app\", \"db\")")
+        : objection(disturbance);
+  }
+
+  @Override
   public synchronized Imposed impose(Set<Link> links, Disturbance disturbance) {
+    if (disturbance instanceof Disturbance.OfConnections fault) {
+      return faults.impose(links, fault);
+    }
     links.stream().filter(link -> !concerns(link)).forEach(proxies::of);
     var imposition = new Imposition(Set.copyOf(links), disturbance);
     impositions.add(imposition);
@@ -319,6 +341,7 @@ public final class LinkMesh implements Network, AutoCloseable {
   @Override
   public synchronized void heal() {
     impositions.clear();
+    faults.heal();
     var touched = proxies.links(link -> proxies.of(link).stream().anyMatch(LinkProxy::touched));
     var states = states(new LinkedHashSet<>(touched));
     if (!states.isEmpty()) {
@@ -357,6 +380,7 @@ public final class LinkMesh implements Network, AutoCloseable {
       return;
     }
     closed = true;
+    faults.close();
     try {
       each("deleting the proxies", ofAll(proxies.links(link -> true)), LinkProxy::delete);
     } catch (IllegalStateException gone) {

@@ -5,7 +5,9 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.internal.InParallel;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -86,7 +88,7 @@ public final class LinkMeshes implements Network, AutoCloseable {
   public Imposed impose(Set<Link> links, Disturbance disturbance) {
     requireProxies(links);
     Queue<Imposed> imposed = new ConcurrentLinkedQueue<>();
-    Imposed all = () -> each("healing links", imposed, Imposed::lift);
+    Imposed all = new OnAll(imposed);
     try {
       each(
           "injecting a network fault",
@@ -100,6 +102,34 @@ public final class LinkMeshes implements Network, AutoCloseable {
       }
       throw failure;
     }
+  }
+
+  /** A fault on several proxy servers. */
+  private record OnAll(Collection<Imposed> parts) implements Imposed {
+    @Override
+    public void lift() {
+      each("healing links", parts, Imposed::lift);
+    }
+
+    @Override
+    public Map<Link, Long> affected() {
+      var all = new LinkedHashMap<Link, Long>();
+      parts.forEach(part -> all.putAll(part.affected()));
+      return all;
+    }
+  }
+
+  @Override
+  public Optional<String> objection(Disturbance disturbance) {
+    return meshes.stream().flatMap(mesh -> mesh.objection(disturbance).stream()).findFirst();
+  }
+
+  @Override
+  public Optional<String> objection(Set<Link> links, Disturbance disturbance) {
+    var each = meshes.stream().map(mesh -> mesh.objection(links, disturbance)).toList();
+    return each.contains(Optional.<String>empty()) || each.isEmpty()
+        ? objection(disturbance)
+        : each.get(0);
   }
 
   private void requireProxies(Set<Link> links) {

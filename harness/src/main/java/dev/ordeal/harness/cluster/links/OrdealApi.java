@@ -32,6 +32,12 @@ final class OrdealApi {
     return read(call(path));
   }
 
+  JsonElement delete(String path) throws IOException {
+    var delete = call(path);
+    delete.setRequestMethod("DELETE");
+    return read(delete);
+  }
+
   JsonElement post(String path, JsonElement body) throws IOException {
     var post = call(path);
     post.setRequestMethod("POST");

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +95,15 @@ final class Links implements Network, Traffic {
     if (link / ends == ends - 1) {
       cluster.dropClientsOf(link % ends);
     }
+  }
+
+  @Override
+  public Optional<String> objection(Disturbance disturbance) {
+    return disturbance instanceof Disturbance.OfConnections
+        ? Optional.of(
+            "simulated nodes exchange messages, not requests on TCP connections; use a one-way"
+                + " partition to lose responses, or run real nodes")
+        : Optional.empty();
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.Optional;
 public final class NodeProbe {
   private final Processes processes;
   private final Optional<Probes> probes;
+  private final boolean isBlind;
 
   /** How the targets responded before the fault, if the backend cannot see their processes. */
   private final Map<Node, Answer> before = new HashMap<>();
@@ -23,8 +24,11 @@ public final class NodeProbe {
   public NodeProbe(Cluster cluster, Processes processes, List<Node> targets) {
     this.processes = processes;
     this.probes = cluster.capability(Probes.class);
-    if (!processes.isObserved() && probes.isPresent()) {
-      targets.forEach(node -> before.put(node, probes.orElseThrow().node(node).answer()));
+    this.isBlind = probes.isEmpty() && !targets.stream().allMatch(processes::isObserved);
+    if (probes.isPresent()) {
+      targets.stream()
+          .filter(node -> !processes.isObserved(node))
+          .forEach(node -> before.put(node, probes.orElseThrow().node(node).answer()));
     }
   }
 
@@ -45,13 +49,14 @@ public final class NodeProbe {
 
   /** Returns whether the backend can see neither the processes nor the responses of its nodes. */
   public boolean isBlind() {
-    return probes.isEmpty() && !processes.isObserved();
+    return isBlind;
   }
 
   private ProbeResult look(Node node, boolean leavesProcess) {
     boolean isAlive = processes.alive(node);
     var state = isAlive ? " has a process" : " has no process";
-    var process = node.name() + (processes.isObserved() ? state : ": the kill or pause action ran");
+    var process =
+        node.name() + (processes.isObserved(node) ? state : ": the kill or pause action ran");
     if (isBlind()) {
       return new ProbeResult(
           false,

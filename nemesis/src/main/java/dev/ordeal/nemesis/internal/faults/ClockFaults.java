@@ -37,6 +37,7 @@ public final class ClockFaults {
   private ClockFaults() {}
 
   private static FaultKind kind(String form, String heal, EachNode.Hit hit) {
+    // A node may turn out to be immune only after a restart.
     EachNode.Hit unlessImmune =
         (node, parameters, cluster, undo) -> {
           var obstacle = clocks(cluster).obstacle(node);
@@ -48,12 +49,8 @@ public final class ClockFaults {
         form, heal, () -> new EachNode(WHAT, ClockFaults::requireSupport, unlessImmune));
   }
 
-  /** If only some nodes are immune, a fault is unconfirmed when it targets one of them. */
-  private static void requireSupport(Cluster cluster) {
-    var obstacles = cluster.nodes().stream().map(clocks(cluster)::obstacle).toList();
-    if (!obstacles.isEmpty() && obstacles.stream().allMatch(Optional::isPresent)) {
-      Capabilities.requireNo(cluster, WHAT, obstacles.get(0));
-    }
+  private static void requireSupport(Node node, Cluster cluster) {
+    Capabilities.requireNo(cluster, WHAT, clocks(cluster).obstacle(node));
   }
 
   private static Clocks clocks(Cluster cluster) {

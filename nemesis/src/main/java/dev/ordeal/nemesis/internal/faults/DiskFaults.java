@@ -140,6 +140,11 @@ public final class DiskFaults {
     }
 
     @Override
+    public void requireSupport(Node node, Cluster cluster) {
+      Capabilities.requireNo(cluster, what, Capabilities.disks(cluster, what).obstacle(node));
+    }
+
+    @Override
     public Effect inject(Parameters parameters, Cluster cluster, Undo undo) {
       var disks = Capabilities.disks(cluster, what);
       var chosen = ChosenNodes.of(parameters, cluster, what);

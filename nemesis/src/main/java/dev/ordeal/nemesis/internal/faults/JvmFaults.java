@@ -38,14 +38,12 @@ public final class JvmFaults {
   private JvmFaults() {}
 
   private static EachNode does(String what, Deed deed, EachNode.Hit hit) {
-    return new EachNode(what, cluster -> requireSupport(what, deed, cluster), hit);
+    return new EachNode(what, (node, cluster) -> requireSupport(what, deed, node, cluster), hit);
   }
 
-  private static void requireSupport(String what, Deed deed, Cluster cluster) {
+  private static void requireSupport(String what, Deed deed, Node node, Cluster cluster) {
     var jvms = Capabilities.require(cluster, Jvms.class, what);
-    for (Node node : cluster.nodes()) {
-      Capabilities.requireNo(cluster, what, jvms.obstacle(deed, node));
-    }
+    Capabilities.requireNo(cluster, what, jvms.obstacle(deed, node));
   }
 
   private static ProbeResult stall(Node node, Parameters parameters, Cluster cluster, Undo undo) {

@@ -18,9 +18,13 @@ public final class LostDisks {
       FaultKind.of(
           "lose-disk targets",
           "replace-disk",
-          () -> new NodeEnding(Deed.KILL, LostDisks::storage, LostDisks::lose));
+          () -> new NodeEnding(Deed.KILL, LostDisks::requireSupport, LostDisks::lose));
 
   private LostDisks() {}
+
+  private static void requireSupport(Node node, Cluster cluster) {
+    Capabilities.requireNo(cluster, "inject lose-disk", storage(cluster).obstacle(node));
+  }
 
   private static Storage storage(Cluster cluster) {
     return Capabilities.require(

@@ -47,9 +47,19 @@ public final class MembershipFaults {
     public void requireSupport(Parameters parameters, Cluster cluster) {
       Capabilities.membership(cluster, verb + " nodes");
       if (replaces) {
-        Capabilities.processes(cluster, Deed.KILL, "replace nodes");
+        Capabilities.require(cluster, Processes.class, "replace nodes");
         Capabilities.require(
             cluster, Storage.class, "replace nodes, because it cannot erase their data");
+      }
+    }
+
+    @Override
+    public void requireSupport(Node node, Cluster cluster) {
+      if (replaces) {
+        var what = "replace nodes";
+        Capabilities.requireDeed(cluster, Deed.KILL, node, what);
+        var storage = Capabilities.require(cluster, Storage.class, what);
+        Capabilities.requireNo(cluster, what, storage.obstacle(node));
       }
     }
 

@@ -16,7 +16,7 @@ import dev.ordeal.nemesis.internal.time.BackgroundTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -26,14 +26,15 @@ import java.util.function.Function;
  * down.
  *
  * @param deed whether nodes are killed or stopped gracefully
- * @param support rejects a cluster that lacks another required capability
+ * @param support rejects a node that lacks another required capability
  * @param strike performs the first action, schedules the follow-ups, and returns the probe result
  */
-record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, ProbeResult> strike)
+record NodeEnding(
+    Deed deed, BiConsumer<Node, Cluster> support, Function<Strike, ProbeResult> strike)
     implements Mechanism {
 
   NodeEnding(Deed deed, Function<Strike, ProbeResult> strike) {
-    this(deed, cluster -> {}, strike);
+    this(deed, (node, cluster) -> {}, strike);
   }
 
   private String verb() {
@@ -42,8 +43,13 @@ record NodeEnding(Deed deed, Consumer<Cluster> support, Function<Strike, ProbeRe
 
   @Override
   public void requireSupport(Parameters parameters, Cluster cluster) {
-    Capabilities.processes(cluster, deed, verb() + " nodes");
-    support.accept(cluster);
+    Capabilities.require(cluster, Processes.class, verb() + " nodes");
+  }
+
+  @Override
+  public void requireSupport(Node node, Cluster cluster) {
+    Capabilities.requireDeed(cluster, deed, node, verb() + " nodes");
+    support.accept(node, cluster);
   }
 
   @Override

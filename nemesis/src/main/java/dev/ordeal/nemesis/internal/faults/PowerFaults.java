@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.internal.faults;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.DiskEvidence;
 import dev.ordeal.harness.cluster.Disks;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.VirtualTime;
@@ -37,13 +38,21 @@ public final class PowerFaults {
       FaultKind.of(
           "torn-write targets",
           "restart-after-tear",
-          () ->
-              new NodeEnding(
-                  Deed.KILL,
-                  cluster -> Capabilities.disks(cluster, TEARING),
-                  PowerFaults::tearWrites));
+          () -> new NodeEnding(Deed.KILL, PowerFaults::requireTearing, PowerFaults::tearWrites));
 
   private PowerFaults() {}
+
+  private static void requireTearing(Node node, Cluster cluster) {
+    Capabilities.requireNo(cluster, TEARING, Capabilities.disks(cluster, TEARING).obstacle(node));
+  }
+
+  /** Returns those of the nodes whose disks can lose power. */
+  private static List<Node> withDisks(List<Node> nodes, Cluster cluster) {
+    var disks = cluster.capability(Disks.class);
+    return nodes.stream()
+        .filter(node -> disks.filter(all -> all.obstacle(node).isEmpty()).isPresent())
+        .toList();
+  }
 
   /** Records that a power loss was only a kill, if it could not discard unsynced writes. */
   private record PowerLoss(Mechanism ending) implements Mechanism {
@@ -53,11 +62,19 @@ public final class PowerFaults {
     }
 
     @Override
+    public void requireSupport(Node node, Cluster cluster) {
+      ending.requireSupport(node, cluster);
+    }
+
+    @Override
     public Effect inject(Parameters parameters, Cluster cluster, Undo undo) throws Exception {
-      boolean hasDisks = cluster.capability(Disks.class).isPresent();
-      boolean isOnlyKill = !hasDisks || bypassesDisks(cluster);
+      var equipped = withDisks(cluster.nodes(), cluster);
+      boolean isBypassed = !equipped.isEmpty() && bypassesDisks(equipped, cluster);
       var effect = ending.inject(parameters, cluster, undo);
-      if (!isOnlyKill) {
+      List<?> hit = effect.done().get("nodes") instanceof List<?> names ? names : List.of();
+      boolean hasDisks =
+          equipped.stream().anyMatch(node -> hit.isEmpty() || hit.contains(node.name()));
+      if (hasDisks && !isBypassed) {
         return effect;
       }
       var done = new LinkedHashMap<>(effect.done());
@@ -70,25 +87,30 @@ public final class PowerFaults {
   }
 
   /** A real node may store its data outside its data folder; a simulated one has no other place. */
-  private static boolean bypassesDisks(Cluster cluster) {
+  private static boolean bypassesDisks(List<Node> nodes, Cluster cluster) {
     var storage = cluster.capability(Storage.class);
     if (storage.isEmpty() || cluster.capability(VirtualTime.class).isPresent()) {
       return false;
     }
     try {
-      return cluster.nodes().stream().noneMatch(node -> storage.get().hasData(node).orElse(true));
+      return nodes.stream().noneMatch(node -> storage.get().hasData(node).orElse(true));
     } catch (UncheckedIOException hitByAnotherFault) {
       return false;
     }
   }
 
   private static ProbeResult losePower(NodeEnding.Strike strike) {
-    var disks = strike.cluster().capability(Disks.class);
-    if (disks.isEmpty()) {
+    var equipped = withDisks(strike.nodes(), strike.cluster());
+    if (equipped.isEmpty()) {
       return strike.killTogether();
     }
-    var counts = DiskCounts.from(disks.get(), strike.nodes());
-    disks.get().losePowerTogether(strike.nodes());
+    var disks = strike.cluster().capability(Disks.class).orElseThrow();
+    var counts = DiskCounts.from(disks, equipped);
+    disks.losePowerTogether(equipped);
+    var others = strike.nodes().stream().filter(node -> !equipped.contains(node)).toList();
+    if (!others.isEmpty()) {
+      strike.processes().killTogether(others);
+    }
     return ProbeResult.all(List.of(strike.areGone(), counts.lostPower()));
   }
 

@@ -102,7 +102,12 @@ public final class ProcessFaults {
 
     @Override
     public void requireSupport(Parameters parameters, Cluster cluster) {
-      Capabilities.processes(cluster, deed, verb() + " nodes");
+      Capabilities.require(cluster, Processes.class, verb() + " nodes");
+    }
+
+    @Override
+    public void requireSupport(Node node, Cluster cluster) {
+      Capabilities.requireDeed(cluster, deed, node, verb() + " nodes");
     }
 
     @Override

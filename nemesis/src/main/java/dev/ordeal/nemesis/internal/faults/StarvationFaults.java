@@ -52,7 +52,7 @@ public final class StarvationFaults {
         () ->
             new EachNode(
                 what,
-                cluster -> requireSupport(what, resource, cluster),
+                (node, cluster) -> requireSupport(what, resource, node, cluster),
                 (node, parameters, cluster, undo) ->
                     press(
                         new StarvationProbe(cluster, pressure(what, cluster), resource, node),
@@ -76,11 +76,8 @@ public final class StarvationFaults {
     return Capabilities.require(cluster, Pressure.class, what);
   }
 
-  private static void requireSupport(String what, Resource resource, Cluster cluster) {
-    var pressure = pressure(what, cluster);
-    for (Node node : cluster.nodes()) {
-      Capabilities.requireNo(cluster, what, pressure.obstacle(resource, node));
-    }
+  private static void requireSupport(String what, Resource resource, Node node, Cluster cluster) {
+    Capabilities.requireNo(cluster, what, pressure(what, cluster).obstacle(resource, node));
   }
 
   private static ProbeResult press(StarvationProbe probe, double left, Undo undo) {

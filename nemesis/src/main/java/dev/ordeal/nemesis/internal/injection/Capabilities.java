@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Clocks;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Membership;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.SetupFailure;
@@ -34,11 +35,9 @@ public final class Capabilities {
             () -> lack(cluster, what + cluster.whyNot(capability).map(": "::concat).orElse(hint)));
   }
 
-  /** Returns the process capability, if it supports the given action. */
-  public static Processes processes(Cluster cluster, Deed deed, String what) {
-    var processes = require(cluster, Processes.class, what);
-    requireNo(cluster, what, processes.objection(deed));
-    return processes;
+  /** Checks that a node's process supports the given action. */
+  public static void requireDeed(Cluster cluster, Deed deed, Node node, String what) {
+    requireNo(cluster, what, require(cluster, Processes.class, what).objection(deed, node));
   }
 
   /**

@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import java.util.ArrayList;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Implements a fault by applying the same action to each target node. The fault is confirmed if it
@@ -12,10 +12,11 @@ import java.util.function.Consumer;
  *
  * @param what a description of the action, such as {@code stall nodes}, for the error message if
  *     the backend does not support it
- * @param support rejects a cluster that does not support the action
+ * @param support rejects a node that does not support the action
  * @param hit the action for one node
  */
-public record EachNode(String what, Consumer<Cluster> support, Hit hit) implements Mechanism {
+public record EachNode(String what, BiConsumer<Node, Cluster> support, Hit hit)
+    implements Mechanism {
 
   /** The action for one node. */
   @FunctionalInterface
@@ -26,8 +27,11 @@ public record EachNode(String what, Consumer<Cluster> support, Hit hit) implemen
   }
 
   @Override
-  public void requireSupport(Parameters parameters, Cluster cluster) {
-    support.accept(cluster);
+  public void requireSupport(Parameters parameters, Cluster cluster) {}
+
+  @Override
+  public void requireSupport(Node node, Cluster cluster) {
+    support.accept(node, cluster);
   }
 
   @Override

@@ -27,6 +27,7 @@ public final class FaultNemesis implements Nemesis {
   private final Mechanism mechanism;
   private final Selector selector;
   private final Holds holds;
+  private final EligibleNodes eligible;
   private final Map<Object, Injection> active = new LinkedHashMap<>();
   private long nameless;
 
@@ -41,6 +42,7 @@ public final class FaultNemesis implements Nemesis {
     this.kind = kind;
     this.mechanism = kind.mechanism().get();
     this.selector = selector;
+    this.eligible = new EligibleNodes(kind.name(), mechanism);
   }
 
   /** An active injection and the steps that undo it. */
@@ -71,14 +73,18 @@ public final class FaultNemesis implements Nemesis {
 
   /** Calls {@link Mechanism#requireSupport} for a fault with these parameters. */
   public void requireSupport(Map<String, String> values, Cluster cluster) {
-    mechanism.requireSupport(new Parameters(values, selector), cluster);
+    var parameters = new Parameters(values, selector, eligible::contains);
+    mechanism.requireSupport(parameters, cluster);
+    if (parameters.has(Parameters.TARGETS)) {
+      eligible.require(parameters, cluster);
+    }
   }
 
   @Override
   public @Nullable Object invoke(Op op, Cluster cluster) throws Exception {
     return op.f().equals(kind.heal())
         ? undo(chosen(op))
-        : inject(Parameters.of(op, selector), cluster).value();
+        : inject(Parameters.of(op, selector, eligible::contains), cluster).value();
   }
 
   private Effect inject(Parameters parameters, Cluster cluster) throws Exception {

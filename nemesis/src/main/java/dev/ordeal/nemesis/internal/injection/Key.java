@@ -19,6 +19,10 @@ public record Key(String name, ValueType type, boolean isRequired, Optional<Stri
       case "cut" -> new Key(word, ValueType.CUT, false, Optional.of("blackhole"));
       case "latency" -> required(word, ValueType.DELAY);
       case "jitter" -> new Key(word, ValueType.DELAY, false, Optional.empty());
+      case "probability" -> new Key(word, ValueType.PROBABILITY, false, Optional.of("0.1"));
+      case "then" -> new Key(word, ValueType.AFTER_LOSS, false, Optional.of("reset"));
+      case "status" -> required(word, ValueType.HTTP_STATUS);
+      case "processing" -> new Key(word, ValueType.PROCESSING, false, Optional.of("before"));
       case "width" -> required(word, ValueType.BANDWIDTH);
       case "bytes" -> required(word, ValueType.POSITIVE_COUNT);
       case "sync" -> required(word, ValueType.POSITIVE_DELAY);

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.internal.injection;
 
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
 
 /**
  * The implementation of one kind of fault: it injects the fault, and probes whether the fault took
@@ -16,6 +17,13 @@ public interface Mechanism {
    *     the backend
    */
   void requireSupport(Parameters parameters, Cluster cluster);
+
+  /**
+   * Checks that one node supports the fault, once the cluster is known to. The default accepts all.
+   *
+   * @throws dev.ordeal.harness.cluster.SetupFailure if it does not
+   */
+  default void requireSupport(Node node, Cluster cluster) {}
 
   /**
    * Injects one fault, and probes whether it took effect.

@@ -3,14 +3,21 @@ package dev.ordeal.nemesis.internal.injection;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.ForwardingCluster;
 import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.history.Op;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +26,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values the value of the operation
  * @param selector resolves targets and shapes
+ * @param isEligible whether the fault may target a node
  */
-public record Parameters(Map<?, ?> values, Selector selector) {
+public record Parameters(
+    Map<?, ?> values, Selector selector, BiPredicate<Node, Cluster> isEligible) {
+  private static final int DRAWS = 20;
+
   /** The key of the nodes that a fault affects. */
   public static final String TARGETS = "targets";
 
@@ -30,9 +41,9 @@ public record Parameters(Map<?, ?> values, Selector selector) {
   /** The key of the nodes, separated by commas, that a fault must not target. */
   public static final String EXEMPT = "exempt";
 
-  static Parameters of(Op op, Selector selector) {
+  static Parameters of(Op op, Selector selector, BiPredicate<Node, Cluster> isEligible) {
     if (op.value() instanceof Map<?, ?> values) {
-      return new Parameters(values, selector);
+      return new Parameters(values, selector, isEligible);
     }
     throw new IllegalArgumentException(
         "nemesis op "
@@ -79,20 +90,45 @@ public record Parameters(Map<?, ?> values, Selector selector) {
 
   /** Returns the target nodes, without exempt ones. */
   public List<Node> nodes(Cluster cluster) {
-    return selector.nodes(text(TARGETS), targeted(cluster), random()).stream()
-        .filter(node -> !isExempt(node))
+    Cluster targeted = targeted(cluster, node -> isEligible.test(node, cluster));
+    var eligible = targeted.nodes().stream().map(Node::name).toList();
+    // Skipping nodes must not turn a fault of a minority into no fault at all.
+    boolean isTooFew = eligible.size() <= 2 && eligible.size() < cluster.nodes().size();
+    String targets = isTooFew && text(TARGETS).equals("minority") ? "one" : text(TARGETS);
+    return selector.nodes(targets, targeted, random()).stream()
+        .filter(node -> eligible.contains(node.name()))
         .toList();
   }
 
-  private boolean isExempt(Node node) {
-    return has(EXEMPT) && List.of(text(EXEMPT).split(",")).contains(node.name());
+  /** Returns every node that the targets can select, eligible or not. */
+  List<Node> candidates(Cluster cluster) {
+    return selector.candidates(text(TARGETS), targeted(cluster, any -> true));
   }
 
-  private Cluster targeted(Cluster cluster) {
+  boolean namesItsNodes() {
+    return selector.isNamed(text(TARGETS));
+  }
+
+  /** Returns the links of several random choices, of which an injection takes one in use. */
+  public Set<Link> someLinks(Cluster cluster) {
+    return Stream.generate(links(cluster))
+        .limit(DRAWS)
+        .flatMap(grudge -> grudge.links().stream())
+        .collect(Collectors.toSet());
+  }
+
+  private boolean isExempt(String node) {
+    return has(EXEMPT) && List.of(text(EXEMPT).split(",")).contains(node);
+  }
+
+  private Cluster targeted(Cluster cluster, Predicate<Node> isKept) {
     return new ForwardingCluster(cluster) {
       @Override
       public List<Node> nodes() {
-        return cluster.nodes().stream().filter(node -> !isExempt(node)).toList();
+        return cluster.nodes().stream()
+            .filter(node -> !isExempt(node.name()))
+            .filter(isKept)
+            .toList();
       }
     };
   }
@@ -104,6 +140,15 @@ public record Parameters(Map<?, ?> values, Selector selector) {
   public Supplier<Grudge> links(Cluster cluster) {
     var shape = text(SHAPE);
     var random = random();
-    return () -> selector.links(shape, targeted(cluster), random);
+    return () -> spared(selector.links(shape, targeted(cluster, any -> true), random));
+  }
+
+  /** A shape that names a service may include its exempt nodes. */
+  private Grudge spared(Grudge grudge) {
+    var deaf = new TreeMap<>(grudge.deaf());
+    deaf.keySet().removeIf(this::isExempt);
+    deaf.replaceAll(
+        (to, from) -> from.stream().filter(node -> !isExempt(node)).collect(Collectors.toSet()));
+    return new Grudge(deaf);
   }
 }

@@ -17,4 +17,10 @@ public interface Selector {
 
   /** Returns the links that a shape such as {@code halves} selects. */
   Grudge links(String shape, Cluster cluster, RandomGenerator random);
+
+  /** Returns every node that the targets can select. */
+  List<Node> candidates(String targets, Cluster cluster);
+
+  /** Returns whether the targets name their nodes or services, instead of choosing them. */
+  boolean isNamed(String targets);
 }

@@ -35,6 +35,14 @@ public enum ValueType {
       "10MiB",
       text -> matching(text.replace(" MiB", "MiB"), "\\d{1,10}(MiB)?")),
   COUNT("a whole number", "5", text -> matching(text, "\\d{1,10}")),
+  /** The share of the messages that a fault affects. */
+  PROBABILITY("a number above 0 and up to 1, or a percentage", "0.1", ValueType::probability),
+  /** What happens to a connection that has lost a response. */
+  AFTER_LOSS("reset or silence", "reset", text -> matching(text, "reset|silence")),
+  /** The status of an HTTP error. */
+  HTTP_STATUS("an HTTP status from 400 to 599", "503", text -> matching(text, "[45]\\d\\d")),
+  /** Whether a request fails before or after the server has processed it. */
+  PROCESSING("before or after", "before", text -> matching(text, "before|after")),
   POSITIVE_COUNT("a positive whole number", "2", text -> checked(text, Integer.parseInt(text) > 0));
 
   private static final Duration YEAR = Duration.ofDays(366);
@@ -114,11 +122,20 @@ public enum ValueType {
     return checked(text, rate > 0 && rate <= 1_000 && rate != 1);
   }
 
+  private static String fraction(String text) {
+    return text.endsWith("%")
+        ? new BigDecimal(text.replaceFirst(" ?%$", "")).movePointLeft(2).toPlainString()
+        : text;
+  }
+
+  private static String probability(String text) {
+    double value = new BigDecimal(fraction(text)).doubleValue();
+    return checked(
+        BigDecimal.valueOf(value).stripTrailingZeros().toPlainString(), value > 0 && value <= 1);
+  }
+
   private static String share(String text) {
-    String number =
-        text.endsWith("%")
-            ? new BigDecimal(text.replaceFirst(" ?%$", "")).movePointLeft(2).toPlainString()
-            : text;
+    String number = fraction(text);
     double share = Double.parseDouble(number);
     return checked(number, share > 0 && share < 1);
   }

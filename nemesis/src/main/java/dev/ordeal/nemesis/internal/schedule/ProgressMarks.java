@@ -26,9 +26,12 @@ public final class ProgressMarks implements Nemesis {
   /** A turn of a cycle is skipped, because its previous fault is still being healed. */
   public static final String SKIP = "skip";
 
+  /** The plan lists the faults that it must inject before the trial ends. */
+  public static final String AGENDA = "agenda";
+
   @Override
   public Set<String> fs() {
-    return Set.of(PHASE, HIT, SKIP);
+    return Set.of(PHASE, HIT, SKIP, AGENDA);
   }
 
   @Override

@@ -12,8 +12,12 @@ public final class PlanMarks {
 
   static final String WATCH = "watch";
   static final String HIT = "hit";
+
+  /** Lists, under the key {@code faults}, the faults that the plan must inject, as plan text. */
+  public static final String AGENDA = "agenda";
+
   private static final Set<String> ALL =
-      Set.of("phase", WATCH, "unwatch", HIT, SKIP, FinalHeal.LATE_REPORT);
+      Set.of("phase", WATCH, "unwatch", HIT, SKIP, AGENDA, FinalHeal.LATE_REPORT);
 
   private PlanMarks() {}
 

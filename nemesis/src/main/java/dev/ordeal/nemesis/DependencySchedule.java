@@ -1,0 +1,122 @@
+package dev.ordeal.nemesis;
+
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.nemesis.DependencyStages.Stage;
+import dev.ordeal.nemesis.DependencyStages.Step;
+import dev.ordeal.nemesis.internal.schedule.Place;
+import dev.ordeal.nemesis.internal.schedule.ProgressMarks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/**
+ * Fits the {@link DependencyStages} into the time of a trial. How long a restart takes is known
+ * only afterwards, so each stage is timed when it begins. All times are nanoseconds since the trial
+ * began.
+ *
+ * @param cycles returns the schedule of concurrent cycles
+ * @param trialEnd the earliest time at which the trial may end
+ * @param longest the longest time that the plan may take
+ */
+record DependencySchedule(
+    DependencyStages stages,
+    BiFunction<List<Cycle>, Place, Generator> cycles,
+    long trialEnd,
+    long longest) {
+  private static final double SECOND = 1e9;
+
+  /** The length of a pass for which the times of the stages are given. */
+  private static final double NOMINAL_PASS = 60 * SECOND;
+
+  private static final double LONGEST_PASS = 180 * SECOND;
+
+  /** Shorter faults could not be confirmed. The trial then ends before the plan, and reports it. */
+  private static final double LEAST_SCALE = 0.25;
+
+  /** A further crash begins only if it is likely to end within this share of its pass. */
+  private static final double CRASH_SHARE = 0.4;
+
+  /** The part of the plan that is being scheduled. */
+  private record Pass(int number, long start, long end, boolean isLast, Place place) {
+    Place at(String stage) {
+      return place.at(number == 1 ? stage : "pass" + number + "-" + stage);
+    }
+  }
+
+  Generator at(Place place) {
+    var required =
+        stages.required().flatMap(stage -> stage.steps().stream()).map(Step::fault).distinct();
+    var agenda = Map.of("faults", required.map(Fault::words).toList());
+    return Generators.sequence(
+        Generators.invoke(ProgressMarks.AGENDA, agenda),
+        later(now -> pass(1, now, Math.min(trialEnd, now + longest), place)));
+  }
+
+  /** Returns a generator that is built when it is first polled. */
+  private static Generator later(LongFunction<Generator> build) {
+    return context -> build.apply(context.time()).next(context);
+  }
+
+  private Generator pass(int number, long now, long planEnd, Place place) {
+    long passes = Math.max(1, (long) Math.ceil((planEnd - now) / LONGEST_PASS));
+    var pass = new Pass(number, now, now + (planEnd - now) / passes, passes == 1, place);
+    double scale = Math.max(LEAST_SCALE, (pass.end() - now) / NOMINAL_PASS);
+    var parts =
+        stages.opening().stream().map(stage -> timed(stage, scale, pass.at("errors"))).toList();
+    return Generators.sequence(
+        Generators.sequence(parts.toArray(Generator[]::new)),
+        later(time -> crashes(pass, 0, time, 0)),
+        later(time -> rest(pass, 0, time)),
+        pass.isLast()
+            ? Generators.nothing()
+            : later(time -> pass(number + 1, time, planEnd, place)));
+  }
+
+  private Generator crashes(Pass pass, int index, long now, long lastTook) {
+    long limit = pass.start() + (long) (CRASH_SHARE * (pass.end() - pass.start()));
+    if (index == stages.crashes().size() || (index > 0 && now + lastTook > limit)) {
+      return Generators.nothing();
+    }
+    return Generators.sequence(
+        timed(stages.crashes().get(index), 1, pass.at("crash" + (index + 1))),
+        later(time -> crashes(pass, index + 1, time, time - now)));
+  }
+
+  private Generator rest(Pass pass, int index, long now) {
+    var all =
+        pass.isLast()
+            ? Stream.concat(stages.middle().stream(), stages.closing().stream()).toList()
+            : stages.middle();
+    if (index == all.size()) {
+      return Generators.nothing();
+    }
+    double left = all.subList(index, all.size()).stream().mapToDouble(Stage::length).sum();
+    double scale = Math.max(LEAST_SCALE, (pass.end() - now) / SECOND / left);
+    return Generators.sequence(
+        timed(all.get(index), scale, pass.at("stage" + (index + 1))),
+        later(time -> rest(pass, index + 1, time)));
+  }
+
+  /** Returns a stage that ends when its faults are healed and its time has passed. */
+  private Generator timed(Stage stage, double scale, Place place) {
+    var steps = stage.steps().stream().map(step -> once(step, scale)).toList();
+    return Generators.any(
+        cycles.apply(steps, place), Generators.sleep(seconds(stage.length() * scale)));
+  }
+
+  /** An unconfirmed fault is not retried, because its link may have no traffic to affect. */
+  private static Cycle once(Step step, double scale) {
+    Duration from = seconds(step.from() * scale);
+    return new Cycle(
+        step.fault(),
+        new Rhythm.Steady(from, seconds(step.lasting() * scale), Plan.FOREVER, from.plusNanos(1)));
+  }
+
+  private static Duration seconds(double seconds) {
+    return Duration.ofMillis(Math.round(seconds * 1000));
+  }
+}

@@ -1,0 +1,207 @@
+package dev.ordeal.nemesis;
+
+import static java.time.Duration.ofMillis;
+
+import dev.ordeal.harness.cluster.Network.Cut;
+import dev.ordeal.harness.cluster.Services.Member;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The faults of {@link DependenciesOf}, in stages. Times are in seconds of a one-minute trial;
+ * {@link DependencySchedule} stretches them to the time that is available.
+ *
+ * <p>The dependencies themselves are neither killed nor paused. A cache may lose its data in a
+ * crash by design, and the application sees the rest of such a fault on its links.
+ */
+final class DependencyStages {
+  /** A fault and its time within a stage. */
+  record Step(Fault fault, double from, double lasting) {}
+
+  /** Faults that belong together, and the time until the next stage begins. */
+  record Stage(List<Step> steps, double length) {}
+
+  /** Two replicas are enough for a job to move from one to the other, and restarts are costly. */
+  private static final int VICTIMS = 2;
+
+  /** Low enough that the earlier statements of a transaction usually get their responses. */
+  private static final double STATEMENT_LOSS = 0.1;
+
+  private static final double REQUEST_LOSS = 0.3;
+  private static final double EACH_STATUS = 0.15;
+  private static final int SILENCES = 4;
+
+  private final Member app;
+  private final List<String> victims;
+  private final List<Member> dependencies;
+  private final List<Stage> opening;
+  private final List<Stage> crashes;
+  private final List<Stage> middle;
+  private final List<Stage> closing;
+
+  /**
+   * Derives the stages.
+   *
+   * @param allows whether the plan may inject a fault
+   */
+  DependencyStages(
+      Member app, List<String> replicas, List<Member> dependencies, Predicate<Fault> allows) {
+    this.app = app;
+    this.victims = replicas.subList(0, Math.min(VICTIMS, replicas.size()));
+    this.dependencies = dependencies;
+    this.opening = kept(List.of(errorsAndLatency()), allows);
+    this.crashes = app.isExempt() ? List.of() : crashes(allows);
+    var stages = new ArrayList<>(List.of(lostResponses()));
+    dependencies.forEach(dependency -> stages.add(outage(dependency)));
+    victims.forEach(victim -> stages.add(standstill(victim, allows)));
+    this.middle = kept(stages, allows);
+    this.closing = kept(List.of(silences()), allows);
+  }
+
+  /** Returns the stages before the crashes. They also let the service warm up. */
+  List<Stage> opening() {
+    return opening;
+  }
+
+  /** Returns the stages that end in a restart, the most valuable first. */
+  List<Stage> crashes() {
+    return crashes;
+  }
+
+  /** Returns the stages after the crashes. */
+  List<Stage> middle() {
+    return middle;
+  }
+
+  /** Returns the stages after which no restart may follow, because it would free a hung pool. */
+  List<Stage> closing() {
+    return closing;
+  }
+
+  /** Returns the stages that run however little time there is. */
+  Stream<Stage> required() {
+    return Stream.of(opening, crashes.subList(0, Math.min(1, crashes.size())), middle, closing)
+        .flatMap(List::stream);
+  }
+
+  List<Fault> faults() {
+    return Stream.concat(required(), crashes.stream())
+        .flatMap(stage -> stage.steps().stream())
+        .map(Step::fault)
+        .distinct()
+        .toList();
+  }
+
+  private static List<Stage> kept(List<Stage> stages, Predicate<Fault> allows) {
+    return stages.stream()
+        .map(
+            stage ->
+                new Stage(
+                    stage.steps().stream().filter(step -> allows.test(step.fault())).toList(),
+                    stage.length()))
+        .filter(stage -> !stage.steps().isEmpty())
+        .toList();
+  }
+
+  private Shape link(Member dependency) {
+    return Shape.link(app.name(), dependency.name());
+  }
+
+  /** HTTP dependencies fail, while latency to the others widens the races between replicas. */
+  private Stage errorsAndLatency() {
+    var steps = new ArrayList<Step>();
+    for (Member dependency : dependencies) {
+      Shape link = link(dependency);
+      if (dependency.isHttp()) {
+        steps.add(new Step(Fault.httpErrorBefore(link, 429, EACH_STATUS), 1, 4.5));
+        steps.add(new Step(Fault.httpErrorBefore(link, 503, EACH_STATUS), 1, 4.5));
+        steps.add(new Step(Fault.httpErrorAfter(link, 500, EACH_STATUS), 1, 4.5));
+        steps.add(new Step(Fault.httpErrorAfter(link, 503, EACH_STATUS), 1, 4.5));
+      } else {
+        steps.add(new Step(Fault.slow(link, ofMillis(20)), 2.5, 3));
+      }
+    }
+    return new Stage(steps, 6);
+  }
+
+  /**
+   * Each victim is killed while its requests pile up at one dependency, a different one for each. A
+   * dependency that accepts nothing exposes a step that was never taken. One that responds late
+   * exposes a step that was taken, but not recorded.
+   */
+  private List<Stage> crashes(Predicate<Fault> allows) {
+    var killed = victims.stream().filter(node -> allows.test(kill(node))).toList();
+    var stores = dependencies.stream().filter(one -> !one.isHttp()).toList();
+    var apis = dependencies.stream().filter(Member::isHttp).toList();
+    var order = Stream.of(stores, apis, stores).flatMap(List::stream).toList();
+    var stages = new ArrayList<Stage>();
+    for (int next = 0; !killed.isEmpty() && next < order.size(); ) {
+      var steps = new ArrayList<Step>();
+      for (int i = 0; i < killed.size(); i++, next++) {
+        String victim = killed.get(i);
+        String dependency = order.get(next % order.size()).name();
+        Fault delay =
+            next < stores.size()
+                ? Fault.partition(Shape.link(victim, dependency))
+                : Fault.slow(Shape.pair(victim, dependency), ofMillis(300));
+        // Staggered, so that the second victim still produces work for the first.
+        steps.add(new Step(delay, 0.3 + 0.5 * i, 1.9 - 0.5 * i));
+        steps.add(new Step(kill(victim), 1.6, 0.9));
+      }
+      stages.add(new Stage(steps, 2.5));
+    }
+    return kept(stages, allows);
+  }
+
+  private static Fault kill(String node) {
+    return Fault.kill(Targets.named(node));
+  }
+
+  private Stage lostResponses() {
+    var steps = new ArrayList<Step>();
+    for (Member dependency : dependencies) {
+      double probability = dependency.isHttp() ? REQUEST_LOSS : STATEMENT_LOSS;
+      steps.add(new Step(Fault.loseResponses(link(dependency), probability), 1.5, 6));
+    }
+    return new Stage(steps, 8);
+  }
+
+  private Stage outage(Member dependency) {
+    return new Stage(List.of(new Step(Fault.partition(link(dependency), Cut.REFUSE), 0.3, 1.5)), 2);
+  }
+
+  /**
+   * A replica stops for longer than a lease. Latency first prolongs its jobs, so that it stops in
+   * the middle of one. If it cannot be paused, its links stall instead.
+   */
+  private Stage standstill(String victim, Predicate<Fault> allows) {
+    Fault pause = Fault.pause(Targets.named(victim));
+    boolean pauses = !app.isExempt() && allows.test(pause);
+    var steps = new ArrayList<Step>();
+    for (Member dependency : dependencies) {
+      Shape links = Shape.pair(victim, dependency.name());
+      steps.add(
+          pauses
+              ? new Step(Fault.slow(links, ofMillis(50)), 0.3, 1.4)
+              : new Step(Fault.slow(links, Duration.ofSeconds(30)), 1.3, 4.5));
+    }
+    if (pauses) {
+      steps.add(new Step(pause, 1.3, 4.5));
+    }
+    return new Stage(steps, 6);
+  }
+
+  /** Repeated, because a pool validates its idle connections, so only the busy ones hang. */
+  private Stage silences() {
+    var steps = new ArrayList<Step>();
+    for (Member dependency : dependencies) {
+      for (int i = 0; i < SILENCES; i++) {
+        steps.add(new Step(Fault.silence(link(dependency)), 1 + 2.5 * i, 2));
+      }
+    }
+    return new Stage(steps, 1 + 2.5 * SILENCES);
+  }
+}

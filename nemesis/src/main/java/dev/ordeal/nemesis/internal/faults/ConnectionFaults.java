@@ -1,0 +1,129 @@
+package dev.ordeal.nemesis.internal.faults;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Network.Disturbance;
+import dev.ordeal.nemesis.internal.evidence.LinkTraffic;
+import dev.ordeal.nemesis.internal.evidence.ProbeResult;
+import dev.ordeal.nemesis.internal.injection.Capabilities;
+import dev.ordeal.nemesis.internal.injection.Effect;
+import dev.ordeal.nemesis.internal.injection.FaultKind;
+import dev.ordeal.nemesis.internal.injection.Mechanism;
+import dev.ordeal.nemesis.internal.injection.Parameters;
+import dev.ordeal.nemesis.internal.injection.Undo;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The faults of the connections from a client to a server. No probe confirms them: the proxies
+ * count what they did to the system's own traffic.
+ */
+public final class ConnectionFaults {
+  /** Delivers requests, and loses some of their responses. */
+  public static final FaultKind LOSE_RESPONSES =
+      FaultKind.of(
+          "lose-responses shape probability then",
+          "heal-lose-responses",
+          () ->
+              new Counted(
+                  "lose responses",
+                  ConnectionFaults::losing,
+                  "responses lost",
+                  "no response was lost: the links carried too few requests; raise the"
+                      + " probability, or let the fault last longer"));
+
+  /** Silences the open connections for good. Its heal only collects the evidence. */
+  public static final FaultKind SILENCE =
+      FaultKind.of(
+          "silence shape",
+          "end-silence",
+          () ->
+              new Counted(
+                  "silence connections",
+                  any -> new Disturbance.Silencing(),
+                  "connections silenced and then used",
+                  "no silenced connection carried data: the system may open a connection for each"
+                      + " request, or may not use these links"));
+
+  /** Responds to some HTTP requests with an error status. */
+  public static final FaultKind HTTP_ERROR =
+      FaultKind.of(
+          "http-error shape status processing probability",
+          "heal-http-error",
+          () ->
+              new Counted(
+                  "inject HTTP errors",
+                  ConnectionFaults::failing,
+                  "errors returned",
+                  "no error was returned: the links carried too few plain HTTP/1.1 requests (TLS"
+                      + " and HTTP/2 pass unchanged)"));
+
+  private ConnectionFaults() {}
+
+  private static double probability(Parameters parameters) {
+    return Double.parseDouble(parameters.text("probability"));
+  }
+
+  private static Disturbance losing(Parameters parameters) {
+    return new Disturbance.LosingResponses(
+        probability(parameters), parameters.text("then").equals("silence"));
+  }
+
+  private static Disturbance failing(Parameters parameters) {
+    return new Disturbance.FailingHttp(
+        Integer.parseInt(parameters.text("status")),
+        parameters.text("processing").equals("after"),
+        probability(parameters));
+  }
+
+  /**
+   * A fault that is confirmed by the count of the proxies.
+   *
+   * @param counted what the proxies count
+   * @param ifNone the observation if they counted nothing
+   */
+  private record Counted(
+      String what, Function<Parameters, Disturbance> disturbance, String counted, String ifNone)
+      implements Mechanism {
+
+    @Override
+    public void requireSupport(Parameters parameters, Cluster cluster) {
+      var network = Capabilities.require(cluster, Network.class, what);
+      var wanted = disturbance.apply(parameters);
+      Capabilities.requireNo(
+          cluster, what, network.objection(parameters.someLinks(cluster), wanted));
+    }
+
+    @Override
+    public Effect inject(Parameters parameters, Cluster cluster, Undo undo) {
+      var network = Capabilities.require(cluster, Network.class, what);
+      Grudge grudge =
+          LinkTraffic.shortlyBefore(cluster, undo.links().sinceStart())
+              .firstInUse(parameters.links(cluster));
+      var imposed = network.impose(grudge.links(), disturbance.apply(parameters));
+      undo.add(imposed::lift);
+      undo.probeAtHeal(() -> result(imposed.affected()));
+      var done = new LinkedHashMap<String, Object>();
+      done.put(parameters.text(Parameters.SHAPE), new TreeMap<String, Object>(grudge.plain()));
+      done.putAll(parameters.without(Parameters.SHAPE));
+      return new Effect(
+          done, new ProbeResult(false, "the effect is checked when the fault is healed"));
+    }
+
+    private ProbeResult result(Map<Link, Long> affected) {
+      var counts =
+          affected.entrySet().stream()
+              .filter(one -> one.getValue() > 0)
+              .map(one -> one.getValue() + " on " + one.getKey().from() + "->" + one.getKey().to())
+              .collect(Collectors.joining(", "));
+      return counts.isEmpty()
+          ? new ProbeResult(false, ifNone)
+          : new ProbeResult(true, counted + ": " + counts);
+    }
+  }
+}
