@@ -147,7 +147,7 @@ final class EffectCheck {
     boolean hadTime = isOfLoad || action.last().time() < end.halfway();
     if (proved.isEmpty() && (hadTime || atEnd.stream().anyMatch(EffectCheck::isIrreparable))) {
       doubts.add(
-          "the effects were not seen to settle within the recovery time: %s %s, and is in %s. Raise the recovery time"
+          "the effects were not seen to settle within the recovery time: %s %s, and its counts are %s. Raise the recovery time"
               .formatted(title(action), outcome(action), places(action, rules)));
     }
   }
@@ -196,7 +196,7 @@ final class EffectCheck {
         };
     Op breaks = run.observer(effect.observer()).last();
     String because =
-        "%s %s, but %s. It ran %s. At %s it is in %s"
+        "%s %s, but %s. It ran %s. Its counts at %s: %s"
             .formatted(
                 title(action),
                 outcome(action),
@@ -224,7 +224,7 @@ final class EffectCheck {
     };
   }
 
-  /** Returns a text such as {@code charges 2 times (refunds 1 time), shipments 0 times}. */
+  /** Returns a text such as {@code charges 2 (minus refunds 1), shipments 0}. */
   private String places(Action action, EffectRules rules) {
     var places = new StringJoiner(", ");
     for (Effect effect : rules.effects()) {
@@ -238,6 +238,6 @@ final class EffectCheck {
   private String place(Action action, Declaration declared) {
     Observed observer = run.observer(declared);
     int count = observer.counts(observer.last()).getOrDefault(action.id(), 0);
-    return declared.name() + (count == 1 ? " once" : " " + count + " times");
+    return declared.name() + " " + count;
   }
 }

@@ -54,6 +54,7 @@ final class InvariantCheck {
       first++;
     }
     if (first == results.size()) {
+      requireSample(observer);
       return;
     }
     Op offending = results.get(first);
@@ -72,6 +73,16 @@ final class InvariantCheck {
                 items,
                 run.faults().during(first == 0 ? 0 : witness.get(0).time(), offending.time()));
     findings.add(name, new Anomaly("invariant-violation", because, witness));
+  }
+
+  /** The initial and the final state alone do not show that an invariant always held. */
+  private void requireSample(Observed observer) {
+    int heal = run.end().map(Ending::heal).orElse(run.history().size());
+    if (observer.failures() > 0 && observer.before(heal).size() <= run.baseline(observer).size()) {
+      doubts.add(
+          "the observer %s never succeeded under load: %s. Correct it, or raise its observerTimeout"
+              .formatted(observer.declared().name(), observer.lastError()));
+    }
   }
 
   private void eventually(Observed observer, Ending end) {

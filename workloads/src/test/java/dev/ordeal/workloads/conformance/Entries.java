@@ -14,6 +14,7 @@ final class Entries {
     all.addAll(CoordinationEntries.all());
     all.addAll(List.of(HeartbeatDetector.entry(), RoutedRing.entry()));
     all.addAll(TransactionEntries.all());
+    all.addAll(OrderService.entries());
     return all;
   }
 
