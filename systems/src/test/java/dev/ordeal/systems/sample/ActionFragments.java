@@ -1,0 +1,54 @@
+package dev.ordeal.systems.sample;
+
+import static dev.ordeal.workloads.Effect.atLeastOnce;
+import static dev.ordeal.workloads.Effect.exactlyOnce;
+import static java.time.Duration.ofSeconds;
+
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.client.http.Http;
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.workloads.Actions;
+import dev.ordeal.workloads.jdbc.Sql;
+import java.util.List;
+
+/** Holds the code fragments of the manual's page on business invariants, so that they compile. */
+final class ActionFragments {
+  private ActionFragments() {}
+
+  interface Stub {
+    List<Long> charges();
+
+    List<Long> refunds();
+  }
+
+  interface Shop {
+    void gift(long id);
+
+    List<String> stalePrices();
+  }
+
+  interface Mailbox {
+    List<String> ids(HostPort server);
+  }
+
+  static void oneAction(Trial trial, Stub stub) {
+    var sql = Sql.at("jdbc:postgresql://${db.address}/shop?user=shop");
+    trial.workload(
+        Actions.of("order", (http, id) -> http.post("/orders/" + id))
+            .always(sql.noRows("select sku from stock where units < 0"))
+            .eventually(
+                exactlyOnce(stub::charges), exactlyOnce(sql.ids("select id from shipments"))));
+  }
+
+  static void severalActions(Trial trial, Stub stub, Shop shop, Mailbox mailbox) {
+    Actions orders =
+        Actions.of("order", Http.within(ofSeconds(1)), (http, id) -> http.post("/orders/" + id))
+            .eventually(exactlyOnce(stub::charges).compensatedBy(stub::refunds));
+    Actions gifts =
+        Actions.of("gift", node -> Client.does("gift", op -> shop.gift((Long) op.value())))
+            .eventually(atLeastOnce("mails", node -> mailbox.ids(node.direct("mail"))))
+            .rate(5);
+    trial.workload(orders.and(gifts).eventually("cache", shop::stalePrices));
+  }
+}
