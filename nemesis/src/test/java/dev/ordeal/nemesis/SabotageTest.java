@@ -61,6 +61,9 @@ class SabotageTest {
   private static final String MEMBERS =
       "MembershipFaultsTest.a_change_that_the_system_does_not_make_does_not_bite";
 
+  private static final String COUNTED =
+      "ConnectionFaultsTest.a_fault_that_meets_only_probes_is_not_confirmed";
+
   private static final String STARVED =
       "StarvationFaultsTest.pressure_that_does_nothing_is_seen_not_to_bite";
 
@@ -72,6 +75,9 @@ class SabotageTest {
           "replace", MEMBERS,
           "starve-memory", STARVED,
           "starve-files", STARVED,
+          "lose-responses", COUNTED,
+          "silence", COUNTED,
+          "http-error", COUNTED,
           "exhaust-heap", "JvmFaultsTest.what_does_nothing_is_seen_not_to_bite");
 
   @TempDir private Path store;

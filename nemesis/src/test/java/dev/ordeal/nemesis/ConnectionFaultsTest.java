@@ -1,0 +1,155 @@
+package dev.ordeal.nemesis;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.running.RunningBackend;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the faults of connections with real proxies, in front of a server that counts requests. */
+class ConnectionFaultsTest {
+  private static final Shape LINK = Shape.link("clients", "n1");
+
+  private final AtomicInteger processed = new AtomicInteger();
+  @TempDir private Path folder;
+  private HttpServer server;
+  private Cluster cluster;
+
+  @BeforeEach
+  void open() throws IOException {
+    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          processed.incrementAndGet();
+          exchange.sendResponseHeaders(204, -1);
+          exchange.close();
+        });
+    server.start();
+    cluster =
+        RunningBackend.at("127.0.0.1:" + server.getAddress().getPort())
+            .probe(Question.http("/"))
+            .open(new Site(7, folder, folder.resolve("data")));
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+    server.stop(0);
+  }
+
+  private Socket connect() throws IOException {
+    var address = cluster.nodes().get(0).address();
+    var socket = new Socket(address.getAddress(), address.getPort());
+    socket.setSoTimeout(20_000);
+    return socket;
+  }
+
+  /** Returns the status of a request, or how it failed. */
+  private static String request(Socket socket) throws IOException {
+    try {
+      socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+      var response = new byte[4096];
+      int count = socket.getInputStream().read(response);
+      return count < 0 ? "closed" : new String(response, 9, 3, StandardCharsets.UTF_8);
+    } catch (SocketTimeoutException silent) {
+      return "silent";
+    } catch (SocketException reset) {
+      return "reset";
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lose-responses clients->n1 1, reset, 1, responses lost: 1 on clients->n1",
+    "http-error clients->n1 429 before 100%, 429, 0, errors returned: 1 on clients->n1",
+    "http-error clients 500 after 1, 500, 1, errors returned: 1 on clients->n1"
+  })
+  void a_fault_is_confirmed_by_what_it_did(String text, String seen, int arrived, String evidence)
+      throws Exception {
+    Fault fault = Plan.parse(text).faults().get(0);
+    var nemesis = RealFaults.nemesis(fault);
+    nemesis.requireSupport(cluster);
+    int before = processed.get();
+    World.inject(nemesis, fault, 0, cluster);
+    try (var socket = connect()) {
+      assertThat(request(socket)).isEqualTo(seen);
+    }
+    assertThat(processed.get() - before).isEqualTo(arrived);
+    assertThat(World.takeBack(nemesis, fault, cluster)).asString().contains("bit=true", evidence);
+    try (var socket = connect()) {
+      assertThat(request(socket)).isEqualTo("204");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lose-responses %s 1", "silence %s", "http-error %s 503 after 1"})
+  void a_fault_that_meets_only_probes_is_not_confirmed(String text) throws Exception {
+    Fault fault = Plan.parse(text.formatted(LINK.word())).faults().get(0);
+    var nemesis = RealFaults.nemesis(fault);
+    World.inject(nemesis, fault, 0, cluster);
+    var link = new Link("clients", "n1");
+    var replies =
+        cluster.capability(Probes.class).orElseThrow().links(List.of(link), 1, ofSeconds(20));
+    assertThat(replies.values())
+        .extracting(Probes.Reply::answer)
+        .containsExactly(Probes.Answer.ANSWERED);
+    assertThat(World.takeBack(nemesis, fault, cluster)).asString().contains("bit=false");
+  }
+
+  @Test
+  void silence_outlasts_every_heal() throws Exception {
+    try (var old = connect()) {
+      assertThat(request(old)).isEqualTo("204");
+      var silence = Fault.silence(LINK);
+      var nemesis = RealFaults.nemesis(silence);
+      World.inject(nemesis, silence, 0, cluster);
+      old.setSoTimeout(200);
+      assertThat(request(old)).isEqualTo("silent");
+      nemesis.heal(cluster);
+      var network = cluster.capability(Network.class).orElseThrow();
+      for (var cut : Network.Cut.values()) {
+        network.cut(LINK.grudge(cluster, new SplittableRandom(0)), cut).lift();
+      }
+      network.heal();
+      assertThat(request(old)).isEqualTo("silent");
+      try (var fresh = connect()) {
+        assertThat(request(fresh)).isEqualTo("204");
+      }
+    }
+  }
+
+  @Test
+  void a_link_on_which_no_connection_is_opened_is_rejected() {
+    var backwards = Fault.silence(Shape.link("n1", "clients")).once(ofMillis(1)).nemesis();
+    assertThatThrownBy(() -> backwards.requireSupport(cluster))
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContaining("name the side that opens the connections first");
+  }
+}

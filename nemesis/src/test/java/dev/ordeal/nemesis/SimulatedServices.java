@@ -1,0 +1,102 @@
+package dev.ordeal.nemesis;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Jvms;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.Services.Member;
+import dev.ordeal.harness.cluster.Traffic;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Presents a simulated cluster as services, to test schedules in virtual time: {@code app} (n1 and
+ * n2), {@code db} (n3, no JVM), {@code cache} (n4) and the exempt HTTP service {@code pay} (n5).
+ */
+final class SimulatedServices {
+  private static final Services SERVICES =
+      new Services(
+          List.of(
+              new Member("db", "processes", List.of("n3"), List.of(), false, false),
+              new Member("cache", "processes", List.of("n4"), List.of(), false, false),
+              new Member("pay", "running", List.of("n5"), List.of(), true, true),
+              new Member(
+                  "app",
+                  "processes",
+                  List.of("n1", "n2"),
+                  List.of("db", "cache", "pay"),
+                  false,
+                  true)));
+
+  private SimulatedServices() {}
+
+  /**
+   * Returns the cluster.
+   *
+   * @param restart the virtual time that the restart of n1 takes
+   */
+  static Cluster of(World world, Duration restart) {
+    Cluster cluster = world.cluster();
+    var processes = cluster.capability(Processes.class).orElseThrow();
+    var jvms = cluster.capability(Jvms.class).orElseThrow();
+    InvocationHandler slowStart =
+        (self, method, args) -> {
+          if (method.getName().equals("startTogether")
+              && ((List<?>) args[0]).contains(world.node("n1"))) {
+            world.pass(restart);
+          }
+          return method.invoke(processes, args);
+        };
+    InvocationHandler exceptDb =
+        (self, method, args) ->
+            method.getName().equals("obstacle") && ((Node) args[1]).name().equals("n3")
+                ? Optional.of("n3 is no JVM")
+                : method.invoke(jvms, args);
+    return new Lacking(
+        cluster,
+        Map.of(
+            Services.class, Optional.of(SERVICES),
+            Traffic.class, Optional.empty(),
+            Processes.class, Optional.of(proxy(Processes.class, slowStart)),
+            Jvms.class, Optional.of(proxy(Jvms.class, exceptDb)),
+            Network.class,
+                Optional.of(new Counting(cluster.capability(Network.class).orElseThrow()))));
+  }
+
+  private static Object proxy(Class<?> type, InvocationHandler handler) {
+    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
+  }
+
+  /** Pretends that each fault of connections affects one request on each link. */
+  private record Counting(Network simulated) implements Network {
+    @Override
+    public Imposed impose(Set<Link> links, Disturbance disturbance) {
+      if (!(disturbance instanceof Disturbance.OfConnections)) {
+        return simulated.impose(links, disturbance);
+      }
+      return new Imposed() {
+        @Override
+        public void lift() {}
+
+        @Override
+        public Map<Link, Long> affected() {
+          return links.stream().collect(Collectors.toMap(link -> link, link -> 1L));
+        }
+      };
+    }
+
+    @Override
+    public void heal() {
+      simulated.heal();
+    }
+  }
+}
