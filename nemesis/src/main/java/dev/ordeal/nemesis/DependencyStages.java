@@ -182,14 +182,14 @@ final class DependencyStages {
     boolean pauses = !app.isExempt() && allows.test(pause);
     var steps = new ArrayList<Step>();
     for (Member dependency : dependencies) {
-      Shape links = Shape.pair(victim, dependency.name());
+      String name = dependency.name();
       steps.add(
           pauses
-              ? new Step(Fault.slow(links, ofMillis(50)), 0.3, 1.4)
-              : new Step(Fault.slow(links, Duration.ofSeconds(30)), 1.3, 4.5));
+              ? new Step(Fault.slow(Shape.pair(app.name(), name), ofMillis(50)), 0.2, 1.5)
+              : new Step(Fault.slow(Shape.pair(victim, name), Duration.ofSeconds(30)), 1.5, 4.3));
     }
     if (pauses) {
-      steps.add(new Step(pause, 1.3, 4.5));
+      steps.add(new Step(pause, 1.5, 4.3));
     }
     return new Stage(steps, 6);
   }

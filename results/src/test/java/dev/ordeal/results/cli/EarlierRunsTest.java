@@ -100,8 +100,17 @@ class EarlierRunsTest {
     assertThat(ordeal("show", run)).isZero();
     assertThat(out.toString()).contains("Unsynced writes were not tested", "was in force");
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
-    assertThat(verdict).content().contains("\"version\": 3,", "note_kinds");
+    assertThat(verdict).content().contains("\"version\": 4,", "note_kinds");
     assertThat(ordeal("report", run)).isZero();
+  }
+
+  @Test
+  void a_run_of_format_3_has_no_services() throws IOException {
+    copy(STORED.resolveSibling("format-3"));
+    String run = "register/2026-12-26T09.32.13.188Z";
+    assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
+    assertThat(ordeal("report", run)).isZero();
+    assertThat(store.resolve(run).resolve("report.html")).content().contains("\"services\":[]");
   }
 
   @Test
@@ -113,9 +122,9 @@ class EarlierRunsTest {
     Files.writeString(file, stored.replace("\"version\": 1,", ""));
     assertThat(ordeal("show", SOUND)).isZero();
 
-    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 4,"));
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 5,"));
     assertThat(ordeal("show", SOUND)).isGreaterThan(1);
-    assertThat(out.toString()).contains("its version is 4", "versions 1 to 3: use a newer Ordeal");
+    assertThat(out.toString()).contains("its version is 5", "versions 1 to 4: use a newer Ordeal");
   }
 
   private int ordeal(String command, String... args) {

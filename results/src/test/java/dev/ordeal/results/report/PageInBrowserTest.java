@@ -3,11 +3,19 @@ package dev.ordeal.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import dev.ordeal.results.Samples;
+import dev.ordeal.results.run.RunInfo;
+import dev.ordeal.results.run.RunInfo.ClusterInfo;
+import dev.ordeal.results.run.RunInfo.Faults;
+import dev.ordeal.results.run.RunInfo.ServiceInfo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +53,10 @@ class PageInBrowserTest {
     String page =
         ReportPage.render(
             Samples.info("lock"), history, Optional.of(Samples.judge(history)), "text", folder);
+    show(page);
+  }
+
+  private static void show(String page) throws Exception {
     Path file = Files.writeString(folder.resolve("report.html"), page);
     browser.get("about:blank");
     browser.get(file.toUri().toString());
@@ -76,6 +88,71 @@ class PageInBrowserTest {
     browser.findElement(By.cssSelector("#picture g[data-process='3']:last-of-type rect")).click();
     assertThat(text("detail")).contains("p3 at n4", "n4 woke up <b>late</b>");
     assertThat(browser.getCurrentUrl()).contains("op=");
+  }
+
+  @Test
+  void the_services_table_shows_which_links_met_faults_and_which_none() throws Exception {
+    var services =
+        List.of(
+            new ServiceInfo("db", "containers", List.of("db"), List.of(), false, false),
+            new ServiceInfo("<b>pay", "running", List.of("<b>pay"), List.of(), true, true),
+            new ServiceInfo(
+                "app",
+                "processes",
+                List.of("app-1", "app-2"),
+                List.of("db", "<b>pay"),
+                false,
+                true));
+    var nodes = List.of("db", "<b>pay", "app-1", "app-2");
+    var cluster = new ClusterInfo("stack", "", nodes, nodes.subList(2, 4), services);
+    var faults = new Faults("", Map.of("silence", "end-silence", "kill", "restart"));
+    var one = Samples.info("shop");
+    var info =
+        new RunInfo(
+            "shop",
+            one.started(),
+            1,
+            "",
+            "",
+            cluster,
+            2,
+            one.timeLimit(),
+            faults,
+            one.expected(),
+            Map.of(),
+            Optional.empty(),
+            one.environment(),
+            "");
+    var history =
+        History.of(
+            Stream.of(
+                    step("silence", Map.of("link", Map.of("db", List.of("app-2")), "bit", true)),
+                    step("end-silence", Map.of()),
+                    step("silence", Map.of("link", Map.of("db", List.of("app-1")), "bit", false)),
+                    step("kill", Map.of("nodes", List.of("app-1"), "bit", true)))
+                .flatMap(List::stream)
+                .toList());
+    show(ReportPage.render(info, history, Optional.empty(), "text", folder));
+    assertThat(browser.findElements(By.cssSelector("#services tr")))
+        .extracting(
+            row ->
+                row.findElements(By.cssSelector("th, td")).stream()
+                    .map(WebElement::getText)
+                    .collect(Collectors.joining("|")))
+        .containsExactly(
+            "service or link||silence|kill",
+            "clients → app|HTTP|met no fault",
+            "app|processes: app-1 app-2||1 of 1",
+            "app → db||1 of 2|",
+            "app → <b>pay|HTTP|met no fault",
+            "<b>pay|running, exempt from faults|met no fault",
+            "db|containers|met no fault");
+  }
+
+  private static List<Op> step(String f, Map<String, ?> result) {
+    return List.of(
+        new Op(Op.UNPLACED, 1_000_000, Op.NEMESIS, Op.Type.INVOKE, f, null, null),
+        new Op(Op.UNPLACED, 1_000_000, Op.NEMESIS, Op.Type.INFO, f, result, null));
   }
 
   @Test
