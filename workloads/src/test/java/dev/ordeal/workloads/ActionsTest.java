@@ -10,15 +10,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.harness.FaultPlan;
+import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.client.http.Http;
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -35,8 +40,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -216,6 +223,50 @@ class ActionsTest {
 
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.verdict().reason()).contains("no order succeeded", "Connection refused");
+  }
+
+  /** Otherwise a plan would begin, or a trigger fire, although the application never worked. */
+  @Test
+  void a_fault_schedule_sees_actions_but_no_observations() {
+    var seen = new HashSet<String>();
+    class Listening implements FaultPlan, Nemesis {
+      @Override
+      public String text() {
+        return "listen";
+      }
+
+      @Override
+      public Nemesis nemesis() {
+        return this;
+      }
+
+      @Override
+      public Generator schedule() {
+        return Generators.sleep(ofSeconds(1)).stopWhen(op -> seen.add(op.f()) && seen.size() > 1);
+      }
+
+      @Override
+      public Map<String, String> kinds() {
+        return Map.of();
+      }
+
+      @Override
+      public Set<String> fs() {
+        return Set.of();
+      }
+
+      @Override
+      public Object invoke(Op op, Cluster cluster) {
+        throw new UnsupportedOperationException("the schedule has no operations");
+      }
+
+      @Override
+      public void heal(Cluster cluster) {}
+    }
+
+    trial(orders().always(() -> List.of())).faults(new Listening()).run();
+
+    assertThat(seen).containsExactly("order");
   }
 
   @Test
