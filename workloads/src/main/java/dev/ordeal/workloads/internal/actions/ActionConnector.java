@@ -176,7 +176,8 @@ public record ActionConnector(
     /** Closes every client, even if closing one of them fails. */
     private void close(Iterator<ActionKind> rest) throws IOException {
       if (rest.hasNext()) {
-        try (Client unused = clients.remove(rest.next().name())) {
+        Client client = clients.remove(rest.next().name());
+        try (client) {
           close(rest);
         }
       }
