@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,13 +14,25 @@ import java.util.TreeMap;
  *     belongs to a proxy that only this node uses, so that the nemesis can cut that one link.
  * @param data the folder for durable data, as the node sees it
  * @param ports the addresses for each additional port that was declared on the backend, by name
+ * @param endpoints in a cluster of services, the address through which this node must reach each
+ *     port of each node
  */
 public record NodePlace(
     String name,
     HostPort listen,
     SortedMap<String, HostPort> peers,
     String data,
-    SortedMap<String, Port> ports) {
+    SortedMap<String, Port> ports,
+    List<Endpoint> endpoints) {
+  /**
+   * The address through which a node reaches a port of a node of some service.
+   *
+   * @param service the name of the service
+   * @param node the name of the node
+   * @param port the name of the port, which is empty for the main port
+   * @param address the address of a proxy that only this link uses
+   */
+  public record Endpoint(String service, String node, String port, HostPort address) {}
 
   /**
    * The addresses for an additional named port.
@@ -42,6 +55,17 @@ public record NodePlace(
   public NodePlace {
     peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
     ports = Collections.unmodifiableSortedMap(new TreeMap<>(ports));
+    endpoints = List.copyOf(endpoints);
+  }
+
+  /** Creates an instance for a node of a cluster without services. */
+  public NodePlace(
+      String name,
+      HostPort listen,
+      SortedMap<String, HostPort> peers,
+      String data,
+      SortedMap<String, Port> ports) {
+    this(name, listen, peers, data, ports, List.of());
   }
 
   /** Creates an instance for a node without additional ports. */
@@ -67,6 +91,40 @@ public record NodePlace(
     return port(port).peers();
   }
 
+  /**
+   * Returns the address through which this node must reach the main port of a service.
+   *
+   * @param service the name of a node, or of a service, which stands for its first node
+   * @throws IllegalArgumentException if there is no such service
+   */
+  public HostPort service(String service) {
+    return service(service, "");
+  }
+
+  /** Returns the address of a named port, as {@link #service(String)} does for the main port. */
+  public HostPort service(String service, String port) {
+    return addresses(service, port).stream()
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "there is no service %s%s; the services with ports are %s"
+                        .formatted(
+                            service, port.isEmpty() ? "" : " with a port " + port, services())));
+  }
+
+  List<HostPort> addresses(String service, String port) {
+    return endpoints.stream()
+        .filter(one -> one.service().equals(service) || one.node().equals(service))
+        .filter(one -> one.port().equals(port))
+        .map(Endpoint::address)
+        .toList();
+  }
+
+  List<String> services() {
+    return endpoints.stream().map(Endpoint::service).distinct().toList();
+  }
+
   private Port port(String port) {
     var found = ports.get(port);
     if (found == null) {
@@ -88,6 +146,8 @@ public record NodePlace(
    * ${addresses}} (those of all nodes, separated by commas). The last four can refer to another
    * node, as in {@code ${n1.host}}, or to a named port, as in {@code ${peer.port}} and {@code
    * ${n1.peer.port}}.
+   *
+   * <p>The name of a service works like that of a node, as in {@code ${db.address}}.
    *
    * @throws SetupFailure if a placeholder is unknown; the message lists the valid ones
    */

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +32,29 @@ final class PlaceText {
   private Optional<String> value(String words) {
     return switch (words) {
       case "name" -> Optional.of(place.name());
-      case "number" -> Optional.of(place.name().replaceAll("\\D", ""));
+      case "number" -> Optional.of(number());
       case "data" -> Optional.of(place.data());
-      default -> address(new ArrayDeque<>(List.of(words.split("\\.", -1))));
+      default -> {
+        var segments = List.of(words.split("\\.", -1));
+        yield address(new ArrayDeque<>(segments)).or(() -> ofService(segments));
+      }
     };
+  }
+
+  /** Returns 2 for {@code n2} and {@code app-2}, and 1 for the only node of a service. */
+  private String number() {
+    return place.services().contains(place.name())
+        ? "1"
+        : place.name().replaceFirst(".*-(?=\\d+$)", "").replaceAll("\\D", "");
+  }
+
+  /** Resolves {@code db.host}, {@code db.admin.host} and the like. */
+  private Optional<String> ofService(List<String> words) {
+    if (words.size() != 2 && words.size() != 3) {
+      return Optional.empty();
+    }
+    var all = place.addresses(words.get(0), words.size() == 3 ? words.get(1) : "");
+    return all.isEmpty() ? Optional.empty() : part(words.get(words.size() - 1), all.get(0), all);
   }
 
   /**
@@ -48,12 +68,16 @@ final class PlaceText {
     if (at == null || words.size() != 1) {
       return Optional.empty();
     }
-    return switch (words.element()) {
+    return part(words.element(), at, all.values());
+  }
+
+  private static Optional<String> part(String word, HostPort at, Collection<HostPort> all) {
+    return switch (word) {
       case "host" -> Optional.of(at.host());
       case "port" -> Optional.of("" + at.port());
       case "address" -> Optional.of(at.toString());
       case "addresses" ->
-          Optional.of(all.values().stream().map(Object::toString).collect(Collectors.joining(",")));
+          Optional.of(all.stream().map(Object::toString).collect(Collectors.joining(",")));
       default -> Optional.empty();
     };
   }
@@ -66,9 +90,12 @@ final class PlaceText {
   private SetupFailure unknown(String open) {
     return new SetupFailure(
         ("unknown placeholder %s for %s: use ${name}, ${number}, ${data}, ${host}, ${port},"
-                + " ${address} or ${addresses}. The last four can refer to another node or port,"
-                + " as in ${n1.host}, ${peer.host} or ${n1.peer.host}; the nodes are %s, and the"
-                + " ports are %s")
-            .formatted(open, place.name(), place.all().keySet(), place.ports().keySet()));
+             + " ${address} or ${addresses}. The last four can refer to another node or port, as in"
+             + " ${n1.host}, ${peer.host} or ${n1.peer.host}; the nodes are %s, and the ports are"
+             + " %s")
+                .formatted(open, place.name(), place.all().keySet(), place.ports().keySet())
+            + (place.services().isEmpty()
+                ? ""
+                : "; the services with ports are " + place.services()));
   }
 }

@@ -47,6 +47,15 @@ public record Roles(Map<String, Set<String>> nodes, Set<String> clientsAt) {
     return new Roles(all, clientsAt);
   }
 
+  /** Returns these roles and the others. If the others place the clients, that takes precedence. */
+  Roles and(Roles others) {
+    var all = new Roles(nodes, others.clientsAt.isEmpty() ? clientsAt : others.clientsAt);
+    for (var role : others.nodes.entrySet()) {
+      all = all.with(role.getKey(), List.copyOf(role.getValue()));
+    }
+    return all;
+  }
+
   Roles withClientsAt(List<String> places) {
     return new Roles(nodes, new LinkedHashSet<>(places));
   }

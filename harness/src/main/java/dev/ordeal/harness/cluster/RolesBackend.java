@@ -44,9 +44,10 @@ final class RolesBackend extends ForwardingBackend {
 
   @Override
   protected Cluster stand(Cluster opened) {
+    var all = opened.capability(Roles.class).map(own -> own.and(roles)).orElse(roles);
     try {
       var names = opened.nodes().stream().map(Node::name).toList();
-      roles.require(names);
+      all.require(names);
       machines.require(names);
     } catch (SetupFailure failure) {
       opened.close();
@@ -58,7 +59,7 @@ final class RolesBackend extends ForwardingBackend {
         if (kind == Machines.class && !machines.nodes().isEmpty()) {
           return Optional.of(kind.cast(Machines.of(machines.nodes())));
         }
-        return kind == Roles.class ? Optional.of(kind.cast(roles)) : super.capability(kind);
+        return kind == Roles.class ? Optional.of(kind.cast(all)) : super.capability(kind);
       }
     };
   }

@@ -8,11 +8,17 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.internal.containers.links.ContainerNetwork;
+import dev.ordeal.harness.internal.containers.links.LinksContainer;
+import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
+import dev.ordeal.harness.internal.containers.nodes.ImageSource;
 import dev.ordeal.harness.internal.nodes.HttpQuestion;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
-import dev.ordeal.harness.internal.nodes.Opening;
 import dev.ordeal.harness.internal.ports.PortNames;
+import dev.ordeal.harness.internal.services.ServiceCluster;
+import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +27,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
-import org.testcontainers.containers.wait.strategy.WaitStrategy;
 
 /**
  * A backend that runs each node as a container on a private Docker network. The container engine
@@ -41,16 +45,12 @@ import org.testcontainers.containers.wait.strategy.WaitStrategy;
  * their {@link NodePlace}. Otherwise they bypass the proxies, and network faults have no effect.
  */
 public final class ContainerBackend implements Backend {
-  /** Leaves readiness checks to Ordeal: a node has no mapped port, and may have no shell. */
-  static final WaitStrategy READY_AT_ONCE =
-      new AbstractWaitStrategy() {
-        @Override
-        protected void waitUntilReady() {}
-      };
 
-  private final ContainerSettings settings;
+  private static final int DEFAULT_PORT = 7000;
 
-  private ContainerBackend(ContainerSettings settings) {
+  private final ServiceSpec settings;
+
+  private ContainerBackend(ServiceSpec settings) {
     this.settings = settings;
     if (settings.nodes().count() < 1 || settings.nodes().count() > LinksContainer.NODES_MAX) {
       throw new IllegalArgumentException(
@@ -69,14 +69,7 @@ public final class ContainerBackend implements Backend {
    *     maximum
    */
   public static ContainerBackend of(int nodes, String image) {
-    return new ContainerBackend(
-        ContainerSettings.of(
-            nodes,
-            image,
-            engine -> {
-              var name = new Images(engine).require(image);
-              return place -> Images.container(name).waitingFor(READY_AT_ONCE);
-            }));
+    return of(nodes, image, ImageSource.named(image));
   }
 
   /**
@@ -84,14 +77,7 @@ public final class ContainerBackend implements Backend {
    * {@link #command(String...)} to specify the main class and its arguments.
    */
   public static ContainerBackend of(int nodes, JavaImage image) {
-    return new ContainerBackend(
-        ContainerSettings.of(
-            nodes,
-            "Java classes",
-            engine -> {
-              var name = image.build(engine);
-              return place -> Images.container(name).waitingFor(READY_AT_ONCE);
-            }));
+    return of(nodes, "Java classes", new ImageSource(image.builder()::build, container -> {}));
   }
 
   /**
@@ -101,14 +87,19 @@ public final class ContainerBackend implements Backend {
    */
   public static ContainerBackend of(
       int nodes, Function<NodePlace, ? extends GenericContainer<?>> containers) {
-    return new ContainerBackend(ContainerSettings.of(nodes, "user-defined", engine -> containers));
+    return of(nodes, "user-defined", engine -> containers);
+  }
+
+  private static ContainerBackend of(int nodes, String what, ContainerRunner.Source containers) {
+    return new ContainerBackend(
+        ContainerRunner.service(nodes, what, containers).withPort(LinkLayout.FIRST, DEFAULT_PORT));
   }
 
   /**
    * Returns a copy whose nodes listen on the given port in their containers. The default is 7000.
    */
   public ContainerBackend port(int port) {
-    return new ContainerBackend(settings.with(settings.program().withPort(port)));
+    return new ContainerBackend(settings.withPort(LinkLayout.FIRST, port));
   }
 
   /**
@@ -122,17 +113,17 @@ public final class ContainerBackend implements Backend {
    */
   public ContainerBackend port(String name, int port) {
     var one = PortNames.of(name).get(0);
-    if (settings.program().more().size() == LinksContainer.PORTS_MAX
-        || settings.program().more().containsKey(one)) {
+    var named = settings.ports().stream().skip(1).sorted().toList();
+    if (named.size() == LinksContainer.PORTS_MAX || named.contains(one)) {
       throw new IllegalArgumentException(
           "cannot add the port "
               + one
               + ": names must be unique and at most "
               + LinksContainer.PORTS_MAX
               + " are allowed, but the backend already has "
-              + settings.program().more().keySet());
+              + named);
     }
-    return new ContainerBackend(settings.with(settings.program().withPort(one, port)));
+    return new ContainerBackend(settings.withPort(one, port));
   }
 
   /**
@@ -141,7 +132,7 @@ public final class ContainerBackend implements Backend {
    * command is used.
    */
   public ContainerBackend command(Function<? super NodePlace, ? extends List<String>> command) {
-    return new ContainerBackend(settings.with(settings.program().withCommand(command)));
+    return new ContainerBackend(settings.withCommand(command));
   }
 
   /**
@@ -158,13 +149,13 @@ public final class ContainerBackend implements Backend {
    * values.
    */
   public ContainerBackend file(String path, String text) {
-    return new ContainerBackend(settings.with(settings.program().withFile(path, text)));
+    return new ContainerBackend(settings.withFile(path, text));
   }
 
   /** Returns a copy whose nodes get these environment variables in addition to the image's. */
   public ContainerBackend environment(
       Function<? super NodePlace, ? extends Map<String, String>> environment) {
-    return new ContainerBackend(settings.with(settings.program().withEnvironment(environment)));
+    return new ContainerBackend(settings.withEnvironment(environment));
   }
 
   /**
@@ -172,7 +163,7 @@ public final class ContainerBackend implements Backend {
    * default is {@code /data}.
    */
   public ContainerBackend data(String folder) {
-    return new ContainerBackend(settings.with(settings.program().withData(folder)));
+    return new ContainerBackend(settings.with(runner().withData(folder)));
   }
 
   /**
@@ -244,7 +235,7 @@ public final class ContainerBackend implements Backend {
    * Toxiproxy cannot report whether the system under test sends traffic over a link.
    */
   public ContainerBackend proxies(ProxyServer server) {
-    return new ContainerBackend(settings.with(server));
+    return with(runner().network().withOriginalImage(server::originalImage));
   }
 
   /**
@@ -253,7 +244,7 @@ public final class ContainerBackend implements Backend {
    * engines of the swarm to run on this machine.
    */
   public ContainerBackend on(Swarm swarm) {
-    return new ContainerBackend(settings.with(swarm));
+    return with(runner().network().on(swarm.placement()));
   }
 
   /**
@@ -295,20 +286,20 @@ public final class ContainerBackend implements Backend {
 
   /** Returns a copy that behaves as with {@code -Dordeal.containers.direct=false}. */
   ContainerBackend indirect() {
-    return new ContainerBackend(settings.indirect());
+    return with(runner().network().indirect());
   }
 
   @Override
   public String name() {
-    return ContainerCluster.BACKEND;
+    return settings.kind().word();
   }
 
   @Override
   public String describe() {
     return settings.nodes().count()
         + " containers ("
-        + settings.what()
-        + settings.swarm().map(swarm -> ", over " + swarm).orElse("")
+        + runner().what()
+        + runner().network().swarm().map(swarm -> ", over " + swarm).orElse("")
         + (settings.nodes().has(Option.PACKETS)
             ? "), links between nodes cut by dropping packets"
             : "), each directed link through a Toxiproxy proxy in a separate container")
@@ -317,11 +308,18 @@ public final class ContainerBackend implements Backend {
 
   @Override
   public Cluster open(Site site) {
-    var cluster = new ContainerCluster(settings, site);
-    return Opening.open(cluster, cluster::open);
+    return ServiceCluster.open(List.of(settings), site);
   }
 
   private ContainerBackend with(NodeSettings nodes) {
     return new ContainerBackend(settings.with(nodes));
+  }
+
+  private ContainerBackend with(ContainerNetwork.Settings network) {
+    return new ContainerBackend(settings.with(runner().with(network)));
+  }
+
+  private ContainerRunner runner() {
+    return (ContainerRunner) settings.runner();
   }
 }

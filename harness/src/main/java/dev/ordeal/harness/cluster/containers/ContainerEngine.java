@@ -1,292 +1,32 @@
 package dev.ordeal.harness.cluster.containers;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerException;
-import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.internal.AccessMode;
-import dev.ordeal.harness.internal.Waiting;
-import dev.ordeal.harness.internal.platform.Architecture;
-import dev.ordeal.harness.internal.platform.Proc;
-import dev.ordeal.results.Settings;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
-import java.net.UnknownHostException;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeoutException;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
-import org.testcontainers.DockerClientFactory;
-import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 
 /**
- * The container engine that Testcontainers finds. Every call to the engine has a timeout and
- * completes even if the calling thread is interrupted, because faults must still be healed and
- * clusters closed after an interrupt.
+ * Tests whether a container engine is usable.
  *
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
 public final class ContainerEngine {
-  private static final Duration BOUND = Duration.ofSeconds(90);
-  private static final int BRIDGE_DIGITS = 12;
-  private static final Object LOCK = new Object();
-  private static final Set<String> UNOBTAINABLE = ConcurrentHashMap.newKeySet();
-  private static @Nullable ContainerEngine found;
-  private static @Nullable SetupFailure missing;
+  private static final ContainerEngine FOUND = new ContainerEngine();
 
-  private final DockerClient client;
-  private final EngineApi api;
-  private final String host;
-  private final boolean isInSwarm;
-  private final Set<Future<?>> underWay = ConcurrentHashMap.newKeySet();
-  private volatile @Nullable String lost;
-  private final ExecutorService callers =
-      Executors.newCachedThreadPool(
-          task -> {
-            var thread = new Thread(task, "ordeal-engine");
-            thread.setDaemon(true);
-            return thread;
-          });
-
-  ContainerEngine(DockerClient client, EngineApi api, String host) {
-    this(client, api, host, false);
-  }
-
-  private ContainerEngine(DockerClient client, EngineApi api, String host, boolean isInSwarm) {
-    this.client = client;
-    this.api = api;
-    this.host = host;
-    this.isInSwarm = isInSwarm;
-  }
-
-  /** Returns an engine that is a swarm member and whose machine has the given address. */
-  static ContainerEngine inSwarm(DockerClient client, EngineApi api, String address) {
-    return new ContainerEngine(client, api, address, true);
-  }
+  private ContainerEngine() {}
 
   /**
-   * Returns the container engine that Testcontainers is configured to use. The lookup happens once
-   * per JVM.
+   * Returns if Testcontainers finds a usable engine. The lookup happens once per JVM.
    *
-   * @throws SetupFailure if no engine is usable; the message gives the reason and a fix
+   * @throws dev.ordeal.harness.cluster.SetupFailure if it does not, with the reason and a fix
    */
   public static ContainerEngine find() {
-    synchronized (LOCK) {
-      if (found == null && missing == null) {
-        connect();
-      }
-      if (missing != null) {
-        throw new SetupFailure(String.valueOf(missing.getMessage()), missing);
-      }
-      return Objects.requireNonNull(found);
-    }
+    Engine.find();
+    return FOUND;
   }
 
   /** Returns the reason why no container engine is usable, or empty if one is. */
   public static Optional<String> problem() {
-    try {
-      find();
-      return Optional.empty();
-    } catch (SetupFailure failure) {
-      return Optional.of(String.valueOf(failure.getMessage()));
-    }
-  }
-
-  private static void connect() {
-    EngineDiagnosis diagnosis = null;
-    try {
-      diagnosis = EngineDiagnosis.ofThisMachine();
-      diagnosis.refuseWrongChoice();
-      ApiVersion.settle(diagnosis.newestApi());
-      found = connected(System.getenv());
-    } catch (SetupFailure failure) {
-      missing = failure;
-    } catch (LinkageError failure) {
-      missing = new SetupFailure(MixedLibraries.explain(failure), failure);
-    } catch (RuntimeException failure) {
-      missing =
-          new SetupFailure(
-              diagnosis == null ? String.valueOf(failure) : diagnosis.explain(failure), failure);
-    }
-  }
-
-  /** Connects. Testcontainers' own client is created last, because creating it starts Ryuk. */
-  private static ContainerEngine connected(Map<String, String> environment) {
-    MixedLibraries.require();
-    var factory = DockerClientFactory.instance();
-    var transport = factory.getTransportConfig();
-    var client = DockerClientProviderStrategy.getClientForConfig(transport);
-    var api = new EngineApi(transport.getDockerHost(), transport.getSslConfig());
-    boolean hostKnown = EngineHost.settle(client, api.host(), environment);
-    var early = new ContainerEngine(client, api, "");
-    new EnginePreparation(new Images(early), environment, hostKnown).prepare();
-    return new ContainerEngine(factory.client(), api, factory.dockerHostIpAddress());
-  }
-
-  /** Returns the engine's client, which is thread-safe. */
-  DockerClient client() {
-    return client;
-  }
-
-  /** Returns raw HTTP access, for requests that the client does not support. */
-  EngineApi api() {
-    return api;
-  }
-
-  /** Records that an image could not be pulled to this engine, so that it is not tried again. */
-  void cannotObtain(String image) {
-    UNOBTAINABLE.add(api.host() + " " + image);
-  }
-
-  /** Returns whether an earlier attempt to pull the image to this engine failed. */
-  boolean isUnobtainable(String image) {
-    return UNOBTAINABLE.contains(api.host() + " " + image);
-  }
-
-  /** Starts a Testcontainers container on this engine. */
-  void start(GenericContainer<?> container) {
-    if (isInSwarm) {
-      new FarStart(container, client).run();
-    } else {
-      container.start();
-    }
-  }
-
-  /** Marks the engine as lost: cancels the calls in flight and rejects new ones. */
-  void giveUp(String why) {
-    lost = why;
-    underWay.forEach(call -> call.cancel(true));
-  }
-
-  /** Returns whether the engine has been marked as lost. */
-  boolean isLost() {
-    return lost != null;
-  }
-
-  /**
-   * Returns the architecture of the engine's machine.
-   *
-   * @throws SetupFailure if the engine does not run Linux containers
-   */
-  Architecture architecture() {
-    var info = call("reading its description", () -> client.infoCmd().exec());
-    if ("windows".equalsIgnoreCase(info.getOsType())) {
-      throw new SetupFailure(
-          "the container engine runs Windows containers, but Ordeal needs Linux containers: choose"
-              + " \"Switch to Linux containers\" in Docker Desktop");
-    }
-    return Architecture.named(String.valueOf(info.getArchitecture()));
-  }
-
-  /** Returns the host on which the engine publishes container ports. */
-  String host() {
-    return host;
-  }
-
-  /** Returns the single address on which to publish ports, if one is known to be sufficient. */
-  Optional<String> publishesAt() {
-    try {
-      boolean isHere = InetAddress.getByName(host).isLoopbackAddress();
-      return isHere ? Optional.of("127.0.0.1") : Optional.of(host).filter(at -> isInSwarm);
-    } catch (UnknownHostException elsewhere) {
-      return Optional.empty();
-    }
-  }
-
-  /**
-   * Returns whether this machine is attached to a bridge network of the engine, and so may reach
-   * its containers directly. {@code -Dordeal.containers.direct=false} forces the result to false.
-   *
-   * <p>The bridge is identified by its interface name, which the engine derives from the network
-   * id. Its address is not unique: a remote or rootless engine may use the same one.
-   */
-  boolean isAttachedTo(String network) {
-    if (Settings.find(AccessMode.SETTING).filter("false"::equals).isPresent()) {
-      return false;
-    }
-    try {
-      return NetworkInterface.getByName("br-" + network.substring(0, BRIDGE_DIGITS)) != null;
-    } catch (SocketException unknown) {
-      return false;
-    }
-  }
-
-  /**
-   * Returns whether a container's process runs on this machine and this JVM may inspect it. A
-   * process id from a remote engine would refer to an unrelated local process.
-   */
-  static boolean isHere(String container, long pid) {
-    var process = Proc.LOCAL.of(pid);
-    try {
-      return Files.readString(process.resolve("cgroup")).contains(container)
-          && Files.isReadable(process.resolve("fd"));
-    } catch (IOException elsewhere) {
-      return false;
-    }
-  }
-
-  /**
-   * Makes a call to the engine.
-   *
-   * @param what a description of the call, as in "the engine failed while <i>pausing n1</i>"
-   * @throws IllegalStateException if the call fails or takes longer than 90 seconds
-   */
-  <T extends @Nullable Object> T call(String what, Callable<T> call) {
-    return call(what, BOUND, call);
-  }
-
-  /** Makes a call to the engine with the given timeout. */
-  <T extends @Nullable Object> T call(String what, Duration bound, Callable<T> call) {
-    var running = callers.submit(call);
-    underWay.add(running);
-    try {
-      if (lost != null) {
-        throw new CancellationException();
-      }
-      return Waiting.get(running, bound.toNanos());
-    } catch (CancellationException gone) {
-      throw new IllegalStateException(what + " is not possible: " + lost, gone);
-    } catch (TimeoutException hangs) {
-      throw new IllegalStateException(
-          "the container engine did not finish "
-              + what
-              + " within "
-              + bound.toSeconds()
-              + " s: it is hung or overloaded; check the engine's log",
-          hangs);
-    } catch (ExecutionException failure) {
-      throw rethrown(what, Objects.requireNonNullElse(failure.getCause(), failure));
-    } finally {
-      running.cancel(true);
-      underWay.remove(running);
-    }
-  }
-
-  private static RuntimeException rethrown(String what, Throwable cause) {
-    if (cause instanceof SetupFailure setup) {
-      return setup;
-    }
-    var text = cause instanceof DockerException docker ? said(docker) : cause.toString();
-    return new IllegalStateException(
-        "the container engine failed while " + what + ": " + text, cause);
-  }
-
-  private static String said(DockerException refusal) {
-    return String.valueOf(refusal.getMessage()).strip();
+    return Engine.problem();
   }
 }

@@ -1,6 +1,9 @@
 package dev.ordeal.harness.cluster.containers;
 
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.Images;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Selects the Toxiproxy server that runs the proxies of a {@link ContainerBackend}.
@@ -66,5 +69,16 @@ public record ProxyServer(Choice choice, String image) {
   /** Selects Ordeal's own implementation of Toxiproxy, which is the default. */
   public static ProxyServer embedded() {
     return new ProxyServer(Choice.EMBEDDED, ORIGINAL);
+  }
+
+  /** Returns the image of the original Toxiproxy, or empty if Ordeal's server is to be used. */
+  Optional<String> originalImage(Engine engine) {
+    var images = new Images(engine);
+    return switch (choice) {
+      case EMBEDDED -> Optional.empty();
+      case ORIGINAL_IF_AVAILABLE ->
+          images.obtain(image) ? Optional.of(Images.named(image)) : Optional.empty();
+      case ORIGINAL -> Optional.of(images.require(image));
+    };
   }
 }

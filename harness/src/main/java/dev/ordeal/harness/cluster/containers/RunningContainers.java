@@ -1,17 +1,10 @@
 package dev.ordeal.harness.cluster.containers;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.NotModifiedException;
-import com.github.dockerjava.api.model.ExposedPort;
-import dev.ordeal.harness.cluster.HostPort;
-import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.cluster.running.NodeAction;
+import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.running.RunningBackend;
-import dev.ordeal.harness.internal.ports.Listening;
+import dev.ordeal.harness.internal.containers.nodes.AdoptedContainers;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.ContainerState;
 
 /**
@@ -25,13 +18,7 @@ import org.testcontainers.containers.ContainerState;
  * }</pre>
  */
 public final class RunningContainers {
-  private final int port;
-  private final List<Supplier<? extends ContainerState>> containers;
-
-  private RunningContainers(int port, List<Supplier<? extends ContainerState>> containers) {
-    this.port = port;
-    this.containers = containers;
-  }
+  private RunningContainers() {}
 
   /**
    * Returns a backend whose nodes {@code n1}, {@code n2}, ... are the given containers.
@@ -42,56 +29,14 @@ public final class RunningContainers {
   @SafeVarargs
   @SuppressWarnings("varargs")
   public static RunningBackend at(int port, Supplier<? extends ContainerState>... containers) {
-    return new RunningContainers(port, List.of(containers)).backend();
-  }
-
-  private RunningBackend backend() {
-    var addresses =
-        containers.stream()
-            .<Supplier<String>>map(container -> () -> address(container.get()).toString());
-    var start = on(RunningContainers::start);
-    return RunningBackend.at(addresses.toList())
-        .readyWhen(this::isListening)
-        .kills(on((engine, id) -> engine.killContainerCmd(id).exec()), start)
-        .stops(on((engine, id) -> engine.stopContainerCmd(id).exec()), start)
-        .pauses(
-            on((engine, id) -> engine.pauseContainerCmd(id).exec()),
-            on((engine, id) -> engine.unpauseContainerCmd(id).exec()));
-  }
-
-  private static void start(DockerClient engine, String id) {
-    try {
-      engine.startContainerCmd(id).exec();
-    } catch (NotModifiedException alreadyRunning) {
-      // The container's restart policy has already restarted it.
-    }
-  }
-
-  /**
-   * Checks that the program listens; the engine accepts connections even before it does. The check
-   * bypasses the clients' proxy, which a fault may have cut.
-   */
-  private boolean isListening(Node node) {
-    return Listening.behind(address(container(node)));
-  }
-
-  /** Reads the current port mapping. Testcontainers does not notice that a restart changes it. */
-  private HostPort address(ContainerState container) {
-    var ports = container.getCurrentContainerInfo().getNetworkSettings().getPorts().getBindings();
-    var mapped = ports.get(ExposedPort.tcp(port));
-    var outside =
-        mapped == null || mapped.length == 0
-            ? container.getMappedPort(port).intValue()
-            : Integer.parseInt(mapped[0].getHostPortSpec());
-    return new HostPort(container.getHost(), outside);
-  }
-
-  private NodeAction on(BiConsumer<DockerClient, String> command) {
-    return node ->
-        command.accept(DockerClientFactory.lazyClient(), container(node).getContainerId());
-  }
-
-  private ContainerState container(Node node) {
-    return containers.get(Integer.parseInt(node.name().substring(1)) - 1).get();
+    var runner = new AdoptedContainers(port, List.of(containers)).runner();
+    var kill = runner.way(Deed.KILL);
+    var stop = runner.way(Deed.STOP);
+    var pause = runner.way(Deed.PAUSE);
+    return RunningBackend.at(runner.addresses())
+        .readyWhen(runner.isUp())
+        .kills(kill.there(), kill.back())
+        .stops(stop.there(), stop.back())
+        .pauses(pause.there(), pause.back());
   }
 }

@@ -4,7 +4,7 @@
  *
  * <p>Start with {@link dev.ordeal.harness.cluster.containers.ContainerBackend}. {@link
  * dev.ordeal.harness.cluster.containers.JavaImage} builds an image from Java classes without
- * pulling anything. {@link dev.ordeal.harness.cluster.containers.ContainerEngine} finds the engine,
+ * pulling anything. {@link dev.ordeal.harness.internal.containers.engine.Engine} finds the engine,
  * or explains why none is usable.
  *
  * <p>All containers and networks are labelled, so that they can be found and removed: when the

@@ -40,6 +40,11 @@ public interface LinkLayout {
     return List.of(FIRST);
   }
 
+  /** Returns the names of the ports of one node. By default, all nodes have the same. */
+  default List<String> ports(String to) {
+    return ports();
+  }
+
   /** Returns the address on which a link's proxy for the named port should listen. */
   default HostPort listen(String from, String to, String port) {
     return listen(from, to);

@@ -41,7 +41,7 @@ final class LinkProxies {
           .filter(from -> !from.equals(to) && layout.isThere(from, to))
           .forEach(
               from ->
-                  layout.ports().forEach(port -> plans.add(new Plan(new Link(from, to), port))));
+                  layout.ports(to).forEach(port -> plans.add(new Plan(new Link(from, to), port))));
     }
     var calls = new ArrayList<Callable<LinkProxy>>();
     plans.forEach(plan -> calls.add(() -> create(control, plan, layout)));

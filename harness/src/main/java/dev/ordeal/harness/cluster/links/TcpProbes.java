@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.internal.InParallel;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /**
@@ -37,7 +39,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class TcpProbes implements Probes {
-  private final Question question;
+  private final Function<String, Question> questions;
   private final Function<Link, Optional<HostPort>> links;
   private final Function<Node, HostPort> nodes;
   private final Consumer<Collection<Integer>> announcement;
@@ -51,7 +53,7 @@ public final class TcpProbes implements Probes {
   /** The names of the nodes that have sent data in response to a probe. */
   private final Set<String> sendsData = ConcurrentHashMap.newKeySet();
 
-  private final boolean mayBeRelayed;
+  private final Predicate<String> mayBeRelayed;
 
   /**
    * Creates probes that connect from this JVM.
@@ -76,16 +78,16 @@ public final class TcpProbes implements Probes {
       Function<Link, Optional<HostPort>> links,
       Function<Node, HostPort> nodes,
       Consumer<Collection<Integer>> announcement) {
-    this(question, links, nodes, announcement, false);
+    this(node -> question, node -> false, links, nodes, announcement);
   }
 
   private TcpProbes(
-      Question question,
+      Function<String, Question> questions,
+      Predicate<String> mayBeRelayed,
       Function<Link, Optional<HostPort>> links,
       Function<Node, HostPort> nodes,
-      Consumer<Collection<Integer>> announcement,
-      boolean mayBeRelayed) {
-    this.question = question;
+      Consumer<Collection<Integer>> announcement) {
+    this.questions = questions;
     this.links = links;
     this.nodes = nodes;
     this.announcement = announcement;
@@ -93,17 +95,28 @@ public final class TcpProbes implements Probes {
   }
 
   /**
-   * Returns probes for nodes that may be behind a relay, such as Docker's port mapper. A relay
-   * accepts and closes connections while its node is down. Once a node has responded with data, a
-   * connection that is closed without data therefore no longer counts as its response.
+   * Returns probes for nodes that differ from each other.
+   *
+   * @param questions returns the probe of a node, by name
+   * @param mayBeRelayed whether a node may be behind a relay, such as Docker's port mapper. A relay
+   *     accepts and closes connections while its node is down. Once such a node has responded with
+   *     data, a connection that is closed without data therefore no longer counts as its response.
    */
-  public TcpProbes behindRelay() {
-    return new TcpProbes(question, links, nodes, announcement, true);
+  public static TcpProbes byNode(
+      Function<String, Question> questions,
+      Predicate<String> mayBeRelayed,
+      Function<Link, Optional<HostPort>> links,
+      Function<Node, HostPort> nodes,
+      Consumer<Collection<Integer>> announcement) {
+    return new TcpProbes(questions, mayBeRelayed, links, nodes, announcement);
   }
 
   @Override
   public Optional<String> objection(Collection<Link> disturbed, Disturbance disturbance) {
-    return disturbed.isEmpty() ? Optional.empty() : question.objection(disturbance);
+    return disturbed.stream()
+        .map(link -> link.to().equals(Network.CLIENTS) ? link.from() : link.to())
+        .flatMap(node -> questions.apply(node).objection(disturbance).stream())
+        .findFirst();
   }
 
   @Override
@@ -133,13 +146,15 @@ public final class TcpProbes implements Probes {
    */
   @Override
   public void prepare(Collection<Node> all) {
-    if (question.answer().isEmpty() && !question.says().isEmpty()) {
-      var unknown = all.stream().filter(node -> !greets.containsKey(node.name())).toList();
-      InParallel.run(
-          "probing",
-          unknown,
-          node -> greets.put(node.name(), Greeting.precedesResponse(nodes.apply(node), question)));
-    }
+    var unknown = all.stream().filter(node -> !greets.containsKey(node.name())).toList();
+    InParallel.run("probing", unknown, node -> greets.put(node.name(), sendsGreeting(node)));
+  }
+
+  private boolean sendsGreeting(Node node) {
+    var question = questions.apply(node.name());
+    return question.answer().isEmpty()
+        && !question.says().isEmpty()
+        && Greeting.precedesResponse(nodes.apply(node), question);
   }
 
   @Override
@@ -214,10 +229,11 @@ public final class TcpProbes implements Probes {
       if (to.greeting() && !Greeting.skip(socket, millisUntil(deadline))) {
         return Answer.RESET;
       }
+      var question = questions.apply(to.node());
       if (question.says().isEmpty()) {
         socket.shutdownOutput();
       } else {
-        socket.getOutputStream().write(said(bytes).getBytes(StandardCharsets.ISO_8859_1));
+        socket.getOutputStream().write(said(question, bytes).getBytes(StandardCharsets.ISO_8859_1));
       }
       return heard(socket, to.node(), bytes, deadline) ? Answer.ANSWERED : Answer.RESET;
     } catch (SocketTimeoutException late) {
@@ -233,22 +249,23 @@ public final class TcpProbes implements Probes {
    * Returns a request of about the given size. Ordeal's JSON request is padded with spaces. Any
    * other request is repeated, and the same number of responses is then expected.
    */
-  private String said(int bytes) {
+  private static String said(Question question, int bytes) {
     var line = question.says();
     return question.equals(Question.ours())
         ? " ".repeat(Math.max(0, bytes - line.length())) + line
-        : line.repeat(times(bytes));
+        : line.repeat(times(question, bytes));
   }
 
-  private int times(int bytes) {
+  private static int times(Question question, int bytes) {
     int length = Math.max(1, question.says().length());
     return question.answer().isPresent() ? Math.max(1, (bytes + length - 1) / length) : 1;
   }
 
   /** Returns whether all expected responses arrived before the connection was closed. */
   private boolean heard(Socket socket, String node, int bytes, long deadline) throws IOException {
+    var question = questions.apply(node);
     var answer = question.answer();
-    int missing = times(bytes);
+    int missing = times(question, bytes);
     var said = new StringBuilder();
     var buffer = new byte[8192];
     while (missing > 0) {
@@ -271,7 +288,7 @@ public final class TcpProbes implements Probes {
     if (hasData) {
       sendsData.add(node);
     }
-    return hasData || !mayBeRelayed || !sendsData.contains(node);
+    return hasData || !mayBeRelayed.test(node) || !sendsData.contains(node);
   }
 
   private static int millisUntil(long deadline) throws SocketTimeoutException {

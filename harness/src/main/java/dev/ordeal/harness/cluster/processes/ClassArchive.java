@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cluster.processes;
 
-import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.internal.classpath.ClassPathEntries;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,9 +36,9 @@ record ClassArchive(String classPath, Path file) {
   /**
    * Returns the archive for a command, creating it if necessary, or empty if that fails.
    *
-   * @param like the place of one of the nodes, used as a template for the training run
+   * @param like one of the nodes, used as a template for the training run
    */
-  static Optional<ClassArchive> of(JavaCommand command, NodePlace like) {
+  static Optional<ClassArchive> of(JavaCommand command, ClassArchiveTraining.Example like) {
     return KNOWN
         .computeIfAbsent(Key.of(command), key -> prepare(key, command, like))
         .filter(ClassArchive::complete);
@@ -53,7 +52,8 @@ record ClassArchive(String classPath, Path file) {
             .allMatch(Files::exists);
   }
 
-  private static Optional<ClassArchive> prepare(Key key, JavaCommand command, NodePlace like) {
+  private static Optional<ClassArchive> prepare(
+      Key key, JavaCommand command, ClassArchiveTraining.Example like) {
     try {
       var cache = ArchiveCache.current();
       var name = ClassPath.fingerprint(key.mainClass(), key.flags(), key.classPath());

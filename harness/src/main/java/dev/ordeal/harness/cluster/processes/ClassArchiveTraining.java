@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /**
  * The training run that creates a class data sharing archive ({@link ClassArchive}) for a Java
@@ -31,7 +32,11 @@ import java.util.concurrent.TimeoutException;
  * @param like an example of a node's configuration, from which the training run takes the names of
  *     the ports and peers that the program may look up
  */
-record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace like) {
+record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, Example like) {
+  /** A node's addresses, and the function that computes its environment from them. */
+  record Example(
+      NodePlace place, Function<? super NodePlace, ? extends Map<String, String>> environment) {}
+
   private static final long BOUND_SECONDS = 20;
   private static final Duration PING = Duration.ofMillis(500);
 
@@ -58,16 +63,22 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace 
 
   private NodePlace place(LoopbackPorts free, Path folder) {
     var more = new TreeMap<String, NodePlace.Port>();
-    like.ports()
+    like.place()
+        .ports()
         .keySet()
         .forEach(port -> more.put(port, new NodePlace.Port(free.take(), others(free))));
-    return new NodePlace(like.name(), free.take(), others(free), folder.toString(), more);
+    var endpoints =
+        like.place().endpoints().stream()
+            .map(one -> new NodePlace.Endpoint(one.service(), one.node(), one.port(), free.take()))
+            .toList();
+    var name = like.place().name();
+    return new NodePlace(name, free.take(), others(free), folder.toString(), more, endpoints);
   }
 
   /** Returns peer addresses on which nothing listens. */
   private SortedMap<String, HostPort> others(LoopbackPorts free) {
     var others = new TreeMap<String, HostPort>();
-    like.peers().keySet().forEach(other -> others.put(other, free.take()));
+    like.place().peers().keySet().forEach(other -> others.put(other, free.take()));
     return others;
   }
 
@@ -79,12 +90,13 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, NodePlace 
     program.addAll(ClassPathWords.of(wanted.classPath()));
     program.add(command.mainClass());
     program.addAll(command.arguments().apply(place));
-    var process =
+    var builder =
         new ProcessBuilder(program)
             .directory(archive.toAbsolutePath().resolveSibling(".").toFile())
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    builder.environment().putAll(like.environment().apply(place));
+    var process = builder.start();
     ReaperHandle.shared().watch(process.toHandle());
     try {
       awaitPort(process, place.listen());

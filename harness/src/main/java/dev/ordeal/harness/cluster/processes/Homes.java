@@ -1,11 +1,8 @@
 package dev.ordeal.harness.cluster.processes;
 
 import dev.ordeal.harness.cluster.HostPort;
-import dev.ordeal.harness.cluster.Network;
-import dev.ordeal.harness.cluster.links.LinkLayout;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,22 +10,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Assigns the addresses on which child processes, and the proxies in front of them, listen. */
-final class Homes implements LinkLayout, AutoCloseable {
+/** Assigns the addresses on which child processes listen. */
+final class Homes implements AutoCloseable {
   private static final HostPort NOWHERE = new HostPort(LoopbackPorts.HOST, 0);
 
   /** The main port of a node that has its own IP address. */
   static final int FIRST_PORT = 7_000;
 
-  private final LoopbackPorts free = new LoopbackPorts();
+  private final LoopbackPorts free;
   private final List<String> ports;
   private final Map<String, Map<String, HostPort>> byNode = new ConcurrentHashMap<>();
   private volatile Optional<NodeNetwork> network = Optional.empty();
 
-  /** Creates an empty assignment for nodes that have these named ports besides the main port. */
-  Homes(List<String> more) {
-    ports = new ArrayList<>(List.of(FIRST));
-    ports.addAll(more);
+  /** Creates an empty assignment for nodes that have these ports. */
+  Homes(List<String> ports, LoopbackPorts free) {
+    this.ports = ports;
+    this.free = free;
   }
 
   /** Gives each node its own IP address. After that, only clients connect through proxies. */
@@ -60,9 +57,9 @@ final class Homes implements LinkLayout, AutoCloseable {
         .orElseGet(free::take);
   }
 
-  /** Returns the address of a node's main port. */
-  HostPort of(String node) {
-    return upstream(node);
+  /** Returns the address of a node's port. */
+  HostPort of(String node, String port) {
+    return byNode.getOrDefault(node, Map.of()).getOrDefault(port, NOWHERE);
   }
 
   /** Returns the addresses of all ports of a node. */
@@ -71,33 +68,7 @@ final class Homes implements LinkLayout, AutoCloseable {
   }
 
   @Override
-  public List<String> ports() {
-    return ports;
-  }
-
-  @Override
-  public boolean isThere(String from, String to) {
-    return network.isEmpty() || from.equals(Network.CLIENTS);
-  }
-
-  @Override
-  public HostPort listen(String from, String to) {
-    return free.take();
-  }
-
-  @Override
-  public HostPort upstream(String to) {
-    return upstream(to, FIRST);
-  }
-
-  @Override
-  public HostPort upstream(String to, String port) {
-    return byNode.getOrDefault(to, Map.of()).getOrDefault(port, NOWHERE);
-  }
-
-  @Override
   public void close() {
     network.ifPresent(NodeNetwork::close);
-    free.close();
   }
 }

@@ -7,6 +7,7 @@ import dev.ordeal.harness.internal.classpath.ProgramClassPath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -129,7 +130,14 @@ public record JavaCommand(
 
   @Override
   public List<String> apply(NodePlace place) {
-    var archive = archived ? ClassArchive.of(this, place) : Optional.<ClassArchive>empty();
+    return apply(place, any -> Map.of());
+  }
+
+  /** Returns the command line of a node whose environment the archive's training run needs too. */
+  List<String> apply(
+      NodePlace place, Function<? super NodePlace, ? extends Map<String, String>> environment) {
+    var example = new ClassArchiveTraining.Example(place, environment);
+    var archive = archived ? ClassArchive.of(this, example) : Optional.<ClassArchive>empty();
     var command = new ArrayList<String>();
     command.add(java().toString());
     command.addAll(flags);

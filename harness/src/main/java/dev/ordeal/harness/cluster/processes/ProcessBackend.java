@@ -11,8 +11,9 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.nodes.HttpQuestion;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
-import dev.ordeal.harness.internal.nodes.Opening;
 import dev.ordeal.harness.internal.ports.PortNames;
+import dev.ordeal.harness.internal.services.ServiceCluster;
+import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +37,9 @@ import java.util.stream.Stream;
  * exits, even if it is killed, the nodes' standard input is closed and the nodes are ended.
  */
 public final class ProcessBackend implements Backend {
-  private final ProcessSettings settings;
+  private final ServiceSpec settings;
 
-  private ProcessBackend(ProcessSettings settings) {
+  private ProcessBackend(ServiceSpec settings) {
     this.settings = settings;
   }
 
@@ -54,7 +55,7 @@ public final class ProcessBackend implements Backend {
     if (nodes < 1) {
       throw new IllegalArgumentException("nodes must be at least 1, but was " + nodes);
     }
-    return new ProcessBackend(ProcessSettings.of(nodes, command));
+    return new ProcessBackend(ProcessRunner.service(nodes, command));
   }
 
   /**
@@ -77,7 +78,13 @@ public final class ProcessBackend implements Backend {
    */
   public ProcessBackend program(
       Function<? super NodePlace, ? extends List<String>> command, String... nodes) {
-    return new ProcessBackend(settings.withProgram(command, Set.of(nodes)));
+    var there = Set.of(nodes);
+    return new ProcessBackend(
+        settings.withCommand(
+            place ->
+                there.contains(place.name())
+                    ? command.apply(place)
+                    : settings.command().apply(place)));
   }
 
   /**
@@ -219,7 +226,7 @@ public final class ProcessBackend implements Backend {
 
   @Override
   public String name() {
-    return ProcessCluster.BACKEND;
+    return settings.kind().word();
   }
 
   @Override
@@ -234,8 +241,7 @@ public final class ProcessBackend implements Backend {
 
   @Override
   public Cluster open(Site site) {
-    var cluster = new ProcessCluster(settings, site);
-    return Opening.open(cluster, cluster::open);
+    return ServiceCluster.open(List.of(settings), site);
   }
 
   private ProcessBackend with(NodeSettings nodes) {

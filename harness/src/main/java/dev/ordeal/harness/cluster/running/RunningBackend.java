@@ -9,7 +9,8 @@ import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.nodes.HttpQuestion;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
-import dev.ordeal.harness.internal.nodes.Opening;
+import dev.ordeal.harness.internal.services.ServiceCluster;
+import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -34,9 +35,9 @@ import java.util.function.Supplier;
  * message explains what is missing.
  */
 public final class RunningBackend implements Backend {
-  private final RunningSettings settings;
+  private final ServiceSpec settings;
 
-  private RunningBackend(RunningSettings settings) {
+  private RunningBackend(ServiceSpec settings) {
     this.settings = settings;
   }
 
@@ -74,7 +75,7 @@ public final class RunningBackend implements Backend {
           "addresses must not be empty; for a library without an address, use"
               + " RunningBackend.inThisJvm()");
     }
-    return new RunningBackend(RunningSettings.of(addresses.size(), addresses));
+    return new RunningBackend(RunningRunner.service(addresses.size(), addresses));
   }
 
   /**
@@ -95,7 +96,7 @@ public final class RunningBackend implements Backend {
     if (nodes < 1) {
       throw new IllegalArgumentException("nodes must be at least 1, but was " + nodes);
     }
-    return new RunningBackend(RunningSettings.of(nodes, List.of()));
+    return new RunningBackend(RunningRunner.service(nodes, List.of()));
   }
 
   /**
@@ -103,7 +104,7 @@ public final class RunningBackend implements Backend {
    * it again.
    */
   public RunningBackend kills(NodeAction kill, NodeAction start) {
-    return new RunningBackend(settings.with(Deed.KILL, kill, start));
+    return with(Deed.KILL, kill, start);
   }
 
   /**
@@ -111,7 +112,7 @@ public final class RunningBackend implements Backend {
    * gracefully and to start it again.
    */
   public RunningBackend stops(NodeAction stop, NodeAction start) {
-    return new RunningBackend(settings.with(Deed.STOP, stop, start));
+    return with(Deed.STOP, stop, start);
   }
 
   /**
@@ -121,12 +122,12 @@ public final class RunningBackend implements Backend {
    * @throws IllegalArgumentException if this backend is for a library in this JVM
    */
   public RunningBackend pauses(NodeAction pause, NodeAction resume) {
-    if (settings.isInThisJvm()) {
+    if (settings.ports().isEmpty()) {
       throw new IllegalArgumentException(
           "pauses are not supported for a library in this JVM, because no probe could confirm them;"
               + " use .kills(...) instead");
     }
-    return new RunningBackend(settings.with(Deed.PAUSE, pause, resume));
+    return with(Deed.PAUSE, pause, resume);
   }
 
   /**
@@ -176,12 +177,12 @@ public final class RunningBackend implements Backend {
 
   @Override
   public String name() {
-    return RunningCluster.BACKEND;
+    return settings.kind().word();
   }
 
   @Override
   public String describe() {
-    return settings.isInThisJvm()
+    return settings.ports().isEmpty()
         ? "a library in the test's JVM, "
             + settings.nodes().count()
             + (settings.nodes().count() == 1 ? " instance" : " instances")
@@ -191,11 +192,15 @@ public final class RunningBackend implements Backend {
 
   @Override
   public Cluster open(Site site) {
-    var cluster = new RunningCluster(settings, site);
-    return Opening.open(cluster, cluster::open);
+    return ServiceCluster.open(List.of(settings), site);
   }
 
   private RunningBackend with(NodeSettings nodes) {
     return new RunningBackend(settings.with(nodes));
+  }
+
+  private RunningBackend with(Deed deed, NodeAction there, NodeAction back) {
+    var runner = (RunningRunner) settings.runner();
+    return new RunningBackend(settings.with(runner.with(deed, there, back)));
   }
 }

@@ -1,21 +1,17 @@
 package dev.ordeal.harness.cluster.running;
 
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.cluster.Processes;
-import dev.ordeal.harness.cluster.running.RunningSettings.Way;
-import dev.ordeal.harness.internal.nodes.Supervisor;
-import java.util.Collection;
-import java.util.List;
+import dev.ordeal.harness.cluster.Processes.Deed;
+import dev.ordeal.harness.cluster.running.RunningRunner.Way;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Kills, stops, pauses and restarts nodes with the actions that the user supplied. */
-final class ToldProcesses implements Processes {
+final class ToldProcesses {
   private final Map<Deed, Way> ways;
   private final Consumer<Node> ended;
-  private final Supervisor supervisor;
   private final Map<String, Way> down = new ConcurrentHashMap<>();
   private final Map<String, Way> paused = new ConcurrentHashMap<>();
 
@@ -23,16 +19,13 @@ final class ToldProcesses implements Processes {
    * Creates an instance that uses the given actions.
    *
    * @param ended is called after a node has been killed or stopped
-   * @param supervisor starts nodes with {@link #launch} and waits until they are ready
    */
-  ToldProcesses(Map<Deed, Way> ways, Consumer<Node> ended, Supervisor supervisor) {
+  ToldProcesses(Map<Deed, Way> ways, Consumer<Node> ended) {
     this.ways = ways;
     this.ended = ended;
-    this.supervisor = supervisor;
   }
 
-  @Override
-  public Optional<String> objection(Deed deed) {
+  Optional<String> objection(Deed deed) {
     if (ways.containsKey(deed)) {
       return Optional.empty();
     }
@@ -75,28 +68,13 @@ final class ToldProcesses implements Processes {
     }
   }
 
-  @Override
-  public void kill(Node node) {
-    supervisor.ending(node);
+  void kill(Node node) {
     end("killing", Deed.KILL, node);
   }
 
-  @Override
-  public Ending stop(Node node) {
-    supervisor.ending(node);
+  void stop(Node node) {
     resume(node);
     end("stopping", Deed.STOP, node);
-    return Ending.BY_ITSELF;
-  }
-
-  @Override
-  public void start(Node node) {
-    startTogether(List.of(node));
-  }
-
-  @Override
-  public void startTogether(Collection<Node> nodes) {
-    supervisor.start(nodes);
   }
 
   /** Runs the user's action that starts a node; it is repeated only if it throws. */
@@ -108,8 +86,7 @@ final class ToldProcesses implements Processes {
     }
   }
 
-  @Override
-  public synchronized void pause(Node node) {
+  synchronized void pause(Node node) {
     var way = way(Deed.PAUSE);
     if (!alive(node)) {
       throw new IllegalStateException(node.name() + " cannot be paused: it is not running");
@@ -119,8 +96,7 @@ final class ToldProcesses implements Processes {
     }
   }
 
-  @Override
-  public synchronized void resume(Node node) {
+  synchronized void resume(Node node) {
     var way = paused.get(node.name());
     if (way != null) {
       act("resuming", way.back(), node);
@@ -128,13 +104,7 @@ final class ToldProcesses implements Processes {
     }
   }
 
-  @Override
-  public boolean isObserved() {
-    return false;
-  }
-
-  @Override
-  public boolean alive(Node node) {
+  boolean alive(Node node) {
     return !down.containsKey(node.name());
   }
 }

@@ -68,6 +68,13 @@ public record DirectConnections(Set<Link> links, boolean isComplete) {
   }
 
   /** Splits each socket's line into its fields: number, local end, remote end, state, and more. */
+  /** Returns the connections of this and of another group of nodes. */
+  public DirectConnections and(DirectConnections others) {
+    var all = new LinkedHashSet<>(links);
+    all.addAll(others.links);
+    return new DirectConnections(all, isComplete && others.isComplete);
+  }
+
   private static Stream<String[]> fields(List<String> lines) {
     return lines.stream()
         .map(line -> line.strip().split(" +"))

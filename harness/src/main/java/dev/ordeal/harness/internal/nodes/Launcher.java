@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.harness.cluster.Node;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,6 +11,9 @@ import java.util.Optional;
  * failed, and not the node.
  */
 public interface Launcher {
+
+  /** Returns how long a node may take to become ready. */
+  Duration startTimeout();
 
   /** Returns what the launch has to wait for, such as another program on the node's port. */
   default Optional<String> obstacle(Node node) {

@@ -68,6 +68,12 @@ public record NodeSettings(
     return !ALWAYS_READY.equals(readyWhen);
   }
 
+  /** Returns a copy with this number of nodes. */
+  public NodeSettings withCount(int count) {
+    return new NodeSettings(
+        count, startTimeout, readyLine, readyWhen, leader, leaderLine, probe, options);
+  }
+
   /** Returns a copy with this start timeout. */
   public NodeSettings withStartTimeout(Duration startTimeout) {
     return new NodeSettings(

@@ -179,7 +179,7 @@ final class NodeStart {
       if (blocked.isEmpty()) {
         return unlessCancelled(() -> launcher.launch(node));
       }
-      if (timer.isTimedOut(began)) {
+      if (timer.isTimedOut(began, launcher.startTimeout())) {
         fail(StartFailure.ofHarness(node.name(), blocked.get(), null));
       }
       Waiting.pause(POLL);
@@ -200,7 +200,7 @@ final class NodeStart {
       if (isReady) {
         return confirm();
       }
-      if (timer.isRecoveryOver(launched)) {
+      if (timer.isRecoveryOver(launched, launcher.startTimeout())) {
         fail(notReady());
       }
       Waiting.pause(POLL);
@@ -219,8 +219,11 @@ final class NodeStart {
       question = asked;
     }
     return asked.saysYes(
-        System.nanoTime() + timer.timeout().toNanos(),
-        () -> !isPending() || timer.isRecoveryOver(launched) || launcher.end(node).isPresent());
+        System.nanoTime() + launcher.startTimeout().toNanos(),
+        () ->
+            !isPending()
+                || timer.isRecoveryOver(launched, launcher.startTimeout())
+                || launcher.end(node).isPresent());
   }
 
   /** Completes the start of a node that is ready; returns how it exited, if it did instead. */
@@ -256,7 +259,8 @@ final class NodeStart {
   private boolean mayGiveUp() {
     return mode == Mode.FIRST
         ? allAreStuck.getAsBoolean()
-        : timer.isTimedOut(began) && (!timer.isFinalHeal() || allAreStuck.getAsBoolean());
+        : timer.isTimedOut(began, launcher.startTimeout())
+            && (!timer.isFinalHeal() || allAreStuck.getAsBoolean());
   }
 
   private StartFailure notReady() {
@@ -266,7 +270,7 @@ final class NodeStart {
         asked == null
             ? port + " does not accept connections"
             : port + " accepts connections, but " + asked.no();
-    double seconds = timer.limit().toMillis() / 1e3;
+    double seconds = timer.limit(launcher.startTimeout()).toMillis() / 1e3;
     return failure(Kind.NOT_READY, "was not ready within " + seconds + " s: " + missing);
   }
 

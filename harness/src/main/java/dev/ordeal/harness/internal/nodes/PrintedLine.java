@@ -8,14 +8,14 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** A readiness check that passes once a node has logged a matching line since its last start. */
-final class PrintedLine implements Predicate<Node> {
+public final class PrintedLine implements Predicate<Node> {
   private static final Pattern START = Pattern.compile("^--- \\S+ start \\d+ of ");
 
   private final Pattern line;
   private final Path file;
   private boolean printed;
 
-  PrintedLine(Pattern line, Path file) {
+  public PrintedLine(Pattern line, Path file) {
     this.line = line;
     this.file = file;
   }

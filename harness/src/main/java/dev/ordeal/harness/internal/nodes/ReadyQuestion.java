@@ -20,10 +20,10 @@ public final class ReadyQuestion {
   private volatile String no = NO;
 
   /** Thrown by built-in readiness checks to explain why the node is not ready. */
-  static final class NotYet extends RuntimeException {
+  public static final class NotYet extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    NotYet(String no) {
+    public NotYet(String no) {
       super(no);
     }
   }

@@ -10,18 +10,10 @@ import org.jspecify.annotations.Nullable;
  * healed or when another node becomes ready. Instants are those of {@link System#nanoTime}.
  */
 final class StartTimer {
-  private final Duration timeout;
+
   private long changed = System.nanoTime();
   private boolean hasFaults;
   private @Nullable Duration recovery;
-
-  StartTimer(Duration timeout) {
-    this.timeout = timeout;
-  }
-
-  Duration timeout() {
-    return timeout;
-  }
 
   synchronized void reset() {
     changed = System.nanoTime();
@@ -59,17 +51,17 @@ final class StartTimer {
   }
 
   /** Returns whether a whole start timeout of quiet time has passed since an instant. */
-  boolean isTimedOut(long since) {
+  boolean isTimedOut(long since, Duration timeout) {
     return quiet(since).compareTo(timeout) > 0;
   }
 
   /** Returns whether, in the final heal, the recovery time has passed as well. */
-  synchronized boolean isRecoveryOver(long since) {
-    return recovery != null && quiet(since).compareTo(limit()) > 0;
+  synchronized boolean isRecoveryOver(long since, Duration timeout) {
+    return recovery != null && quiet(since).compareTo(limit(timeout)) > 0;
   }
 
   /** Returns how long a node that runs has to become ready. */
-  synchronized Duration limit() {
+  synchronized Duration limit(Duration timeout) {
     return recovery == null ? timeout : timeout.plus(recovery);
   }
 

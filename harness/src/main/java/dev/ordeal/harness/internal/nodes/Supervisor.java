@@ -37,8 +37,8 @@ public final class Supervisor implements Supervision {
   private static final long LOOK = Duration.ofMillis(20).toNanos();
 
   private final Supplier<List<Node>> nodes;
-  private final Launcher launcher;
-  private final StartTimer timer;
+  private final Function<Node, Launcher> launchers;
+  private final StartTimer timer = new StartTimer();
 
   /** The latest start of each node that should be up. A node that was ended on purpose has none. */
   private final Map<String, NodeStart> starts = new ConcurrentSkipListMap<>();
@@ -52,10 +52,9 @@ public final class Supervisor implements Supervision {
   private boolean closed;
 
   /** Creates a supervisor for nodes that have not been started yet. */
-  public Supervisor(Supplier<List<Node>> nodes, Launcher launcher, Duration startTimeout) {
+  public Supervisor(Supplier<List<Node>> nodes, Function<Node, Launcher> launchers) {
     this.nodes = nodes;
-    this.launcher = launcher;
-    this.timer = new StartTimer(startTimeout);
+    this.launchers = launchers;
   }
 
   /**
@@ -63,11 +62,11 @@ public final class Supervisor implements Supervision {
    *
    * @throws SetupFailure if one is not
    */
-  public void awaitFirstStart() {
-    List<NodeStart> all = nodes.get().stream().map(node -> register(node, Mode.FIRST)).toList();
+  public void awaitFirstStart(List<Node> launched) {
+    List<NodeStart> all = launched.stream().map(node -> register(node, Mode.FIRST)).toList();
     long began = System.nanoTime();
     all.forEach(NodeStart::begin);
-    while (!areDone(all) && !timer.isTimedOut(began)) {
+    while (!areDone(all) && !timer.isTimedOut(began, timeout(all))) {
       if (!failures(all, NodeStart::failure).isEmpty()) {
         break;
       }
@@ -159,14 +158,21 @@ public final class Supervisor implements Supervision {
 
   @Override
   public boolean seesCrashes() {
-    return launcher.seesCrashes();
+    return nodes.get().stream().map(launchers).anyMatch(Launcher::seesCrashes);
+  }
+
+  /** Returns all unrequested exits of the nodes. */
+  public List<Death> deaths() {
+    return nodes.get().stream()
+        .flatMap(node -> launchers.apply(node).deaths(node).stream())
+        .toList();
   }
 
   @Override
   public List<NodeCrash> newCrashes() {
     var deaths = new ArrayList<Death>();
     for (Node node : nodes.get()) {
-      var all = launcher.deaths(node);
+      var all = launchers.apply(node).deaths(node);
       all.stream().skip(reported.getOrDefault(node.name(), 0)).forEach(deaths::add);
       reported.merge(node.name(), all.size(), Math::max);
     }
@@ -188,7 +194,7 @@ public final class Supervisor implements Supervision {
     var alsoDown =
         nodes.get().stream()
             .filter(node -> !failed.isEmpty() && !failed.contains(node.name()))
-            .filter(node -> !launcher.alive(node))
+            .filter(node -> !launchers.apply(node).alive(node))
             .map(Node::name)
             .toList();
     return failures.stream()
@@ -213,7 +219,7 @@ public final class Supervisor implements Supervision {
   private List<NodeStart> dead() {
     return starts.values().stream()
         .filter(start -> !start.isPending() && start.failure().isEmpty())
-        .filter(start -> launcher.isDead(start.node()))
+        .filter(start -> launchers.apply(start.node()).isDead(start.node()))
         .toList();
   }
 
@@ -232,7 +238,7 @@ public final class Supervisor implements Supervision {
         && start
             .failure()
             .map(failure -> !timer.isFinalHeal() || failure.thrown() != null)
-            .orElseGet(() -> !launcher.alive(start.node()));
+            .orElseGet(() -> !launchers.apply(start.node()).alive(start.node()));
   }
 
   private NodeStart begin(Node node, Mode mode) {
@@ -248,7 +254,7 @@ public final class Supervisor implements Supervision {
     if (nodes.get().stream().noneMatch(known -> known.name().equals(node.name()))) {
       throw new IllegalArgumentException(node.name() + " is not a node of this cluster");
     }
-    var start = new NodeStart(node, mode, launcher, timer, this::allAreStuck);
+    var start = new NodeStart(node, mode, launchers.apply(node), timer, this::allAreStuck);
     starts.put(node.name(), start);
     return start;
   }
@@ -268,11 +274,11 @@ public final class Supervisor implements Supervision {
       if (timer.isFinalHeal()) {
         continue;
       }
-      if (timer.isTimedOut(began)) {
+      if (timer.isTimedOut(began, timeout(all))) {
         return failures(all, NodeStart::failureSoFar);
       }
       // A nemesis that runs one op at a time cannot heal its faults while it waits here.
-      if (timer.hasFaults() && System.nanoTime() - began > timer.timeout().toNanos()) {
+      if (timer.hasFaults() && System.nanoTime() - began > timeout(all).toNanos()) {
         break;
       }
     }
@@ -280,6 +286,15 @@ public final class Supervisor implements Supervision {
   }
 
   /** Waits a moment for the starts to end, and returns whether they have. */
+  /** Returns the longest start timeout among the starts that are still pending. */
+  private Duration timeout(List<NodeStart> all) {
+    return all.stream()
+        .filter(NodeStart::isPending)
+        .map(start -> launchers.apply(start.node()).startTimeout())
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
+  }
+
   private static boolean areDone(List<NodeStart> all) {
     var results = all.stream().map(NodeStart::result).toArray(CompletableFuture<?>[]::new);
     try {

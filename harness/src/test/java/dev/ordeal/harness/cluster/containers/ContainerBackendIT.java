@@ -12,6 +12,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.internal.AccessMode;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,7 +112,7 @@ class ContainerBackendIT {
     try (var cluster = TestNodes.backend(1).open(site)) {
       var deaths = cluster.capability(Deaths.class).orElseThrow();
       assertThat(deaths.broken()).isEmpty();
-      var engine = ContainerEngine.find().client();
+      var engine = Engine.find().client();
       for (var links : TestNodes.proxyContainers()) {
         engine.killContainerCmd(links.getId()).exec();
       }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.StandingCluster;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.junit.RequiresContainers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -25,8 +26,7 @@ class ContainerConformanceIT extends ContainersConformance {
     var networks = TestNodes.proxyContainers().get(0).getNetworkSettings().getNetworks();
     var network = String.valueOf(networks.values().iterator().next().getNetworkID());
 
-    assertThat(address.isLoopbackAddress())
-        .isNotEqualTo(ContainerEngine.find().isAttachedTo(network));
+    assertThat(address.isLoopbackAddress()).isNotEqualTo(Engine.find().isAttachedTo(network));
     TestNodes.assertApiIsPrivate();
   }
 

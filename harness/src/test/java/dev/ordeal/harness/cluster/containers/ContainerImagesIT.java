@@ -8,6 +8,9 @@ import dev.ordeal.harness.cluster.ClusterDriver;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.Images;
+import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.Ownership;
 import dev.ordeal.harness.junit.RequiresContainers;
@@ -65,7 +68,7 @@ class ContainerImagesIT {
   private void build(String image, String dockerfile) throws IOException {
     var context = Files.createTempDirectory(folder, "image");
     Files.writeString(context.resolve("Dockerfile"), dockerfile);
-    new Images(ContainerEngine.find()).build(image, "test", context);
+    new Images(Engine.find()).build(image, "test", context);
   }
 
   @Test
@@ -78,7 +81,7 @@ class ContainerImagesIT {
   /** A mirror prefix leads to a stand-in, so that the real base image is never replaced. */
   @Test
   void on_other_platforms_an_image_is_built_on_a_jre_image() throws Exception {
-    var engine = ContainerEngine.find();
+    var engine = Engine.find();
     var mirror = "localhost/ordeal-test/";
     var base = mirror + "eclipse-temurin:" + Runtime.version().feature() + "-jre";
     build(base, "FROM " + TestNodes.IMAGE.build() + "\nENV STAND_IN=yes\n");
@@ -86,8 +89,8 @@ class ContainerImagesIT {
     settings.setProperty("hub.image.name.prefix", mirror);
     String image;
     try {
-      image = TestNodes.IMAGE.build(engine, Platform.of("Mac OS X", "aarch64"));
-      assertThat(TestNodes.IMAGE.build(engine, Platform.of("Windows 11", "amd64")))
+      image = TestNodes.IMAGE.builder().build(engine, Platform.of("Mac OS X", "aarch64"));
+      assertThat(TestNodes.IMAGE.builder().build(engine, Platform.of("Windows 11", "amd64")))
           .isEqualTo(image);
     } finally {
       settings.remove("hub.image.name.prefix");
@@ -133,7 +136,7 @@ class ContainerImagesIT {
     try (var cluster = configured.open(site)) {
       var n1 = cluster.nodes().get(0).name();
       var owned = Map.of(Labels.OWNER, Ownership.ofThisJvm().toString(), Labels.NODE, n1);
-      var docker = ContainerEngine.find().client();
+      var docker = Engine.find().client();
       var id = docker.listContainersCmd().withLabelFilter(owned).exec().get(0).getId();
       try (var file = docker.copyArchiveFromContainerCmd(id, "/etc/my.conf").exec()) {
         assertThat(new String(file.readAllBytes(), StandardCharsets.UTF_8)).contains("I am n1");

@@ -8,6 +8,8 @@ import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.harness.trials.KilledTrials;
 import dev.ordeal.harness.trials.RunningTrial;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 class KilledContainersIT extends KilledTrials {
   @Override
   protected void assertNothingIsLeftAfter(String signal) throws Exception {
-    var docker = ContainerEngine.find().client();
+    var docker = Engine.find().client();
     try (var trial = new RunningTrial("containers", folder)) {
       trial.awaitStorm();
       assertThat(left(trial, docker))

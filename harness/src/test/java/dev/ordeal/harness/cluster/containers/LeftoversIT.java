@@ -7,6 +7,9 @@ import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
 import dev.ordeal.harness.internal.Alone;
 import dev.ordeal.harness.internal.OwnerJvm;
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.Labels;
+import dev.ordeal.harness.internal.containers.swarm.ContainerCleanup;
 import dev.ordeal.harness.internal.reaper.Ownership;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
 import dev.ordeal.harness.junit.RequiresContainers;
@@ -33,14 +36,14 @@ class LeftoversIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir private Path folder;
-  private ContainerEngine engine;
+  private Engine engine;
   private Process owner;
   private ProcessIdentity reaper;
   private String label;
 
   @BeforeEach
   void start_a_process_that_owns_a_cluster() throws IOException {
-    engine = ContainerEngine.find();
+    engine = Engine.find();
     var command = OwnerJvm.command(ClusterOwnerMain.class, folder.toString());
     var log = folder.resolve("owner.log").toFile();
     owner = new ProcessBuilder(command).redirectError(log).start();
@@ -54,7 +57,7 @@ class LeftoversIT {
   void end_what_a_failed_test_left() {
     owner.destroyForcibly();
     await().until(() -> !owner.isAlive());
-    Leftovers.sweep(List.of(engine));
+    ContainerCleanup.sweep(List.of(engine));
   }
 
   private static String machine() {
@@ -102,7 +105,7 @@ class LeftoversIT {
 
   @Test
   void a_sweep_leaves_alone_what_a_running_process_owns() {
-    Leftovers.sweep(List.of(engine));
+    ContainerCleanup.sweep(List.of(engine));
     assertThat(containers()).hasSize(3);
     assertThat(networks()).hasSize(1);
   }
@@ -114,7 +117,7 @@ class LeftoversIT {
     owner.destroyForcibly();
     await().until(() -> !owner.isAlive());
     assertThat(containers()).hasSize(3);
-    Leftovers.sweep(List.of(engine));
+    ContainerCleanup.sweep(List.of(engine));
     assertThat(nothingIsLeft()).isTrue();
   }
 }

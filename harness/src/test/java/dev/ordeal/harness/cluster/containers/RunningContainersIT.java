@@ -11,6 +11,7 @@ import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
+import dev.ordeal.harness.internal.containers.engine.Images;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,7 @@ class RunningContainersIT {
   @Test
   void it_is_killed_and_paused_and_answers_again_at_the_port_that_it_has_then(@TempDir Path folder)
       throws Exception {
-    var image = TestNodes.IMAGE.build(ContainerEngine.find());
+    var image = TestNodes.IMAGE.build();
     var place = new NodePlace("n1", new HostPort("0.0.0.0", 7000), new TreeMap<>(), "/data");
     try (var container = Images.container(image)) {
       container

@@ -17,6 +17,10 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.StandingCluster;
 import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.Images;
+import dev.ordeal.harness.internal.containers.sidecars.Sidecar;
+import dev.ordeal.harness.internal.containers.sidecars.SidecarImage;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.time.Duration;
@@ -42,8 +46,7 @@ class SidecarIT {
         ContainerBackend.of(
                 2,
                 place -> {
-                  var container =
-                      Images.container(image).waitingFor(ContainerBackend.READY_AT_ONCE);
+                  var container = Images.container(image);
                   containers.put(place.name(), container.withExposedPorts(7000));
                   container.withCreateContainerCmdModifier(
                       command ->
@@ -66,10 +69,7 @@ class SidecarIT {
       assertThat(Listening.at(new HostPort(n1.getHost(), n1.getMappedPort(7000)))).isTrue();
 
       var mode = n1.getContainerInfo().getHostConfig().getNetworkMode();
-      ContainerEngine.find()
-          .client()
-          .killContainerCmd(mode.substring(Sidecar.MODE.length()))
-          .exec();
+      Engine.find().client().killContainerCmd(mode.substring(Sidecar.MODE.length())).exec();
 
       var deaths = cluster.capability(Deaths.class).orElseThrow();
       await().atMost(TIMEOUT).until(() -> deaths.broken().isPresent());

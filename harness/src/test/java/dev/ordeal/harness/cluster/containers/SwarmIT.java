@@ -14,6 +14,10 @@ import dev.ordeal.harness.client.RpcClient;
 import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.internal.containers.engine.Labels;
+import dev.ordeal.harness.internal.containers.swarm.ContainerCleanup;
+import dev.ordeal.harness.internal.containers.swarm.Machine;
+import dev.ordeal.harness.internal.containers.swarm.SwarmEngines;
 import dev.ordeal.harness.internal.reaper.Ownership;
 import dev.ordeal.harness.trials.RunningTrial;
 import dev.ordeal.results.RunStore;
@@ -117,7 +121,7 @@ class SwarmIT {
       assertThat(left(Ownership.ofThisJvm().toString())).isNotEmpty();
     }
     try (var engines = SwarmEngines.connect(List.of(CONTEXT))) {
-      Leftovers.sweep(engines.machines().stream().map(Machine::engine).toList());
+      ContainerCleanup.sweep(engines.machines().stream().map(Machine::engine).toList());
     }
     assertThat(left(Ownership.ofThisJvm().toString())).isEmpty();
   }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.EngineApi;
+import dev.ordeal.harness.internal.containers.swarm.Machine;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.util.List;
@@ -28,8 +31,7 @@ class SwarmTest {
                 (proxy, method, arguments) -> {
                   throw new UnsupportedOperationException(method.toString());
                 });
-    var engine =
-        new ContainerEngine(unused, new EngineApi(URI.create("unix:///" + name), null), "");
+    var engine = new Engine(unused, new EngineApi(URI.create("unix:///" + name), null), "");
     return new Machine(name, engine, name, Map.of("node.hostname", name, "node.labels.rack", rack));
   }
 
@@ -37,14 +39,15 @@ class SwarmTest {
   void machines_of_several_architectures_are_refused_with_a_choice() {
     var other =
         new Machine("d", MACHINES.get(0).engine(), "d", Map.of("node.platform.arch", "arm"));
-    assertThatThrownBy(() -> Swarm.of("a").place(NODES, List.of(MACHINES.get(0), other)))
+    assertThatThrownBy(
+            () -> Swarm.of("a").placement().place(NODES, List.of(MACHINES.get(0), other)))
         .isInstanceOf(SetupFailure.class)
         .hasMessageContaining("different architectures, [, arm]")
         .hasMessageContaining(".where(\"node.platform.arch == arm\")");
   }
 
   private static List<String> places(Swarm swarm, List<String> nodes) {
-    return swarm.place(nodes, MACHINES).values().stream().map(Machine::name).toList();
+    return swarm.placement().place(nodes, MACHINES).values().stream().map(Machine::name).toList();
   }
 
   @Test
@@ -56,9 +59,9 @@ class SwarmTest {
   void a_drained_machine_takes_none() {
     var drained =
         new Machine("m", MACHINES.get(0).engine(), "m", Map.of("node.availability", "drain"));
-    assertThat(Swarm.of("m").place(NODES, List.of(drained, MACHINES.get(1))).values())
+    assertThat(Swarm.of("m").placement().place(NODES, List.of(drained, MACHINES.get(1))).values())
         .containsOnly(MACHINES.get(1));
-    assertThatThrownBy(() -> Swarm.of("m").place(NODES, List.of(drained)))
+    assertThatThrownBy(() -> Swarm.of("m").placement().place(NODES, List.of(drained)))
         .isInstanceOf(SetupFailure.class)
         .hasMessageContaining("eligible for n1 (node.availability == active) among m");
   }

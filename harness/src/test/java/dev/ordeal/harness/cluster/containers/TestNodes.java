@@ -14,6 +14,9 @@ import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.cluster.testnode.TestNodeMain;
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.Labels;
+import dev.ordeal.harness.internal.containers.links.LinksContainer;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.reaper.Ownership;
 import dev.ordeal.toxiproxy.internal.shared.GatewayMain;
@@ -23,13 +26,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Helpers for running the test node program in containers. */
-final class TestNodes {
-  static final JavaImage IMAGE =
+public final class TestNodes {
+  public static final JavaImage IMAGE =
       JavaImage.holding(TestNodeMain.class, ErrorCodes.class, Gson.class);
 
   private TestNodes() {}
 
-  static ContainerBackend backend(int nodes) {
+  public static ContainerBackend backend(int nodes) {
     return ContainerBackend.of(nodes, IMAGE).command(TestNodeCommand::withClass);
   }
 
@@ -42,7 +45,7 @@ final class TestNodes {
   static List<Container> proxyContainers() {
     var labels =
         Map.of(Labels.OWNER, Ownership.ofThisJvm().toString(), Labels.NODE, LinksContainer.ALIAS);
-    return ContainerEngine.find().client().listContainersCmd().withLabelFilter(labels).exec();
+    return Engine.find().client().listContainersCmd().withLabelFilter(labels).exec();
   }
 
   /**
@@ -59,8 +62,7 @@ final class TestNodes {
 
     proxyContainers().stream()
         .flatMap(container -> container.getNetworkSettings().getNetworks().values().stream())
-        .filter(
-            network -> ContainerEngine.find().isAttachedTo(String.valueOf(network.getNetworkID())))
+        .filter(network -> Engine.find().isAttachedTo(String.valueOf(network.getNetworkID())))
         .map(network -> String.valueOf(network.getIpAddress()))
         .forEach(
             address -> {

@@ -132,8 +132,12 @@ class TcpProbesTest {
   @Test
   void a_relay_that_hangs_up_is_no_response_of_a_node_that_has_sent_data() throws IOException {
     var probes =
-        new TcpProbes(PING, link -> Optional.of(mesh.listening("n1", "n2")), node -> echo.listen())
-            .behindRelay();
+        TcpProbes.byNode(
+            node -> PING,
+            node -> true,
+            link -> Optional.of(mesh.listening("n1", "n2")),
+            node -> echo.listen(),
+            ports -> {});
     var timeout = Duration.ofSeconds(20);
     assertThat(probes.links(List.of(LINK), 1, timeout).get(LINK).answer())
         .isEqualTo(Answer.ANSWERED);

@@ -1,10 +1,14 @@
 package dev.ordeal.toxiproxy.internal.shared;
 
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
@@ -24,6 +28,7 @@ public final class Gateway implements AutoCloseable {
   private final ServerSocket server = new ServerSocket();
   private final Sockets sockets = new Sockets();
   private final Semaphore unauthenticated = new Semaphore(MAX_UNAUTHENTICATED);
+  private final Map<Integer, ServerSocket> inbound = new HashMap<>();
   private final String digest;
 
   private Gateway(String digest) throws IOException {
@@ -58,7 +63,7 @@ public final class Gateway implements AutoCloseable {
     sockets.run(
         () ->
             authenticate(client)
-                .ifPresentOrElse(target -> relay(client, target), () -> sockets.release(client)));
+                .ifPresentOrElse(target -> serve(client, target), () -> sockets.release(client)));
   }
 
   /** Only digests are compared, so the time that the comparison takes reveals nothing secret. */
@@ -79,6 +84,41 @@ public final class Gateway implements AutoCloseable {
     }
   }
 
+  private void serve(Socket client, Target target) {
+    if (target.isInbound()) {
+      relayInbound(client, target.port());
+    } else {
+      relay(client, target);
+    }
+  }
+
+  /** Signals once when the port is open, and again when a connection has arrived at it. */
+  private void relayInbound(Socket client, int port) {
+    try {
+      var listener = listener(port);
+      var signals = new DataOutputStream(client.getOutputStream());
+      client.setTcpNoDelay(true);
+      signals.writeShort(Tunnel.CONNECTED);
+      var tunnel = new Tunnel(sockets, sockets.add(listener.accept()), client);
+      tunnel.signal(Tunnel.CONNECTED);
+      tunnel.run();
+    } catch (IOException closed) {
+      sockets.release(client);
+    }
+  }
+
+  private synchronized ServerSocket listener(int port) throws IOException {
+    if (server.isClosed()) {
+      throw new IOException("the gateway is closed");
+    }
+    var listener = inbound.get(port);
+    if (listener == null) {
+      listener = new ServerSocket(port, Sockets.BACKLOG, InetAddress.getByName(LocalPort.HOST));
+      inbound.put(port, listener);
+    }
+    return listener;
+  }
+
   private void relay(Socket client, Target target) {
     var plain = sockets.add(new Socket());
     try {
@@ -97,8 +137,9 @@ public final class Gateway implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     Sockets.closeQuietly(server);
+    inbound.values().forEach(Sockets::closeQuietly);
     sockets.close();
   }
 }

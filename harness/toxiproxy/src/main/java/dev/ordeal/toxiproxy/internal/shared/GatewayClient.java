@@ -9,6 +9,9 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * The client end of a {@link Gateway}. It makes addresses behind the gateway available on local
@@ -16,6 +19,8 @@ import java.util.List;
  */
 public final class GatewayClient implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(10);
+
+  private static final Duration RETRY = Duration.ofMillis(100);
 
   private final InetSocketAddress gateway;
   private final Secret secret;
@@ -54,6 +59,72 @@ public final class GatewayClient implements AutoCloseable {
     var local = new LocalPort(sockets, port, plain -> sockets.run(() -> relay(plain, target)));
     ports.add(local);
     return local;
+  }
+
+  /**
+   * Makes a loopback port of the gateway's machine lead to an address on this side, until this
+   * client is closed. All connections between the two machines still begin on this side.
+   *
+   * @param destination is called for each connection
+   */
+  public void forwardBack(int port, Supplier<InetSocketAddress> destination) throws IOException {
+    var first = awaitingAt(port);
+    sockets.run(
+        () -> {
+          for (var framed = Optional.of(first); !isClosed(); framed = tryAwaitingAt(port)) {
+            framed.ifPresent(waiting -> relayBack(waiting, destination));
+          }
+        });
+  }
+
+  private synchronized boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Returns a connection on which the gateway will pass the next one that arrives at a port. */
+  private Socket awaitingAt(int port) throws IOException {
+    var framed = sockets.add(new Socket());
+    try {
+      connect(framed, Target.inbound(port), CONNECT);
+      framed.setSoTimeout((int) CONNECT.toMillis());
+      new DataInputStream(framed.getInputStream()).readShort();
+      framed.setSoTimeout(0);
+      return framed;
+    } catch (IOException failure) {
+      sockets.release(framed);
+      throw failure;
+    }
+  }
+
+  private Optional<Socket> tryAwaitingAt(int port) {
+    try {
+      return Optional.of(awaitingAt(port));
+    } catch (IOException unreachable) {
+      LockSupport.parkNanos(RETRY.toNanos());
+      return Optional.empty();
+    }
+  }
+
+  /** Waits for a connection to arrive, and relays it in the background. */
+  private void relayBack(Socket framed, Supplier<InetSocketAddress> destination) {
+    try {
+      new DataInputStream(framed.getInputStream()).readShort();
+    } catch (IOException closed) {
+      sockets.release(framed);
+      return;
+    }
+    sockets.run(
+        () -> {
+          var plain = sockets.add(new Socket());
+          try {
+            plain.connect(destination.get(), (int) CONNECT.toMillis());
+          } catch (IOException | RuntimeException unreachable) {
+            sockets.release(plain);
+            sockets.release(framed);
+            return;
+          }
+          new Tunnel(sockets, plain, framed).run();
+        });
   }
 
   private void relay(Socket plain, Target target) {

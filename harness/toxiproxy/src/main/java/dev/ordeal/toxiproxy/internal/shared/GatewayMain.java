@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.Security;
 import java.util.concurrent.CountDownLatch;
+import org.apiguardian.api.API;
 
 /** The program of a proxy container: a {@link Gateway}, and a proxy server behind it. */
 public final class GatewayMain {
@@ -24,9 +25,7 @@ public final class GatewayMain {
    *     gateway is started, and another program must serve {@link #API}
    */
   public static void main(String[] args) throws IOException, InterruptedException {
-    // Disable DNS caching: in a container network, a name can move to another address at any time.
-    Security.setProperty("networkaddress.cache.ttl", "0");
-    Security.setProperty("networkaddress.cache.negative.ttl", "0");
+    disableDnsCache();
     if (args.length > 1) {
       ToxiproxyServer.builder()
           .host(API.host())
@@ -37,5 +36,11 @@ public final class GatewayMain {
     }
     Gateway.start(new InetSocketAddress(PORT), args[0]);
     new CountDownLatch(1).await();
+  }
+
+  /** In a container network, a name can move to another address at any time. */
+  static void disableDnsCache() {
+    Security.setProperty("networkaddress.cache.ttl", "0");
+    Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
 }

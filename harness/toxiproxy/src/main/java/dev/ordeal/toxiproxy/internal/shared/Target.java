@@ -11,6 +11,15 @@ import java.io.IOException;
  *     does not count the connection as traffic; the host must then be a loopback address
  */
 public record Target(String host, int port, boolean isProbe) {
+  /** Returns a request for the next connection to a loopback port of the gateway's machine. */
+  static Target inbound(int port) {
+    return new Target("", port, false);
+  }
+
+  boolean isInbound() {
+    return host.isEmpty();
+  }
+
   static Target read(DataInput in) throws IOException {
     return new Target(in.readUTF(), in.readUnsignedShort(), in.readBoolean());
   }

@@ -1,0 +1,315 @@
+package dev.ordeal.harness.cluster.processes;
+
+import dev.ordeal.harness.cluster.Clocks;
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Jvms;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.NodePlace;
+import dev.ordeal.harness.cluster.Pressure;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Processes.Deed;
+import dev.ordeal.harness.cluster.Processes.Ending;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Storage;
+import dev.ordeal.harness.internal.Steps;
+import dev.ordeal.harness.internal.jvm.LocalJvms;
+import dev.ordeal.harness.internal.nodes.DataFolders;
+import dev.ordeal.harness.internal.nodes.Death;
+import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
+import dev.ordeal.harness.internal.packets.PacketLinks;
+import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.ports.Listening;
+import dev.ordeal.harness.internal.reaper.OrphanSweep;
+import dev.ordeal.harness.internal.services.ClusterParts;
+import dev.ordeal.harness.internal.services.ServiceSpec;
+import dev.ordeal.harness.internal.services.StartingHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Runs the nodes of one service as child processes. */
+final class ProcessHost extends StartingHost {
+  private final Homes homes;
+  private final TempFolders temporary = new TempFolders();
+  private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
+  private Optional<ProcessClocks> clocks = Optional.empty();
+  private Optional<PacketLinks> packets = Optional.empty();
+  private volatile boolean closing;
+
+  ProcessHost(ServiceSpec spec, ClusterParts parts) {
+    super(spec, parts);
+    this.homes = new Homes(spec.ports(), parts.ports());
+    spec.nodeNames().forEach(name -> processes.put(name, new NodeProcess(parts.logFile(name))));
+    capabilities()
+        .with(Pressure.class, () -> new ProcessPressure(this::process))
+        .withAny(Clocks.class, () -> clocks)
+        .with(Jvms.class, () -> new LocalJvms(node -> process(node).pids()))
+        .with(Storage.class, () -> new DataFolders(node -> data(node.name()), this::alive));
+  }
+
+  @Override
+  protected void prepare() {
+    OrphanSweep.sweepOnce();
+    var names = spec().nodeNames();
+    if (has(Option.CLOCKS)) {
+      var probe = spec().nodes().probe();
+      clocks =
+          Optional.of(
+              new ProcessClocks(clockFolder(), names, this::process, this::probedAddress, probe));
+    }
+    if (has(Option.PACKETS)) {
+      homes.spreadOver(names);
+    }
+    names.forEach(homes::give);
+  }
+
+  @Override
+  protected void opened() {
+    var clients = parts().wiring().mesh();
+    packets =
+        homes
+            .network()
+            .map(
+                own ->
+                    new PacketLinks(
+                        own.namespaces(), Homes.FIRST_PORT, clients, clients.traffic(Set::of)));
+  }
+
+  @Override
+  protected Optional<PacketLinks> packets() {
+    return packets;
+  }
+
+  @Override
+  protected Optional<String> broken() {
+    return super.broken().or(() -> homes.network().flatMap(NodeNetwork::broken));
+  }
+
+  private NodeProcess process(Node node) {
+    return ofNode(processes, node);
+  }
+
+  private Path data(String node) {
+    return parts().data().folder(node);
+  }
+
+  @Override
+  public HostPort address(String node, String port) {
+    return homes.of(node, port);
+  }
+
+  @Override
+  protected HostPort listen(String node, String port) {
+    return address(node, port);
+  }
+
+  @Override
+  protected HostPort ownAddress(String node, String port) {
+    return address(node, port);
+  }
+
+  @Override
+  protected synchronized void spawn(Node node) {
+    if (closing) {
+      throw new IllegalStateException("the cluster is closed");
+    }
+    var name = node.name();
+    var place = place(name, data(name).toString());
+    spec().files().apply(place).forEach((file, text) -> write(place, file, text));
+    clocks.ifPresent(clock -> clock.starting(name));
+    List<String> program =
+        spec().command() instanceof JavaCommand java
+            ? java.apply(place, spec().environment())
+            : spec().command().apply(place);
+    var environment = new HashMap<>(environment(place));
+    temporary.addTo(environment, name, program);
+    var command = new ArrayList<String>();
+    homes.network().ifPresent(own -> command.addAll(own.enter(name)));
+    command.addAll(temporary.command(name, program));
+    process(node).spawn(place, command, environment);
+  }
+
+  private static void write(NodePlace place, String name, String text) {
+    try {
+      Files.writeString(Path.of(place.data(), name), text);
+    } catch (IOException failure) {
+      throw new SetupFailure(place.name() + ": cannot write the file " + name, failure);
+    }
+  }
+
+  private Map<String, String> environment(NodePlace place) {
+    var users = Map.<String, String>copyOf(spec().environment().apply(place));
+    return clocks.map(clock -> clock.environment(place.name(), users)).orElse(users);
+  }
+
+  /**
+   * Returns a reason to delay the node's launch if another program is listening on one of the
+   * node's ports. That program would otherwise be mistaken for the node.
+   */
+  @Override
+  public Optional<String> obstacle(Node node) {
+    homes.refresh(node.name());
+    return homes.allOf(node.name()).stream()
+        .filter(Listening::at)
+        .findFirst()
+        .map(port -> "another program is listening on its port " + port);
+  }
+
+  @Override
+  protected Optional<Long> exitCode(Node node) {
+    return process(node).exitCode();
+  }
+
+  @Override
+  public boolean listens(Node node) {
+    homes.refresh(node.name());
+    return spec().ports().isEmpty() || Listening.at(probedAddress(node));
+  }
+
+  @Override
+  public String port(Node node) {
+    return probedAddress(node).toString();
+  }
+
+  @Override
+  public void ready(Node node) {
+    homes.refresh(node.name());
+    process(node).ready();
+    clocks.ifPresent(clock -> clock.started(node));
+  }
+
+  @Override
+  public void exited(Node node) {
+    refuseClients(node);
+  }
+
+  @Override
+  public boolean relocate(Node node) {
+    boolean isTaken = process(node).portTaken();
+    if (isTaken) {
+      String name = node.name();
+      homes.give(name);
+      spec().ports().forEach(port -> parts().wiring().moved(name, port, address(name, port)));
+    }
+    return isTaken;
+  }
+
+  /**
+   * Returns whether the node logged that its port is in use, and one of its ports is indeed not
+   * free. This can be temporary: recently closed connections block a port for a server that does
+   * not set {@code SO_REUSEADDR}.
+   */
+  @Override
+  public boolean isHeldUp(Node node) {
+    return process(node).portTaken()
+        && !homes.allOf(node.name()).stream().allMatch(Listening::isFree);
+  }
+
+  /**
+   * Returns why a failed launch is the fault of the harness or the machine rather than of the node,
+   * if it is. A port conflict counts only if the node is down and one of its ports really is in
+   * use; an error in the node's log is not enough.
+   */
+  @Override
+  public Optional<String> harnessTrouble(Node node) {
+    boolean isBlocked = !alive(node) && (obstacle(node).isPresent() || isHeldUp(node));
+    return isBlocked ? Optional.of("one of its ports is in use") : super.harnessTrouble(node);
+  }
+
+  @Override
+  public List<Death> deaths(Node node) {
+    return process(node).unaskedDeaths(node.name());
+  }
+
+  @Override
+  protected String logText(Node node) {
+    return process(node).explanation();
+  }
+
+  @Override
+  public List<String> log(Node node) {
+    return process(node).lastLines();
+  }
+
+  @Override
+  protected Optional<String> objection(Deed deed) {
+    return PosixSignals.objection(deed, Platform.current());
+  }
+
+  /** Clients are refused as soon as the signal is sent, before the process exits. */
+  @Override
+  protected void kill(List<Node> nodes) {
+    nodes.forEach(node -> process(node).surveySharedMemory());
+    nodes.forEach(node -> process(node).signalKill());
+    for (Node node : nodes) {
+      refuseClients(node);
+      process(node).kill();
+      homes.refresh(node.name());
+    }
+  }
+
+  @Override
+  protected Ending stop(Node node) {
+    process(node).surveySharedMemory();
+    var ending = process(node).stop(node.name(), Processes.PATIENCE);
+    refuseClients(node);
+    homes.refresh(node.name());
+    return ending;
+  }
+
+  @Override
+  protected void pause(Node node) {
+    process(node).pause(node.name());
+  }
+
+  @Override
+  protected void resume(Node node) {
+    process(node).resume(node.name());
+  }
+
+  @Override
+  protected boolean isPaused(Node node) {
+    return process(node).paused();
+  }
+
+  @Override
+  public boolean alive(Node node) {
+    return process(node).alive();
+  }
+
+  @Override
+  protected Map<String, List<Long>> childPids() {
+    var pids = new HashMap<String, List<Long>>();
+    processes.forEach((name, process) -> pids.put(name, process.pids()));
+    return pids;
+  }
+
+  @Override
+  public void close() {
+    closing = true;
+    synchronized (this) {
+      try {
+        killAll();
+      } finally {
+        processes.values().forEach(NodeProcess::removeSharedMemory);
+        temporary.delete();
+        homes.close();
+        clocks.ifPresent(ProcessClocks::close);
+      }
+    }
+  }
+
+  /** Signals all processes before waiting for any, so that they exit in parallel. */
+  private void killAll() {
+    processes.values().forEach(NodeProcess::surveySharedMemory);
+    processes.values().forEach(NodeProcess::signalKill);
+    Steps.runAll(processes.values().stream().<Runnable>map(process -> process::kill).toList());
+  }
+}

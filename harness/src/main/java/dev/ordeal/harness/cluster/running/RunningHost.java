@@ -1,0 +1,177 @@
+package dev.ordeal.harness.cluster.running;
+
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Probes.Answer;
+import dev.ordeal.harness.cluster.Processes.Deed;
+import dev.ordeal.harness.cluster.Processes.Ending;
+import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.internal.nodes.ReadyQuestion;
+import dev.ordeal.harness.internal.ports.Listening;
+import dev.ordeal.harness.internal.services.ClusterParts;
+import dev.ordeal.harness.internal.services.ServiceHost;
+import dev.ordeal.harness.internal.services.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Stands in for nodes that were running before the cluster opened, and keep running after it
+ * closes. Their exits and logs are unknown.
+ */
+final class RunningHost extends ServiceHost {
+  private final RunningRunner runner;
+  private final ToldProcesses processes;
+  private final Map<String, HostPort> homes = new ConcurrentHashMap<>();
+
+  /** The nodes whose address must be looked up again, because they have been restarted. */
+  private final Set<String> launched = ConcurrentHashMap.newKeySet();
+
+  /** The error of each node whose latest start action failed. */
+  private final Map<String, String> failures = new ConcurrentHashMap<>();
+
+  RunningHost(ServiceSpec spec, RunningRunner runner, ClusterParts parts) {
+    super(spec, parts);
+    this.runner = runner;
+    this.processes = new ToldProcesses(runner.ways(), this::refuseClients);
+  }
+
+  private boolean isInThisJvm() {
+    return runner.addresses().isEmpty();
+  }
+
+  @Override
+  protected void prepare() {
+    if (!isInThisJvm()) {
+      spec().nodeNames().forEach(name -> homes.put(name, lookUp(name)));
+    }
+    runner.links().forEach(link -> parts().wiring().add(link.apply(parts())));
+  }
+
+  private HostPort lookUp(String name) {
+    return runner.address(spec().nodeNames().indexOf(name), name);
+  }
+
+  @Override
+  public HostPort address(String node, String port) {
+    return Objects.requireNonNull(homes.get(node));
+  }
+
+  @Override
+  protected void launchFirst(List<Node> nodes) {}
+
+  /** A library has no port to probe, so its readiness check serves as its probe. */
+  @Override
+  protected Optional<Function<Node, Answer>> portlessProbe() {
+    return spec().nodes().hasReadinessCheck()
+        ? Optional.of(node -> isReady(node) ? Answer.ANSWERED : Answer.REFUSED)
+        : Optional.empty();
+  }
+
+  private boolean isReady(Node node) {
+    try {
+      return spec().nodes().readyWhen().test(node);
+    } catch (RuntimeException | AssertionError notReady) {
+      return false;
+    }
+  }
+
+  /**
+   * Runs the user's start action for the node. If the action throws, the failure is recorded and
+   * the start is retried, as it is for a process that exits during startup.
+   */
+  @Override
+  public void launch(Node node) {
+    failures.remove(node.name());
+    try {
+      processes.launch(node);
+      launched.add(node.name());
+    } catch (IllegalStateException failure) {
+      failures.put(node.name(), String.valueOf(failure.getMessage()));
+    }
+  }
+
+  /**
+   * Returns the error of the user's start action, if the action threw. The cause may be the node or
+   * the action itself, so the error is not blamed on the system under test.
+   */
+  @Override
+  public Optional<String> harnessTrouble(Node node) {
+    return Optional.ofNullable(failures.get(node.name()));
+  }
+
+  @Override
+  public boolean alive(Node node) {
+    return processes.alive(node);
+  }
+
+  @Override
+  public Optional<String> end(Node node) {
+    return harnessTrouble(node)
+        .map(
+            any -> "could not be started, because the start action given to RunningBackend failed");
+  }
+
+  @Override
+  public boolean listens(Node node) {
+    var name = node.name();
+    if (failures.containsKey(name) || isInThisJvm()) {
+      return !failures.containsKey(name);
+    }
+    if (launched.contains(name)) {
+      var home = lookUp(name);
+      if (!home.equals(homes.put(name, home))) {
+        parts().wiring().moved(name, LinkLayout.FIRST, home);
+      }
+      launched.remove(name);
+    }
+    return Listening.at(probedAddress(node));
+  }
+
+  @Override
+  public String port(Node node) {
+    return isInThisJvm() ? "in this JVM" : probedAddress(node).toString();
+  }
+
+  @Override
+  public ReadyQuestion question(Node node) {
+    return new ReadyQuestion(node, runner.isUp().and(spec().nodes().readyWhen()));
+  }
+
+  @Override
+  public String explanation(Node node) {
+    return isInThisJvm() || Listening.at(probedAddress(node))
+        ? ""
+        : "; start the node before the trial, or correct its address";
+  }
+
+  @Override
+  protected Optional<String> objection(Deed deed) {
+    return processes.objection(deed);
+  }
+
+  @Override
+  protected void kill(List<Node> nodes) {
+    nodes.forEach(processes::kill);
+  }
+
+  @Override
+  protected Ending stop(Node node) {
+    processes.stop(node);
+    return Ending.BY_ITSELF;
+  }
+
+  @Override
+  protected void pause(Node node) {
+    processes.pause(node);
+  }
+
+  @Override
+  protected void resume(Node node) {
+    processes.resume(node);
+  }
+}

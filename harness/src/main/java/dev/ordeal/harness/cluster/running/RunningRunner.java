@@ -1,0 +1,91 @@
+package dev.ordeal.harness.cluster.running;
+
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Processes.Deed;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.harness.internal.services.ClusterParts;
+import dev.ordeal.harness.internal.services.LinkServer;
+import dev.ordeal.harness.internal.services.Runner;
+import dev.ordeal.harness.internal.services.ServiceHost;
+import dev.ordeal.harness.internal.services.ServiceSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+
+/**
+ * Describes nodes that Ordeal does not start.
+ *
+ * @param addresses the supplier of each node's address, or none for a library in this JVM
+ * @param ways the user's actions for each kind of process fault
+ * @param isUp checks that a node is up, if accepting a connection does not show it
+ * @param links connects a cluster to the links through which the nodes reach their dependencies
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
+public record RunningRunner(
+    List<Supplier<String>> addresses,
+    Map<Deed, Way> ways,
+    Predicate<Node> isUp,
+    List<Function<ClusterParts, LinkServer>> links)
+    implements Runner {
+  /**
+   * A fault and its heal.
+   *
+   * @param there injects the fault
+   * @param back heals it
+   */
+  public record Way(NodeAction there, NodeAction back) {}
+
+  /** Returns a service with the default settings for running nodes. */
+  public static ServiceSpec service(int nodes, List<Supplier<String>> addresses) {
+    var runner = new RunningRunner(List.copyOf(addresses), Map.of(), node -> true, List.of());
+    var spec = new ServiceSpec(runner, NodeSettings.of(nodes, Duration.ofSeconds(10)));
+    return addresses.isEmpty() ? spec.withoutPorts() : spec;
+  }
+
+  /** Returns a copy with actions for one kind of fault. */
+  public RunningRunner with(Deed deed, NodeAction there, NodeAction back) {
+    var more = new HashMap<>(ways);
+    more.put(deed, new Way(there, back));
+    return new RunningRunner(addresses, more, isUp, links);
+  }
+
+  /** Returns the actions for a kind of fault that has some. */
+  public Way way(Deed deed) {
+    return Objects.requireNonNull(ways.get(deed));
+  }
+
+  /** Returns a copy with one more link to a dependency. */
+  public RunningRunner with(Function<ClusterParts, LinkServer> link) {
+    var more = new ArrayList<>(links);
+    more.add(link);
+    return new RunningRunner(addresses, ways, isUp, more);
+  }
+
+  /**
+   * Returns the current address of a node.
+   *
+   * @throws SetupFailure if its supplier throws or returns an invalid address
+   */
+  public HostPort address(int index, String name) {
+    return new Addresses(addresses).of(index, name);
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.RUNNING;
+  }
+
+  @Override
+  public ServiceHost host(ServiceSpec spec, ClusterParts parts) {
+    return new RunningHost(spec, this, parts);
+  }
+}

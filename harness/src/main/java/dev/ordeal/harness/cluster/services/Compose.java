@@ -1,0 +1,63 @@
+package dev.ordeal.harness.cluster.services;
+
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.containers.compose.ComposeCli;
+import dev.ordeal.harness.internal.containers.compose.ComposeProject;
+import dev.ordeal.harness.internal.services.ServiceSpec;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Turns a Compose file into a {@link Stack}. The file is resolved by {@code docker compose config},
+ * and Ordeal then starts its services as new containers, with a proxy on each link between them.
+ *
+ * <pre>{@code
+ * trial.on(Compose.file(Path.of("compose.yaml")).stack("app"))
+ * }</pre>
+ */
+public final class Compose {
+  private final ComposeCli cli;
+
+  private Compose(ComposeCli cli) {
+    this.cli = cli;
+  }
+
+  /** Returns a reader of a Compose file, and of further files that override it. */
+  public static Compose file(Path file, Path... overrides) {
+    var files = Stream.concat(Stream.of(file), Stream.of(overrides)).toList();
+    return new Compose(new ComposeCli(files, Map.of()));
+  }
+
+  /** Returns a copy with a value for a variable in the file, or for {@code COMPOSE_PROFILES}. */
+  public Compose environment(String name, String value) {
+    var all = new HashMap<>(cli.environment());
+    all.put(name, value);
+    return new Compose(new ComposeCli(cli.files(), all));
+  }
+
+  /**
+   * Reads the file, and returns its services.
+   *
+   * @param entry the service to which clients connect
+   * @throws SetupFailure if Compose is not installed, or if the file is invalid or has keys that
+   *     Ordeal does not support; the message names them all
+   */
+  public Stack stack(String entry) {
+    try {
+      var services = new ArrayList<Service>();
+      for (ServiceSpec spec : ComposeProject.services(cli)) {
+        ServiceNames.checked(spec.name());
+        services.add(spec.name().equals(entry) ? 0 : services.size(), new Service(spec, List.of()));
+      }
+      var stack = new Stack(services);
+      stack.service(entry);
+      return stack;
+    } catch (IllegalArgumentException invalid) {
+      throw new SetupFailure(cli + ": " + invalid.getMessage(), invalid);
+    }
+  }
+}

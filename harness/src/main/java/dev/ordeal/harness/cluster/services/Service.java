@@ -1,0 +1,341 @@
+package dev.ordeal.harness.cluster.services;
+
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.NodePlace;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.cluster.containers.JavaImage;
+import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.cluster.processes.JavaCommand;
+import dev.ordeal.harness.cluster.processes.ProcessRunner;
+import dev.ordeal.harness.cluster.running.NodeAction;
+import dev.ordeal.harness.cluster.running.RunningRunner;
+import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
+import dev.ordeal.harness.internal.containers.nodes.ImageSource;
+import dev.ordeal.harness.internal.containers.nodes.ObjectSource;
+import dev.ordeal.harness.internal.containers.nodes.SuppliedSource;
+import dev.ordeal.harness.internal.nodes.HttpQuestion;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.harness.internal.ports.LoopbackPorts;
+import dev.ordeal.harness.internal.ports.PortNames;
+import dev.ordeal.harness.internal.services.ServiceSpec;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.testcontainers.containers.GenericContainer;
+
+/**
+ * A named part of a {@link Stack}, such as an application or its database. A service is an
+ * immutable description, and each method returns a changed copy.
+ *
+ * <p>A service with one replica has one node of the same name. Several replicas are named {@code
+ * app-1}, {@code app-2} and so on. Arguments, environment variables and files may contain the
+ * placeholders of {@link NodePlace#fill}, such as {@code ${port}} and {@code ${db.address}}.
+ */
+public final class Service {
+  private static final int LAST_PORT = 65_535;
+
+  private final ServiceSpec spec;
+  private final List<Service> dependencies;
+
+  Service(ServiceSpec spec, List<Service> dependencies) {
+    this.spec = spec;
+    this.dependencies = dependencies;
+  }
+
+  private static Service of(String name, ServiceSpec spec) {
+    return new Service(spec.named(ServiceNames.checked(name)), List.of());
+  }
+
+  /**
+   * Returns a service that runs a main class in a JVM with a 256 MiB heap. The class path is that
+   * of {@link JavaCommand#of(Class)}. The program must listen on {@code ${host}} and {@code
+   * ${port}}.
+   */
+  public static Service java(String name, Class<?> mainClass) {
+    // The training run of an archive lacks the dependencies, without which few applications start.
+    return java(name, JavaCommand.of(mainClass).flags("-Xmx256m", "-Xss1m").archived(false));
+  }
+
+  /** Returns a service that runs a Java program with the given class path and JVM flags. */
+  public static Service java(String name, JavaCommand command) {
+    return process(name, command);
+  }
+
+  /** Returns a service that runs a command line with placeholders as a child process. */
+  public static Service process(String name, String program, String... arguments) {
+    return process(name, place -> List.of(place.fill(program))).arguments(arguments);
+  }
+
+  /** Returns a service that runs a child process, whose command is computed at each start. */
+  public static Service process(
+      String name, Function<? super NodePlace, ? extends List<String>> command) {
+    return of(name, ProcessRunner.service(1, command));
+  }
+
+  /** Returns a service that runs an image. Its default port is the one that the image exposes. */
+  public static Service container(String name, String image) {
+    return of(name, ContainerRunner.service(1, image, ImageSource.named(image)));
+  }
+
+  /** Returns a service that runs Java classes in a container; {@link #arguments} name the class. */
+  public static Service container(String name, JavaImage image) {
+    var source = new ImageSource(engine -> image.build(), container -> {});
+    return of(name, ContainerRunner.service(1, "Java classes", source));
+  }
+
+  /**
+   * Returns a service that is a Testcontainers object, such as a {@code PostgreSQLContainer}. If
+   * the container is running when a trial begins, the trial uses it and leaves it running.
+   * Otherwise each trial starts and removes it. The default port is the first that the object
+   * exposes.
+   */
+  public static Service container(String name, GenericContainer<?> container) {
+    var what = container.getClass().getSimpleName();
+    return of(name, ContainerRunner.service(1, what, new ObjectSource(container)));
+  }
+
+  /** Returns a service each of whose nodes is a new Testcontainers object from the supplier. */
+  public static Service container(String name, Supplier<? extends GenericContainer<?>> containers) {
+    return of(name, ContainerRunner.service(1, "Testcontainers", new SuppliedSource(containers)));
+  }
+
+  /**
+   * Returns a service that the test runs itself, such as a stub.
+   *
+   * @param address is called when a trial begins. Its result is an {@link InetSocketAddress}, or
+   *     prints as {@code host:port} or as a URL with a port.
+   */
+  public static Service running(String name, Supplier<?> address) {
+    return of(name, RunningRunner.service(1, List.of(() -> text(address.get()))));
+  }
+
+  private static String text(@Nullable Object address) {
+    if (address instanceof InetSocketAddress socket) {
+      boolean isAny = socket.getAddress() != null && socket.getAddress().isAnyLocalAddress();
+      var host = isAny ? LoopbackPorts.HOST : socket.getHostString();
+      return (host.contains(":") ? "[" + host + "]" : host) + ":" + socket.getPort();
+    }
+    return String.valueOf(address);
+  }
+
+  /** Returns the name of this service. */
+  public String name() {
+    return spec.name();
+  }
+
+  /** Returns a copy with the given number of nodes. The default is 1. */
+  public Service replicas(int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException("replicas must be at least 1, but was " + count);
+    }
+    return started("replicas").with(spec.nodes().withCount(count));
+  }
+
+  /**
+   * Returns a copy that starts when the given services are ready, and whose links to them are the
+   * targets of {@code Plan.dependenciesOf}.
+   *
+   * @throws IllegalArgumentException for a running service, which needs a {@link FaultLink}
+   */
+  public Service dependsOn(Service... services) {
+    if (!spec.isStarted()) {
+      throw new IllegalArgumentException(
+          "Ordeal does not start %s, and so cannot give it the addresses of its dependencies: connect it through FaultLink.between(\"%s\", ...), and pass that link to dependsOn"
+              .formatted(name(), name()));
+    }
+    return after(List.of(services));
+  }
+
+  /** Returns a copy of this running service that reaches a dependency through the given link. */
+  public Service dependsOn(FaultLink link) {
+    if (!link.from().equals(name())) {
+      throw new IllegalArgumentException(
+          "the link must begin at " + name() + ", but begins at " + link.from());
+    }
+    return with(spec.with(running("a FaultLink").with(link::join))).after(List.of(link.to()));
+  }
+
+  private Service after(List<Service> services) {
+    return new Service(
+        spec.dependingOn(services.stream().map(Service::name).toList()),
+        Stream.concat(dependencies.stream(), services.stream()).toList());
+  }
+
+  /**
+   * Returns a copy with the given main port. A container listens on it, and other containers can
+   * connect to {@code name:port}. A process still listens on {@code ${port}}, which Ordeal assigns.
+   */
+  public Service port(int port) {
+    return with(spec.withPort(LinkLayout.FIRST, checked(port)));
+  }
+
+  /** Returns a copy with an additional port, for placeholders such as {@code ${db.admin.port}}. */
+  public Service port(String name, int port) {
+    return started("named ports").with(spec.withPort(PortNames.of(name).get(0), checked(port)));
+  }
+
+  private static int checked(int port) {
+    if (port < 1 || port > LAST_PORT) {
+      throw new IllegalArgumentException("port must be from 1 to 65535, but was " + port);
+    }
+    return port;
+  }
+
+  /** Returns a copy that listens on no port, such as a worker that only consumes messages. */
+  public Service withoutPort() {
+    return started("withoutPort").with(spec.withoutPorts());
+  }
+
+  /** Returns a copy with more arguments at the end of its command. */
+  public Service arguments(String... arguments) {
+    var more = List.of(arguments);
+    return started("arguments")
+        .with(
+            spec.withCommand(
+                spec.command() instanceof JavaCommand java
+                    ? java.arguments(appended(java.arguments(), more))
+                    : appended(spec.command(), more)));
+  }
+
+  private static Function<NodePlace, List<String>> appended(
+      Function<? super NodePlace, ? extends List<String>> words, List<String> more) {
+    return place ->
+        Stream.concat(words.apply(place).stream(), more.stream().map(place::fill)).toList();
+  }
+
+  /** Returns a copy with one more environment variable. */
+  public Service environment(String name, String value) {
+    return started("environment").with(spec.withVariable(name, value));
+  }
+
+  /** Returns a copy with a file: in a process's data folder, or at a path in a container. */
+  public Service file(String name, String text) {
+    return started("files").with(spec.withFile(name, text));
+  }
+
+  /** Returns a copy whose containers keep durable data in this folder. The default is /data. */
+  public Service data(String folder) {
+    if (!(spec.runner() instanceof ContainerRunner containers)) {
+      throw new IllegalArgumentException(
+          name() + " is not a container: the data folder of a process is ${data}");
+    }
+    return with(spec.with(containers.withData(folder)));
+  }
+
+  /**
+   * Returns a copy that is ready when an HTTP GET of the path returns a status from 200 to 399. By
+   * default, a node is ready when its port accepts connections. This implies {@link #http}.
+   */
+  public Service readyAt(String path) {
+    return readyWhen(new HttpQuestion(path)).http();
+  }
+
+  /**
+   * Returns a copy whose nodes are ready when the predicate is true. It is polled at each start.
+   */
+  public Service readyWhen(Predicate<? super Node> ready) {
+    return with(spec.nodes().withReadyWhen(ready));
+  }
+
+  /**
+   * Returns a copy whose nodes are ready when they have logged a match of the regular expression.
+   */
+  public Service readyWhenLogged(String regex) {
+    return started("readyWhenLogged").with(spec.nodes().withReadyLine(regex));
+  }
+
+  /**
+   * Returns a copy with the given time limit for a node to become ready. The default is 30 s for
+   * processes, 60 s for containers and 10 s for running services.
+   */
+  public Service startTimeout(Duration timeout) {
+    return with(spec.nodes().withStartTimeout(timeout));
+  }
+
+  /** Returns a copy with the given probe, whose response shows that a node or link works. */
+  public Service probe(Question question) {
+    return with(spec.nodes().withProbe(question));
+  }
+
+  /** Returns a copy whose main port serves plain HTTP/1.1, so that HTTP errors can be injected. */
+  public Service http() {
+    return with(spec.http());
+  }
+
+  /** Returns a copy whose nodes no fault targets. The links to them can still have faults. */
+  public Service exemptFromFaults() {
+    return with(spec.exempt());
+  }
+
+  /** Returns a copy whose leader, for faults that target it, is found by the function. */
+  public Service leader(Function<? super List<Node>, Optional<Node>> leader) {
+    return with(spec.nodes().withLeader(leader));
+  }
+
+  /** Returns a copy whose data folders are on disks that support faults. This requires FUSE. */
+  public Service withDisks() {
+    return started("withDisks").with(spec.nodes().with(NodeSettings.Option.DISKS));
+  }
+
+  /** Returns a copy whose clocks can be skewed. This requires libfaketime. */
+  public Service withClocks() {
+    return started("withClocks").with(spec.nodes().with(NodeSettings.Option.CLOCKS));
+  }
+
+  /** Returns a copy of this running service that faults can kill and start with these actions. */
+  public Service kills(NodeAction kill, NodeAction start) {
+    return with(spec.with(running("kills").with(Processes.Deed.KILL, kill, start)));
+  }
+
+  /** Returns a copy of this running service that faults can pause and resume with these actions. */
+  public Service pauses(NodeAction pause, NodeAction resume) {
+    return with(spec.with(running("pauses").with(Processes.Deed.PAUSE, pause, resume)));
+  }
+
+  private Service started(String feature) {
+    if (!spec.isStarted()) {
+      throw new IllegalArgumentException(
+          "%s is a running service, but %s can be used only for a service that Ordeal starts"
+              .formatted(name(), feature));
+    }
+    return this;
+  }
+
+  private RunningRunner running(String feature) {
+    if (spec.runner() instanceof RunningRunner runner) {
+      return runner;
+    }
+    throw new IllegalArgumentException(
+        "Ordeal starts %s itself, but %s can be used only for Service.running"
+            .formatted(name(), feature));
+  }
+
+  private Service with(NodeSettings nodes) {
+    return with(spec.with(nodes));
+  }
+
+  Service with(ServiceSpec changed) {
+    return new Service(changed, dependencies);
+  }
+
+  ServiceSpec spec() {
+    return spec;
+  }
+
+  List<Service> dependencies() {
+    return dependencies;
+  }
+
+  /** Returns the name of this service. */
+  @Override
+  public String toString() {
+    return name();
+  }
+}

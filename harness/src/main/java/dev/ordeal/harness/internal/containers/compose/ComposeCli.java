@@ -1,0 +1,123 @@
+package dev.ordeal.harness.internal.containers.compose;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.Waiting;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Runs Docker Compose on some files.
+ *
+ * @param files the Compose file, and its overrides
+ * @param environment additional environment variables
+ */
+public record ComposeCli(List<Path> files, Map<String, String> environment) {
+  private static final Duration QUICK = Duration.ofSeconds(60);
+  private static final Duration BUILD = Duration.ofMinutes(30);
+  private static final int TAIL_LINES = 20;
+
+  private record Result(boolean isSuccess, String output, String errors) {}
+
+  /** Returns the resolved model of the files. */
+  JsonObject config() {
+    return JsonParser.parseString(run(QUICK, "config", "--format", "json")).getAsJsonObject();
+  }
+
+  /** Builds the image of a service. */
+  void build(String service) {
+    run(BUILD, "build", service);
+  }
+
+  private String run(Duration limit, String... arguments) {
+    var command = new ArrayList<>(program());
+    for (Path file : files) {
+      if (!Files.isRegularFile(file)) {
+        throw new SetupFailure("there is no Compose file " + file.toAbsolutePath());
+      }
+      command.addAll(List.of("--file", file.toAbsolutePath().toString()));
+    }
+    command.addAll(List.of(arguments));
+    var result = execute(command, limit);
+    if (!result.isSuccess()) {
+      var lines = (result.output() + result.errors()).strip().lines().toList();
+      throw new SetupFailure(
+          "docker compose %s failed for %s: %s"
+              .formatted(
+                  arguments[0],
+                  this,
+                  String.join(
+                      "\n  ",
+                      lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()))));
+    }
+    return result.output();
+  }
+
+  private List<String> program() {
+    for (var program : List.of(List.of("docker", "compose"), List.of("docker-compose"))) {
+      var version = Stream.concat(program.stream(), Stream.of("version", "--short")).toList();
+      var result = execute(version, QUICK);
+      if (result.isSuccess() && !result.output().startsWith("1.")) {
+        return program;
+      }
+    }
+    throw new SetupFailure(
+        "reading a Compose file requires Docker Compose 2 or later, but neither 'docker compose'"
+            + " nor 'docker-compose' runs it: install it, or define the services with"
+            + " Service.container");
+  }
+
+  private Result execute(List<String> command, Duration limit) {
+    var builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
+    Process process;
+    try {
+      process = builder.start();
+    } catch (IOException notInstalled) {
+      return new Result(false, "", String.valueOf(notInstalled.getMessage()));
+    }
+    try {
+      var output = text(process.getInputStream());
+      var errors = text(process.getErrorStream());
+      if (!Waiting.uninterruptibly(limit.toNanos(), process::waitFor)) {
+        throw new SetupFailure(
+            String.join(" ", command) + " did not end within " + limit.toSeconds() + " s");
+      }
+      return new Result(process.exitValue() == 0, output.join(), errors.join());
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+  }
+
+  private static CompletableFuture<String> text(InputStream stream) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try (stream) {
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+          } catch (IOException closed) {
+            return "";
+          }
+        },
+        task -> {
+          var thread = new Thread(task, "ordeal-compose");
+          thread.setDaemon(true);
+          thread.start();
+        });
+  }
+
+  @Override
+  public String toString() {
+    return files.get(0).toString();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.ordeal.harness.internal.containers.images;
+
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.platform.Architecture;
+import dev.ordeal.harness.internal.platform.Platform;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A self-contained Java runtime for a {@code FROM scratch} image. It is linked with jlink from the
+ * current JDK, and includes the shared libraries of this machine that it needs.
+ *
+ * @param modules the modules to include
+ */
+record LinkedRuntime(SortedSet<String> modules) {
+  /** The folder of the current JDK. */
+  static final Path JDK = Path.of(System.getProperty("java.home"));
+
+  /** The first Java version whose jlink can work without the JDK's {@code jmods} folder. */
+  private static final int LINKS_WITHOUT_JMODS = 24;
+
+  private static final int LINK_SECONDS = 300;
+
+  /** Matches a line of ldd such as {@code libz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x...)}. */
+  private static final Pattern LIBRARY = Pattern.compile("(?m)(?:=>|^)\\s*(/\\S+)\\s+\\(0x");
+
+  /** Libraries that glibc before 2.34 loads to resolve host names. ldd does not list them. */
+  private static final List<String> NAME_SERVICE =
+      List.of("libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2");
+
+  LinkedRuntime {
+    modules = Collections.unmodifiableSortedSet(new TreeSet<>(modules));
+  }
+
+  /** Returns why a JDK cannot supply the runtime for an engine, or empty if it can. */
+  static Optional<String> obstacle(Platform platform, Architecture engine, Path jdk) {
+    if (!platform.isLinux()) {
+      return Optional.of("a JDK for " + platform.os() + " does not run in a Linux container");
+    }
+    if (platform.architecture() != engine) {
+      return Optional.of(
+          "this JDK is for " + platform.architecture() + " and the engine runs on " + engine);
+    }
+    if (!Files.isExecutable(jdk.resolve("bin/jlink"))) {
+      return Optional.of(jdk + " has no jlink");
+    }
+    if (!Files.isDirectory(jdk.resolve("jmods"))
+        && Runtime.version().feature() < LINKS_WITHOUT_JMODS) {
+      return Optional.of(jdk + " has no jmods folder, which jlink needs");
+    }
+    return platform.missing("ldd").stream().findAny().map(ldd -> ldd + " is not installed");
+  }
+
+  /** Returns a text that identifies the runtime by its JDK, architecture and modules. */
+  String identity() {
+    try {
+      var release = Files.readString(JDK.resolve("release"));
+      return String.join(
+          "\n", release, Platform.current().architecture().name(), modules.toString());
+    } catch (IOException failure) {
+      throw new SetupFailure(
+          cannot("its 'release' file, which identifies the JDK version, cannot be read"), failure);
+    }
+  }
+
+  /** Writes {@code /jre}, the shared libraries, and the configuration files that libc reads. */
+  void writeTo(Path root) throws IOException {
+    var jlink = JDK.resolve("bin/jlink");
+    var runtime = root.resolve("jre");
+    run(
+        List.of(
+            jlink.toString(),
+            "--add-modules",
+            String.join(",", modules),
+            "--strip-java-debug-attributes",
+            "--no-man-pages",
+            "--no-header-files",
+            "--output",
+            runtime.toString()));
+    var java = runtime.resolve("bin/java");
+    run(List.of(java.toString(), "-XX:+UseSerialGC", "-Xshare:dump"));
+    for (String library : libraries(runtime)) {
+      copy(root, Path.of(library));
+    }
+    nameService(root);
+    Files.createDirectories(root.resolve("tmp"));
+    Files.createDirectories(root.resolve("data"));
+    var etc = Files.createDirectories(root.resolve("etc"));
+    Files.writeString(etc.resolve("nsswitch.conf"), "passwd: files\nhosts: files dns\n");
+    Files.writeString(etc.resolve("passwd"), "root:x:0:0:root:/:/jre/bin/java\n");
+  }
+
+  private static void copy(Path root, Path library) throws IOException {
+    var target = root.resolve(library.toString().substring(1));
+    Files.createDirectories(target.getParent());
+    Files.copy(library.toRealPath(), target, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  private static SortedSet<String> libraries(Path runtime) throws IOException {
+    var command = new ArrayList<String>(List.of("ldd", runtime.resolve("bin/java").toString()));
+    try (Stream<Path> files = Files.walk(runtime.resolve("lib"))) {
+      files.map(Path::toString).filter(name -> name.endsWith(".so")).forEach(command::add);
+    }
+    return outside(run(command), runtime);
+  }
+
+  /** Returns the libraries in the output of ldd that are not part of the runtime itself. */
+  static SortedSet<String> outside(String ldd, Path runtime) {
+    var found = new TreeSet<String>();
+    for (Matcher line = LIBRARY.matcher(ldd); line.find(); ) {
+      if (!line.group(1).startsWith(runtime.toString())) {
+        found.add(line.group(1));
+      }
+    }
+    return found;
+  }
+
+  private static void nameService(Path root) throws IOException {
+    var folders = new TreeSet<Path>();
+    try (Stream<Path> files = Files.walk(root)) {
+      files
+          .filter(file -> file.getFileName().toString().startsWith("libc.so"))
+          .forEach(file -> folders.add(Path.of("/").resolve(root.relativize(file)).getParent()));
+    }
+    for (Path folder : folders) {
+      for (String name : NAME_SERVICE) {
+        if (Files.exists(folder.resolve(name))) {
+          copy(root, folder.resolve(name));
+        }
+      }
+    }
+  }
+
+  private static String run(List<String> command) {
+    try {
+      var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      process.getOutputStream().close();
+      var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (!process.waitFor(LINK_SECONDS, TimeUnit.SECONDS)) {
+        process.destroyForcibly();
+        throw new SetupFailure(cannot(command.get(0) + " did not finish"));
+      }
+      if (process.exitValue() != 0) {
+        throw new SetupFailure(cannot(String.join(" ", command) + " failed: " + output.strip()));
+      }
+      return output;
+    } catch (IOException failure) {
+      throw new UncheckedIOException(cannot(failure.toString()), failure);
+    } catch (InterruptedException interrupt) {
+      Thread.currentThread().interrupt();
+      throw new SetupFailure("interrupted while linking a Java runtime", interrupt);
+    }
+  }
+
+  private static String cannot(String why) {
+    return "cannot build an image from the JDK in "
+        + JDK
+        + ": "
+        + why
+        + "; use a full JDK for Linux, or pass an image with a Java runtime to JavaImage.onBase";
+  }
+}

@@ -1,0 +1,238 @@
+package dev.ordeal.harness.internal.containers.links;
+
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.links.LinkMesh;
+import dev.ordeal.harness.cluster.links.LinkMeshes;
+import dev.ordeal.harness.internal.AccessMode;
+import dev.ordeal.harness.internal.InParallel;
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.Labels;
+import dev.ordeal.harness.internal.containers.swarm.ContainerCleanup;
+import dev.ordeal.harness.internal.containers.swarm.Fleet;
+import dev.ordeal.harness.internal.containers.swarm.Machine;
+import dev.ordeal.harness.internal.containers.swarm.Placement;
+import dev.ordeal.harness.internal.services.ClusterParts;
+import dev.ordeal.harness.internal.services.LinkServer;
+import dev.ordeal.harness.internal.services.Runner;
+import dev.ordeal.harness.internal.services.Topology;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.testcontainers.containers.GenericContainer;
+
+/**
+ * The network that all containers of a cluster share, with a proxy container on each machine. It
+ * carries the links that begin at a container, and those from the clients to a container.
+ */
+public final class ContainerNetwork implements LinkServer {
+  private final ClusterParts parts;
+  private final Settings settings;
+  private final Fleet fleet;
+  private final String id = UUID.randomUUID().toString();
+  private final Map<Machine, LinksContainer> servers = new ConcurrentHashMap<>();
+  private final List<LinkMesh> meshes = new CopyOnWriteArrayList<>();
+  private final List<GenericContainer<?>> routers = new CopyOnWriteArrayList<>();
+  private volatile @Nullable SharedNetwork network;
+  private boolean isClosed;
+
+  /**
+   * The settings of a network.
+   *
+   * @param originalImage returns the image of the original Toxiproxy, or empty for Ordeal's server
+   * @param swarm the machines over which the nodes are spread
+   * @param mayBeDirect whether this JVM may use the containers' own addresses
+   */
+  public record Settings(
+      Function<Engine, Optional<String>> originalImage,
+      Optional<Placement> swarm,
+      boolean mayBeDirect) {
+    public static final Settings DEFAULT =
+        new Settings(engine -> Optional.empty(), Optional.empty(), true);
+
+    public Settings withOriginalImage(Function<Engine, Optional<String>> image) {
+      return new Settings(image, swarm, mayBeDirect);
+    }
+
+    public Settings on(Placement placement) {
+      return new Settings(originalImage, Optional.of(placement), mayBeDirect);
+    }
+
+    public Settings indirect() {
+      return new Settings(originalImage, swarm, false);
+    }
+  }
+
+  private ContainerNetwork(ClusterParts parts, Settings settings) {
+    this.parts = parts;
+    this.settings = settings;
+    LinksContainer.requireRoom(parts.topology());
+    var nodes = parts.topology().nodes(Runner.Kind.CONTAINERS);
+    this.fleet =
+        settings
+            .swarm()
+            .map(machines -> Fleet.of(machines, nodes))
+            .orElseGet(() -> Fleet.of(Engine.find(), nodes));
+  }
+
+  /** Returns the network of a cluster. The first call connects to the engines. */
+  public static ContainerNetwork of(ClusterParts parts, Settings settings) {
+    for (LinkServer server : parts.wiring().servers()) {
+      if (server instanceof ContainerNetwork existing) {
+        return existing;
+      }
+    }
+    var created = new ContainerNetwork(parts, settings);
+    parts.wiring().add(created);
+    return created;
+  }
+
+  /** Creates the network and starts the proxies, unless that has been done. */
+  public void open() {
+    if (network != null) {
+      return;
+    }
+    ContainerCleanup.sweep(fleet.engines());
+    ContainerCleanup.entrust(id, fleet.access());
+    var created =
+        SharedNetwork.create(fleet.first(), "ordeal-" + id, Labels.ofCluster(id), fleet.isSwarm());
+    network = created;
+    var starts = new ArrayList<Runnable>();
+    for (Machine machine : fleet.used()) {
+      var alias = LinksContainer.ALIAS + (fleet.isSwarm() ? servers.size() + 1 : "");
+      var server = new LinksContainer(fleet, machine, alias, parts, settings, created.getId());
+      add(server.container(), alias, alias);
+      servers.put(machine, server);
+      starts.add(() -> start(machine, server));
+    }
+    for (Router router : Router.of(parts.topology(), this::entrance)) {
+      var container = router.container(fleet.first());
+      var name = "router" + (routers.size() + 1);
+      add(container, name, name + "." + LinksContainer.ALIAS);
+      container.withNetworkAliases(router.hostNames().toArray(String[]::new));
+      routers.add(container);
+      starts.add(() -> Router.start(container));
+    }
+    InParallel.run("starting the proxy containers", starts, Runnable::run);
+  }
+
+  private void start(Machine machine, LinksContainer server) {
+    server.start();
+    fleet.measure(machine, server.access().gateway());
+    meshes.add(LinkMesh.open(server.access().control(), parts.topology().nodes(), server));
+  }
+
+  /** Makes a node's container join the network, under no name that would bypass the proxies. */
+  public void addNode(GenericContainer<?> container, String node) {
+    if (parts.topology().isNamed()) {
+      container.setNetworkAliases(List.of());
+    }
+    add(container, node, LinksContainer.hostName(parts.topology(), node));
+  }
+
+  private void add(GenericContainer<?> container, String name, String hostName) {
+    var labels = new HashMap<>(Labels.ofCluster(id));
+    labels.put(Labels.NODE, name);
+    container.withNetwork(Objects.requireNonNull(network));
+    container.withNetworkAliases(hostName);
+    container.withLabels(labels);
+    container.withCreateContainerCmdModifier(command -> command.withHostName(hostName));
+  }
+
+  public Fleet fleet() {
+    return fleet;
+  }
+
+  /** Returns the proxy container on a node's machine. */
+  public LinksContainer server(String node) {
+    return Objects.requireNonNull(servers.get(fleet.of(node)));
+  }
+
+  private LinksContainer server(Link link) {
+    return server(Topology.proxySide(link.from(), link.to()));
+  }
+
+  @Override
+  public boolean carries(Link link) {
+    return servers.values().stream().anyMatch(server -> server.isThere(link.from(), link.to()));
+  }
+
+  @Override
+  public HostPort entrance(Link link, String port) {
+    return link.from().equals(Network.CLIENTS)
+        ? server(link).clients(link.to(), port)
+        : server(link).link(link.from(), link.to(), port);
+  }
+
+  @Override
+  public HostPort probeEntrance(Link link) {
+    return server(link).probedLink(link.from(), link.to());
+  }
+
+  @Override
+  public List<LinkMesh> meshes() {
+    return List.copyOf(meshes);
+  }
+
+  /** In indirect mode, the gateway marks the probes instead. */
+  @Override
+  public void probesComeFrom(Collection<Integer> ports) {
+    if (mode() == AccessMode.DIRECT) {
+      new LinkMeshes(meshes).probesComeFrom(ports);
+    }
+  }
+
+  /** Does nothing, because the tunnels to this machine look up the address of each connection. */
+  @Override
+  public void moved(String node, String port, HostPort address) {}
+
+  /** Returns whether this JVM reaches the containers at their own addresses. */
+  public AccessMode mode() {
+    return servers.values().stream().anyMatch(server -> server.access().isDirect())
+        ? AccessMode.DIRECT
+        : AccessMode.INDIRECT;
+  }
+
+  @Override
+  public Optional<String> broken() {
+    return Stream.concat(
+            servers.values().stream().flatMap(server -> server.ended().stream()),
+            routers.stream()
+                .filter(router -> !router.isRunning())
+                .map(router -> "for host names ended"))
+        .findFirst()
+        .map(
+            how ->
+                "the proxy container "
+                    + how
+                    + " during the run, although Ordeal did not stop it. Check whether the"
+                    + " container engine was stopped, and run the trial again");
+  }
+
+  /** Removes all containers of the cluster, and the network. */
+  @Override
+  public synchronized void close() {
+    if (isClosed) {
+      return;
+    }
+    isClosed = true;
+    servers.values().forEach(LinksContainer::disconnect);
+    try {
+      new LinkMeshes(meshes).close();
+      ContainerCleanup.remove(fleet.engines(), id);
+    } finally {
+      fleet.close();
+    }
+  }
+}

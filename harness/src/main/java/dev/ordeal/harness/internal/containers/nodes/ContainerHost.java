@@ -1,0 +1,321 @@
+package dev.ordeal.harness.internal.containers.nodes;
+
+import dev.ordeal.harness.cluster.Clocks;
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Jvms;
+import dev.ordeal.harness.cluster.Machines;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.NodePlace;
+import dev.ordeal.harness.cluster.Pressure;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Processes.Ending;
+import dev.ordeal.harness.cluster.Storage;
+import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.internal.AccessMode;
+import dev.ordeal.harness.internal.InParallel;
+import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.containers.links.ContainerNetwork;
+import dev.ordeal.harness.internal.containers.sidecars.Sidecars;
+import dev.ordeal.harness.internal.jvm.LocalJvms;
+import dev.ordeal.harness.internal.nodes.DataFolders;
+import dev.ordeal.harness.internal.nodes.Death;
+import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
+import dev.ordeal.harness.internal.nodes.ReadyQuestion;
+import dev.ordeal.harness.internal.packets.PacketLinks;
+import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.services.ClusterParts;
+import dev.ordeal.harness.internal.services.ServiceSpec;
+import dev.ordeal.harness.internal.services.StartingHost;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.images.builder.Transferable;
+
+/** Runs the nodes of one service as containers in the cluster's {@link ContainerNetwork}. */
+final class ContainerHost extends StartingHost {
+  private static final Duration POLL = Duration.ofMillis(40);
+  private static final Duration HEALTH_POLL = Duration.ofMillis(200);
+
+  private final ContainerRunner runner;
+  private final Map<String, NodeContainer> containers = new ConcurrentHashMap<>();
+  private final Sidecars sidecars = new Sidecars();
+  private volatile @Nullable ContainerNetwork network;
+  private @Nullable Function<NodePlace, ? extends GenericContainer<?>> factory;
+  private volatile Optional<PacketLinks> packets = Optional.empty();
+  private Optional<ContainerClocks> clocks = Optional.empty();
+  private volatile boolean closed;
+
+  ContainerHost(ServiceSpec spec, ContainerRunner runner, ClusterParts parts) {
+    super(spec, parts);
+    this.runner = runner;
+    capabilities()
+        .with(Pressure.class, () -> new ContainerPressure(this::container))
+        .withAny(Machines.class, () -> network().fleet().machines())
+        .with(AccessMode.class, () -> network().mode())
+        .withAny(Clocks.class, () -> clocks)
+        .with(Jvms.class, () -> new LocalJvms(node -> container(node).localPids()))
+        .with(Storage.class, this::storage);
+  }
+
+  private Storage storage() {
+    return has(Option.DISKS)
+        ? new DataFolders(node -> parts().data().folder(node.name()), this::alive)
+        : new ContainerStorage(this::container, runner.data());
+  }
+
+  private ContainerNetwork network() {
+    return Objects.requireNonNull(network, "the cluster is not open yet");
+  }
+
+  NodeContainer container(Node node) {
+    return ofNode(containers, node);
+  }
+
+  @Override
+  protected void prepare() {
+    var shared = ContainerNetwork.of(parts(), runner.network());
+    network = shared;
+    var names = spec().nodeNames();
+    if (has(Option.CLOCKS)) {
+      var probe = spec().nodes().probe();
+      clocks =
+          Optional.of(
+              new ContainerClocks(
+                  clockFolder(), names, this::container, this::probedAddress, probe));
+    }
+    factory = runner.containers().on(shared.fleet().first());
+    shared.open();
+    if (has(Option.PACKETS)) {
+      sidecars.prepare(shared.fleet(), names);
+    }
+  }
+
+  @Override
+  protected void spawn(List<Node> nodes) {
+    for (String name : spec().nodeNames()) {
+      var engine = network().fleet().of(name).engine();
+      var log = new ContainerLog(parts().logFile(name));
+      containers.put(name, new NodeContainer(engine, name, () -> configured(name), log));
+    }
+    InParallel.run("starting " + nodes, nodes, this::spawn);
+  }
+
+  @Override
+  protected void spawn(Node node) {
+    clocks.ifPresent(clock -> clock.starting(node.name()));
+    container(node).start();
+  }
+
+  private GenericContainer<?> configured(String name) {
+    var place = place(name, runner.data());
+    var container = Objects.requireNonNull(factory).apply(place);
+    var command = spec().command().apply(place);
+    if (!command.isEmpty()) {
+      container.setCommand(command.toArray(String[]::new));
+    }
+    spec().environment().apply(place).forEach(container::addEnv);
+    spec()
+        .files()
+        .apply(place)
+        .forEach((path, text) -> container.withCopyToContainer(Transferable.of(text), path));
+    clocks.ifPresent(clock -> clock.mountInto(container, name));
+    network().addNode(container, name);
+    sidecars.host(name, container);
+    network().fleet().provide(container, network().fleet().of(name));
+    if (has(Option.DISKS)) {
+      SharedFolder.writable(parts().data().folder(name), runner.data()).into(container);
+    }
+    return container;
+  }
+
+  @Override
+  protected void opened() {
+    if (has(Option.PACKETS)) {
+      var clients = parts().wiring().mesh();
+      packets =
+          Optional.of(
+              new PacketLinks(
+                  sidecars.namespaces(), mainPort(), clients, clients.traffic(Set::of)));
+    }
+  }
+
+  private int mainPort() {
+    return spec().number(LinkLayout.FIRST);
+  }
+
+  @Override
+  protected Optional<PacketLinks> packets() {
+    return packets;
+  }
+
+  @Override
+  protected HostPort listen(String node, String port) {
+    return new HostPort("0.0.0.0", spec().number(port));
+  }
+
+  @Override
+  protected HostPort ownAddress(String node, String port) {
+    return network().server(node).upstream(node, port);
+  }
+
+  /** Returns a tunnel to the node's host name, because its IP address may change at a restart. */
+  @Override
+  public HostPort address(String node, String port) {
+    return network().server(node).access().tunnel(ownAddress(node, port));
+  }
+
+  /** Returns an address that leads to a node directly, or its client proxy if the node is down. */
+  @Override
+  protected HostPort probedAddress(Node node) {
+    var server = network().server(node.name());
+    return container(node)
+        .address()
+        .map(address -> server.access().node(new HostPort(address, mainPort())))
+        .orElseGet(() -> server.probedLink(Network.CLIENTS, node.name()));
+  }
+
+  @Override
+  public boolean listens(Node node) {
+    var access = network().server(node.name()).access();
+    boolean isListening =
+        spec().ports().isEmpty()
+            || container(node)
+                .address()
+                .filter(host -> access.isListening(new HostPort(host, mainPort())))
+                .isPresent();
+    if (!isListening) {
+      Waiting.pause(POLL);
+    }
+    return isListening;
+  }
+
+  @Override
+  protected boolean isHealthy(Node node) {
+    var check = runner.healthCheck();
+    if (!check.isEmpty() && container(node).ask(check.toArray(String[]::new)).isEmpty()) {
+      Waiting.pause(HEALTH_POLL);
+      throw new ReadyQuestion.NotYet("its health check " + check + " fails");
+    }
+    return true;
+  }
+
+  @Override
+  public String port(Node node) {
+    return Integer.toString(mainPort());
+  }
+
+  @Override
+  public void ready(Node node) {
+    clocks.ifPresent(clock -> clock.started(node));
+    if (container(node).ready()) {
+      // A connection that was attempted while the node was down is retried only after seconds.
+      parts().wiring().mesh().drop(node.name());
+    }
+  }
+
+  @Override
+  public void exited(Node node) {
+    container(node).finishLog();
+    disconnect(node);
+  }
+
+  private void disconnect(Node node) {
+    refuseClients(node);
+    parts().wiring().mesh().drop(node.name());
+  }
+
+  @Override
+  protected Optional<Long> exitCode(Node node) {
+    return container(node).exitCode();
+  }
+
+  @Override
+  public boolean alive(Node node) {
+    return !closed && container(node).running();
+  }
+
+  @Override
+  public boolean isDead(Node node) {
+    return !container(node).engine().isLost() && !alive(node);
+  }
+
+  @Override
+  protected boolean isPaused(Node node) {
+    return alive(node) && container(node).activePid().isEmpty();
+  }
+
+  @Override
+  public List<Death> deaths(Node node) {
+    var container = container(node);
+    return container.engine().isLost() ? List.of() : container.unaskedDeaths();
+  }
+
+  @Override
+  protected String logText(Node node) {
+    return container(node).explanation();
+  }
+
+  @Override
+  public List<String> log(Node node) {
+    return container(node).lastLines();
+  }
+
+  @Override
+  protected void kill(List<Node> nodes) {
+    InParallel.run(
+        "killing " + nodes,
+        nodes,
+        node -> {
+          container(node).kill();
+          disconnect(node);
+        });
+  }
+
+  @Override
+  protected Ending stop(Node node) {
+    var ending = container(node).stop(Processes.PATIENCE);
+    disconnect(node);
+    return ending;
+  }
+
+  @Override
+  protected void pause(Node node) {
+    container(node).pause();
+  }
+
+  @Override
+  protected void resume(Node node) {
+    container(node).resume();
+  }
+
+  @Override
+  protected Map<String, Optional<List<String>>> socketTables() {
+    return ContainerSockets.tables(Proc.LOCAL, containers);
+  }
+
+  /** Removes all containers of the cluster at once, which is faster than service by service. */
+  @Override
+  public void close() {
+    if (closed) {
+      return;
+    }
+    try {
+      Optional.ofNullable(network).ifPresent(ContainerNetwork::close);
+    } finally {
+      sidecars.close();
+      containers.values().forEach(NodeContainer::closeLog);
+      closed = true;
+      if (factory != null) {
+        runner.containers().removed();
+      }
+    }
+  }
+}

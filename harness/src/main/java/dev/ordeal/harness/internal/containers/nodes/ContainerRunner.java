@@ -1,0 +1,80 @@
+package dev.ordeal.harness.internal.containers.nodes;
+
+import dev.ordeal.harness.cluster.NodePlace;
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.links.ContainerNetwork;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.harness.internal.services.ClusterParts;
+import dev.ordeal.harness.internal.services.Runner;
+import dev.ordeal.harness.internal.services.ServiceHost;
+import dev.ordeal.harness.internal.services.ServiceSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.testcontainers.containers.GenericContainer;
+
+/**
+ * Runs the nodes of a service as containers.
+ *
+ * @param what describes the image
+ * @param containers creates the containers
+ * @param data the folder for durable data inside a container
+ * @param healthCheck a command that succeeds in a container that is ready, or an empty list
+ * @param network the settings of the cluster's network; those of its first service apply
+ */
+public record ContainerRunner(
+    String what,
+    Source containers,
+    String data,
+    List<String> healthCheck,
+    ContainerNetwork.Settings network)
+    implements Runner {
+  /** Creates the containers of a service. */
+  public interface Source {
+    /** Obtains what the containers need on an engine, and returns their factory. */
+    Function<NodePlace, ? extends GenericContainer<?>> on(Engine engine);
+
+    /** Completes the service's description when a cluster opens. */
+    default ServiceSpec resolve(ServiceSpec spec) {
+      return spec;
+    }
+
+    /** Called after the cluster's containers have been removed. */
+    default void removed() {}
+  }
+
+  /** Returns a service with the default settings for containers. */
+  public static ServiceSpec service(int nodes, String what, Source containers) {
+    var runner =
+        new ContainerRunner(
+            what, containers, "/data", List.of(), ContainerNetwork.Settings.DEFAULT);
+    return new ServiceSpec(runner, NodeSettings.of(nodes, Duration.ofSeconds(60)));
+  }
+
+  public ContainerRunner withData(String folder) {
+    return new ContainerRunner(what, containers, folder, healthCheck, network);
+  }
+
+  public ContainerRunner withHealthCheck(List<String> command) {
+    return new ContainerRunner(what, containers, data, List.copyOf(command), network);
+  }
+
+  public ContainerRunner with(ContainerNetwork.Settings settings) {
+    return new ContainerRunner(what, containers, data, healthCheck, settings);
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.CONTAINERS;
+  }
+
+  @Override
+  public ServiceSpec resolve(ServiceSpec spec) {
+    return containers.resolve(spec);
+  }
+
+  @Override
+  public ServiceHost host(ServiceSpec spec, ClusterParts parts) {
+    return new ContainerHost(spec, this, parts);
+  }
+}

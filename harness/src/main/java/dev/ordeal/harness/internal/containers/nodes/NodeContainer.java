@@ -1,0 +1,355 @@
+package dev.ordeal.harness.internal.containers.nodes;
+
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.HostConfig;
+import dev.ordeal.harness.cluster.LastWords;
+import dev.ordeal.harness.cluster.Processes.Ending;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.sidecars.Sidecar;
+import dev.ordeal.harness.internal.containers.swarm.ContainerCleanup;
+import dev.ordeal.harness.internal.nodes.Death;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.testcontainers.containers.GenericContainer;
+
+/**
+ * Manages the container that runs one node. The same object is used across all restarts of the
+ * node.
+ */
+final class NodeContainer {
+  private static final int TAIL_LINES = 12;
+
+  /** The exit code that an engine reports for a process that was killed by SIGKILL. */
+  private static final long KILLED = 128 + 9;
+
+  private final Engine engine;
+  private final String name;
+  private final Supplier<GenericContainer<?>> make;
+  private final ContainerLog log;
+  private final List<Death> unaskedDeaths = new ArrayList<>();
+  private GenericContainer<?> container;
+  private int starts;
+  private boolean wasReady;
+
+  /** Uses {@code make} to create the container, initially and after each removal. */
+  NodeContainer(Engine engine, String name, Supplier<GenericContainer<?>> make, ContainerLog log) {
+    this.engine = engine;
+    this.name = name;
+    this.make = make;
+    this.container = make.get();
+    this.log = log;
+  }
+
+  /** Returns the engine that runs this container. */
+  Engine engine() {
+    return engine;
+  }
+
+  /** Creates and starts the container, without waiting until the node is ready. */
+  private void create() {
+    log.mark("start " + ++starts + " of " + name);
+    try {
+      engine.start(container);
+    } catch (RuntimeException failure) {
+      if (container.getContainerId() != null && inspect().isPresent()) {
+        log.follow(engine.client(), container.getContainerId());
+        log.finish();
+      }
+      var words = innermost(failure);
+      var why = SharedFolder.unseen(words).orElseGet(() -> words + "; " + explanation());
+      throw new SetupFailure(name + " failed to start: " + why, failure);
+    }
+    log.follow(engine.client(), container.getContainerId());
+  }
+
+  private static String innermost(Throwable failure) {
+    var cause = failure;
+    while (cause.getCause() != null && cause.getCause().getMessage() != null) {
+      cause = cause.getCause();
+    }
+    return String.valueOf(cause.getMessage()).strip();
+  }
+
+  /** Starts the container, creating it if necessary, without waiting until the node is ready. */
+  synchronized void start() {
+    if (id() == null) {
+      create();
+      return;
+    }
+    noteDeath();
+    log.finish();
+    log.mark("start " + ++starts + " of " + name);
+    command("starting", () -> engine.client().startContainerCmd(id()).exec());
+    log.follow(engine.client(), id());
+  }
+
+  synchronized void kill() {
+    if (running()) {
+      log.mark("kill " + name);
+      command("killing", this::sendKill);
+    }
+    noteDeath();
+  }
+
+  private @Nullable Void sendKill() {
+    try {
+      engine.client().killContainerCmd(id()).exec();
+      wasReady = false;
+    } catch (ConflictException notRunning) {
+      // The container may have exited by itself since it was inspected.
+      if (running()) {
+        throw notRunning;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Removes the container and all data in it.
+   *
+   * @throws IllegalStateException if it is running
+   */
+  synchronized void remove() {
+    if (running()) {
+      throw new IllegalStateException(name + " is running: kill it before erasing its data");
+    }
+    noteDeath();
+    log.finish();
+    log.mark("erase " + name);
+    if (id() != null) {
+      ContainerCleanup.removeContainers(engine, List.of(id()));
+      container = make.get();
+    }
+  }
+
+  /** Returns whether the container has written to a folder, or empty if that is unknown. */
+  Optional<Boolean> changed(String folder) {
+    if (id() == null) {
+      return Optional.of(false);
+    }
+    return engine
+        .call("inspecting " + name, () -> engine.client().containerDiffCmd(id()).exec())
+        .stream()
+        .filter(change -> change.getPath().startsWith(folder + "/"))
+        .findAny()
+        .map(change -> true);
+  }
+
+  /** Stops the container, and kills it after the timeout. The exit code shows which happened. */
+  synchronized Ending stop(Duration patience) {
+    if (!running()) {
+      noteDeath();
+      return Ending.BY_ITSELF;
+    }
+    log.mark("stop " + name);
+    resume();
+    wasReady = false;
+    int seconds = Math.toIntExact(patience.toSeconds());
+    command("stopping", () -> engine.client().stopContainerCmd(id()).withTimeout(seconds).exec());
+    return exitCode().filter(code -> code == KILLED).isPresent() ? Ending.KILLED : Ending.BY_ITSELF;
+  }
+
+  /** Returns the container's exit code, if it has exited. */
+  Optional<Long> exitCode() {
+    return state()
+        .filter(state -> !Boolean.TRUE.equals(state.getRunning()))
+        .map(InspectContainerResponse.ContainerState::getExitCodeLong);
+  }
+
+  /** Waits for the rest of the log of a container that has ended. */
+  synchronized void finishLog() {
+    log.finish();
+  }
+
+  /** Returns the last lines of its log. */
+  List<String> lastLines() {
+    return LastWords.last(TAIL_LINES, log.tail(Integer.MAX_VALUE));
+  }
+
+  /** Notes that an exit from now on is unexpected; returns whether this start was a restart. */
+  synchronized boolean ready() {
+    wasReady = true;
+    return starts > 1;
+  }
+
+  /** Returns the unrequested exits of the node that occurred after it had become ready. */
+  synchronized List<Death> unaskedDeaths() {
+    noteDeath();
+    return List.copyOf(unaskedDeaths);
+  }
+
+  private void noteDeath() {
+    if (wasReady) {
+      end()
+          .ifPresent(
+              how -> {
+                wasReady = false;
+                log.finish();
+                unaskedDeaths.add(
+                    new Death(name, finishedAt(), how, log.tail(LastWords.TAIL_LINES)));
+              });
+    }
+  }
+
+  /** Returns the exit time that the engine reports, or the current time if it reports none. */
+  private Instant finishedAt() {
+    try {
+      return state()
+          .map(InspectContainerResponse.ContainerState::getFinishedAt)
+          .map(text -> OffsetDateTime.parse(text).toInstant())
+          .orElseGet(Instant::now);
+    } catch (DateTimeParseException unknown) {
+      return Instant.now();
+    }
+  }
+
+  synchronized void pause() {
+    var state = state();
+    if (!Boolean.TRUE.equals(
+        state.map(InspectContainerResponse.ContainerState::getRunning).orElse(false))) {
+      throw new IllegalStateException(
+          name + " cannot be paused: it is not running; start it first");
+    }
+    if (!Boolean.TRUE.equals(state.orElseThrow().getPaused())) {
+      log.mark("pause " + name);
+      command("pausing", () -> engine.client().pauseContainerCmd(id()).exec());
+    }
+  }
+
+  synchronized void resume() {
+    if (state().filter(state -> Boolean.TRUE.equals(state.getPaused())).isPresent()) {
+      log.mark("resume " + name);
+      command("resuming", () -> engine.client().unpauseContainerCmd(id()).exec());
+    }
+  }
+
+  private void command(String what, Callable<@Nullable Void> command) {
+    engine.call(what + " " + name, command);
+  }
+
+  String id() {
+    return container.getContainerId();
+  }
+
+  /** Returns the host process ids of the container, or an empty list if they are not visible. */
+  List<Long> localPids() {
+    return state()
+        .filter(state -> Boolean.TRUE.equals(state.getRunning()))
+        .map(InspectContainerResponse.ContainerState::getPidLong)
+        .filter(pid -> Engine.isHere(id(), pid))
+        .stream()
+        .flatMap(NodeContainer::family)
+        .toList();
+  }
+
+  /** Returns the process id on the engine's machine, or empty if the node is down or paused. */
+  Optional<Long> activePid() {
+    return state()
+        .filter(state -> Boolean.TRUE.equals(state.getRunning()))
+        .filter(state -> !Boolean.TRUE.equals(state.getPaused()))
+        .map(InspectContainerResponse.ContainerState::getPidLong);
+  }
+
+  private static Stream<Long> family(long pid) {
+    var children =
+        ProcessHandle.of(pid).stream().flatMap(ProcessHandle::descendants).map(ProcessHandle::pid);
+    return Stream.concat(Stream.of(pid), children);
+  }
+
+  /** Runs a command in the container and returns its output, or empty if it fails. */
+  Optional<String> ask(String... command) {
+    if (!running()) {
+      return Optional.empty();
+    }
+    return engine.call(
+        "running " + command[0] + " in " + name,
+        () -> {
+          try {
+            var result = container.execInContainer(command);
+            return result.getExitCode() == 0 ? Optional.of(result.getStdout()) : Optional.empty();
+          } catch (IOException | UnsupportedOperationException noSuchProgram) {
+            return Optional.empty();
+          }
+        });
+  }
+
+  Optional<HostConfig> hostConfig() {
+    return inspect().map(InspectContainerResponse::getHostConfig);
+  }
+
+  /** Returns whether the container is running or paused. */
+  boolean running() {
+    return state().filter(state -> Boolean.TRUE.equals(state.getRunning())).isPresent();
+  }
+
+  /** Returns the container's IP address, or empty if it is down. A restart may change it. */
+  Optional<String> address() {
+    return inspect()
+        .flatMap(this::networkOwner)
+        .flatMap(found -> found.getNetworkSettings().getNetworks().values().stream().findFirst())
+        .map(network -> String.valueOf(network.getIpAddress()))
+        .filter(address -> !address.isEmpty());
+  }
+
+  /** Returns the container whose network a running container uses: its sidecar, or itself. */
+  private Optional<InspectContainerResponse> networkOwner(InspectContainerResponse container) {
+    var mode = String.valueOf(container.getHostConfig().getNetworkMode());
+    return mode.startsWith(Sidecar.MODE) && Boolean.TRUE.equals(container.getState().getRunning())
+        ? inspect(mode.substring(Sidecar.MODE.length()))
+        : Optional.of(container);
+  }
+
+  /** Describes how the container exited, or returns empty if it has not. */
+  Optional<String> end() {
+    return state()
+        .filter(state -> !Boolean.TRUE.equals(state.getRunning()))
+        .map(state -> "ended with exit code " + state.getExitCodeLong());
+  }
+
+  private Optional<InspectContainerResponse.ContainerState> state() {
+    return inspect().map(InspectContainerResponse::getState);
+  }
+
+  private Optional<InspectContainerResponse> inspect() {
+    return Optional.ofNullable(id()).flatMap(this::inspect);
+  }
+
+  private Optional<InspectContainerResponse> inspect(String id) {
+    return engine.call(
+        "inspecting " + name,
+        () -> {
+          try {
+            return Optional.of(engine.client().inspectContainerCmd(id).exec());
+          } catch (NotFoundException gone) {
+            return Optional.empty();
+          }
+        });
+  }
+
+  /** Returns the end of the log, for an error message. */
+  String explanation() {
+    var lines = log.tail(TAIL_LINES);
+    return lines.isEmpty()
+        ? "its log is empty"
+        : "its log ends with:\n  " + String.join("\n  ", lines);
+  }
+
+  /** Closes the log. The container must have been removed. */
+  synchronized void closeLog() {
+    log.finish();
+    log.close();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.internal.nodes.FileLogs;
+import dev.ordeal.harness.internal.ports.LoopbackPorts;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** What the {@link ServiceHost}s of one cluster share. */
+public final class ClusterParts {
+  private final Site site;
+  private final Topology topology;
+  private final Wiring wiring;
+  private final NodeData data;
+  private final FileLogs logs;
+  private final LoopbackPorts ports = new LoopbackPorts();
+  private final Map<String, ServiceHost> hosts = new LinkedHashMap<>();
+
+  ClusterParts(Site site, Topology topology) {
+    this.site = site;
+    this.topology = topology;
+    this.wiring = new Wiring(topology);
+    this.data = new NodeData(site, topology);
+    this.logs = new FileLogs(node -> logFile(node.name()));
+    topology.services().forEach(spec -> hosts.put(spec.name(), spec.runner().host(spec, this)));
+  }
+
+  public long seed() {
+    return site.seed();
+  }
+
+  public Topology topology() {
+    return topology;
+  }
+
+  public Wiring wiring() {
+    return wiring;
+  }
+
+  public NodeData data() {
+    return data;
+  }
+
+  /** Returns the source of free loopback ports, which stay reserved until the cluster closes. */
+  public LoopbackPorts ports() {
+    return ports;
+  }
+
+  FileLogs logs() {
+    return logs;
+  }
+
+  public Path logFile(String node) {
+    return site.logs().resolve(node + ".log").toAbsolutePath();
+  }
+
+  /** Returns the hosts, each after those of its dependencies. */
+  public List<ServiceHost> hosts() {
+    return List.copyOf(hosts.values());
+  }
+
+  /**
+   * Returns the host of a node.
+   *
+   * @throws IllegalArgumentException if there is no such node
+   */
+  public ServiceHost host(String node) {
+    return Objects.requireNonNull(hosts.get(topology.of(node).name()));
+  }
+
+  /** Returns how the proxies or the network of the cluster have failed, if they have. */
+  Optional<String> broken() {
+    return wiring
+        .broken()
+        .or(() -> hosts().stream().flatMap(host -> host.broken().stream()).findFirst());
+  }
+}

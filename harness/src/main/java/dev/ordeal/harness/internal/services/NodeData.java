@@ -1,0 +1,109 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.disks.FuseDisks;
+import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.harness.internal.reaper.AbandonedData;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The data folders of a cluster's nodes, and the fault-injecting disks below some of them. */
+public final class NodeData {
+  private final Site site;
+  private final List<String> onDisks;
+  private final boolean isUsed;
+  private final Set<Path> scratch = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable FuseDisks disks;
+
+  NodeData(Site site, Topology topology) {
+    this.site = site;
+    this.onDisks =
+        topology.nodes().stream()
+            .filter(node -> topology.of(node).nodes().has(NodeSettings.Option.DISKS))
+            .toList();
+    this.isUsed = topology.services().stream().anyMatch(ServiceSpec::isStarted);
+  }
+
+  /**
+   * Mounts the fault-injecting disks, if any node needs one.
+   *
+   * @param kill ends the nodes that lose power
+   */
+  void open(Consumer<? super Collection<Node>> kill) {
+    if (isUsed) {
+      AbandonedData.entrust(site.data());
+    }
+    if (!onDisks.isEmpty()) {
+      disks = FuseDisks.open(site.data(), onDisks, kill);
+    }
+  }
+
+  /** Returns the data folder of a node, which is created if necessary. */
+  public Path folder(String node) {
+    boolean isBesideDisks = !onDisks.isEmpty() && !onDisks.contains(node);
+    return created((isBesideDisks ? scratch("plain-data") : site.data()).resolve(node));
+  }
+
+  /** Creates a folder next to the data folders, which is deleted at the latest with this JVM. */
+  public Path scratch(String name) {
+    var folder = created(site.data().resolveSibling(name));
+    if (scratch.add(folder)) {
+      AbandonedData.entrust(folder);
+    }
+    return folder;
+  }
+
+  private static Path created(Path folder) {
+    try {
+      return Files.createDirectories(folder.toAbsolutePath());
+    } catch (IOException failure) {
+      throw new UncheckedIOException("cannot create " + folder, failure);
+    }
+  }
+
+  Optional<FuseDisks> disks() {
+    return Optional.ofNullable(disks);
+  }
+
+  boolean haveDisksEnded() {
+    return disks().map(FuseDisks::process).filter(server -> !server.isAlive()).isPresent();
+  }
+
+  /** Returns a clause for a failure if a node's output points to the disks, or an empty string. */
+  String hint(String output) {
+    return disks().map(mounted -> mounted.hint(output)).orElse("");
+  }
+
+  /** Unmounts the disks, if any, and deletes the data. The nodes must have ended. */
+  void close() {
+    try {
+      disks().ifPresent(FuseDisks::close);
+    } finally {
+      Stream.concat(Stream.of(site.data()), scratch.stream()).forEach(this::delete);
+    }
+  }
+
+  private void delete(Path folder) {
+    try {
+      Folders.delete(folder);
+      if (isUsed) {
+        AbandonedData.release(folder);
+      }
+    } catch (IOException failure) {
+      System.getLogger(NodeData.class.getName())
+          .log(System.Logger.Level.WARNING, "cannot delete " + folder + ": " + failure);
+    }
+  }
+}

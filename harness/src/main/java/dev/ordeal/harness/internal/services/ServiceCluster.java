@@ -1,0 +1,269 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.Clocks;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Deaths;
+import dev.ordeal.harness.cluster.Disks;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Jvms;
+import dev.ordeal.harness.cluster.Leadership;
+import dev.ordeal.harness.cluster.Logs;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Pressure;
+import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.Storage;
+import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.internal.Capabilities;
+import dev.ordeal.harness.internal.Steps;
+import dev.ordeal.harness.internal.nodes.BypassDetector;
+import dev.ordeal.harness.internal.nodes.DirectConnections;
+import dev.ordeal.harness.internal.nodes.Supervisor;
+import dev.ordeal.harness.internal.packets.PacketLinks;
+import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.supervision.Supervision;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A cluster of real nodes: processes, containers, nodes that were running already, or a mix. It
+ * starts each service after its dependencies, and gives all nodes the same lifecycle.
+ */
+public final class ServiceCluster implements Cluster {
+  /** The name of the backend whose services have names. */
+  public static final String STACK = "services";
+
+  private static final Set<Class<?>> PER_SERVICE =
+      Set.of(Disks.class, Clocks.class, Jvms.class, Pressure.class, Storage.class);
+
+  private final Topology topology;
+  private final ClusterParts parts;
+  private final Supervisor supervisor;
+  private final ServiceProcesses processes;
+  private final BypassDetector bypass = new BypassDetector(this::directConnections);
+  private final Capabilities capabilities = new Capabilities();
+  private final Thread atExit = new Thread(this::close, "ordeal-close-cluster");
+  private volatile List<Node> nodes = List.of();
+  private boolean isClosed;
+
+  private ServiceCluster(Topology topology, Site site) {
+    this.topology = topology;
+    this.parts = new ClusterParts(site, topology);
+    this.supervisor = new Supervisor(this::nodes, node -> parts.host(node.name()));
+    this.processes = new ServiceProcesses(parts, supervisor);
+    capabilities
+        .with(Processes.class, () -> processes)
+        .with(Supervision.class, () -> supervisor)
+        .withAny(Network.class, this::network)
+        .withSingle(Probes.class, this::probes)
+        .withAny(Traffic.class, this::traffic)
+        .withAny(Leadership.class, () -> first(host -> host.leadership(nodesOf(host.spec()))));
+    if (startsNodes()) {
+      capabilities.with(Deaths.class, () -> processes).with(Logs.class, parts::logs);
+    }
+    if (topology.isNamed()) {
+      capabilities.with(Services.class, topology::described).with(Roles.class, topology::roles);
+    }
+  }
+
+  /**
+   * Starts a cluster, and returns when all its nodes are ready.
+   *
+   * @param services the services; clients connect to the first
+   * @throws SetupFailure if it cannot start; anything that was started is stopped again
+   */
+  public static ServiceCluster open(List<ServiceSpec> services, Site site) {
+    try {
+      var resolved = services.stream().map(spec -> spec.runner().resolve(spec)).toList();
+      requirePorts(resolved);
+      return new ServiceCluster(new Topology(resolved), site).opened();
+    } catch (IllegalStateException | UncheckedIOException failure) {
+      throw new SetupFailure(String.valueOf(failure.getMessage()), failure);
+    }
+  }
+
+  /** A link that no proxy carries would be spared by every fault, without notice. */
+  private static void requirePorts(List<ServiceSpec> services) {
+    var entry = services.get(0);
+    for (ServiceSpec service : services) {
+      boolean isCalled =
+          service.name().equals(entry.name())
+              || services.stream().anyMatch(one -> one.dependencies().contains(service.name()));
+      if (isCalled && service.kind() == Runner.Kind.CONTAINERS && service.ports().isEmpty()) {
+        throw new SetupFailure(
+            "clients or other services connect to %s, but its port is not known: declare it with .port(...), or with expose in a Compose file"
+                .formatted(service.name()));
+      }
+    }
+  }
+
+  private ServiceCluster opened() {
+    try {
+      if (!topology.nodes(Runner.Kind.PROCESSES).isEmpty()) {
+        Runtime.getRuntime().addShutdownHook(atExit);
+      }
+      connect();
+      for (List<ServiceSpec> stage : topology.stages()) {
+        stage.forEach(service -> host(service).launchFirst(nodesOf(service)));
+        supervisor.awaitFirstStart(stage.stream().flatMap(one -> nodesOf(one).stream()).toList());
+      }
+      parts.hosts().forEach(ServiceHost::opened);
+      return this;
+    } catch (RuntimeException | Error failure) {
+      try {
+        close();
+      } catch (RuntimeException second) {
+        failure.addSuppressed(second);
+      }
+      throw failure;
+    }
+  }
+
+  private synchronized void connect() {
+    if (isClosed) {
+      throw new IllegalStateException("the cluster is closed");
+    }
+    parts.data().open(processes::killTogether);
+    parts.hosts().forEach(ServiceHost::prepare);
+    var names = topology.nodes();
+    boolean hasLocalLinks =
+        Stream.concat(Stream.of(Network.CLIENTS), names.stream())
+            .anyMatch(from -> names.stream().anyMatch(to -> isLocal(new Link(from, to))));
+    if (hasLocalLinks) {
+      var routes =
+          new LocalLinks.Routes(
+              names,
+              this::isLocal,
+              node -> topology.of(node).ports(),
+              (node, port) -> parts.host(node).address(node, port),
+              parts.ports()::take);
+      parts.wiring().add(new LocalLinks(routes, parts.seed()));
+    }
+    nodes = names.stream().<Node>map(name -> new ServiceNode(name, parts)).toList();
+  }
+
+  private boolean isLocal(Link link) {
+    return topology.isProxied(link.from(), link.to())
+        && topology.of(Topology.proxySide(link.from(), link.to())).kind() != Runner.Kind.CONTAINERS;
+  }
+
+  /** Returns the host of a node. */
+  public ServiceHost host(String node) {
+    return parts.host(node);
+  }
+
+  private ServiceHost host(ServiceSpec service) {
+    return host(service.nodeNames().get(0));
+  }
+
+  private List<Node> nodesOf(ServiceSpec service) {
+    return nodes.stream().filter(node -> service.nodeNames().contains(node.name())).toList();
+  }
+
+  private boolean startsNodes() {
+    return topology.services().stream().anyMatch(ServiceSpec::isStarted);
+  }
+
+  private <T> Optional<T> first(Function<ServiceHost, Optional<T>> offer) {
+    return parts.hosts().stream().flatMap(host -> offer.apply(host).stream()).findFirst();
+  }
+
+  private Optional<Network> network() {
+    return first(ServiceHost::packets)
+        .map(PacketLinks::network)
+        .or(() -> Optional.of(parts.wiring()).filter(wiring -> !wiring.isEmpty()));
+  }
+
+  private Optional<Probes> probes() {
+    var question = topology.services().get(0).nodes().probe();
+    var packets = first(ServiceHost::packets);
+    return ServiceProbes.of(parts)
+        .map(byProxy -> packets.map(links -> links.probes(question, byProxy)).orElse(byProxy));
+  }
+
+  private Optional<Traffic> traffic() {
+    if (parts.wiring().isEmpty()) {
+      return Optional.empty();
+    }
+    return first(ServiceHost::packets)
+        .map(PacketLinks::traffic)
+        .or(() -> parts.wiring().mesh().traffic(Set::of).map(bypass::addTo));
+  }
+
+  private DirectConnections directConnections() {
+    var pids = new TreeMap<String, List<Long>>();
+    var tables = new TreeMap<String, Optional<List<String>>>();
+    for (ServiceHost host : parts.hosts()) {
+      pids.putAll(host.childPids());
+      tables.putAll(host.socketTables());
+    }
+    var ofContainers = DirectConnections.inNamespaces(tables);
+    return pids.isEmpty()
+        ? ofContainers
+        : DirectConnections.between(Proc.LOCAL, pids).and(ofContainers);
+  }
+
+  @Override
+  public String backend() {
+    return topology.isNamed() ? STACK : topology.services().get(0).kind().word();
+  }
+
+  @Override
+  public List<Node> nodes() {
+    return nodes;
+  }
+
+  @Override
+  public <C> Optional<C> capability(Class<C> kind) {
+    return PER_SERVICE.contains(kind)
+        ? PerService.joint(kind, parts)
+        : capabilities.get(kind).or(() -> first(host -> host.capabilities().get(kind)));
+  }
+
+  @Override
+  public Optional<String> whyNot(Class<?> kind) {
+    if (kind == Network.class) {
+      return Optional.of(
+          "its nodes are in the test's JVM, so clients call them directly and there are no network"
+              + " links");
+    }
+    return PER_SERVICE.contains(kind) && !startsNodes()
+        ? Optional.of(
+            "it did not start the nodes; start them with a ProcessBackend or a ContainerBackend")
+        : Optional.empty();
+  }
+
+  /** Ends each service before its dependencies. A step that fails does not prevent the others. */
+  @Override
+  public void close() {
+    supervisor.close();
+    parts.logs().close();
+    synchronized (this) {
+      isClosed = true;
+      var steps = new ArrayDeque<Runnable>();
+      parts.hosts().forEach(host -> steps.addFirst(host::close));
+      parts.wiring().servers().forEach(server -> steps.add(server::close));
+      steps.addAll(List.of(parts.ports()::close, this::forgetHook, parts.data()::close));
+      Steps.runAll(steps);
+    }
+  }
+
+  private void forgetHook() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    } catch (IllegalStateException inIt) {
+      // The JVM is shutting down, and this code is running in the hook.
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Leadership;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.Processes.Deed;
+import dev.ordeal.harness.cluster.Processes.Ending;
+import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.internal.Capabilities;
+import dev.ordeal.harness.internal.nodes.Launcher;
+import dev.ordeal.harness.internal.packets.PacketLinks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Runs the nodes of one service in one cluster. The cluster calls {@link #prepare} on all hosts,
+ * creates the links, and then calls {@link #launchFirst} on each host when its dependencies are
+ * ready. From then on, the {@link Supervisor} restarts nodes through the {@link Launcher} methods.
+ */
+public abstract class ServiceHost implements Launcher, AutoCloseable {
+  private final ServiceSpec spec;
+  private final ClusterParts parts;
+  private final Capabilities capabilities = new Capabilities();
+
+  protected ServiceHost(ServiceSpec spec, ClusterParts parts) {
+    this.spec = spec;
+    this.parts = parts;
+  }
+
+  public final ServiceSpec spec() {
+    return spec;
+  }
+
+  protected final ClusterParts parts() {
+    return parts;
+  }
+
+  /** Returns the capabilities that differ between services, such as clocks. */
+  protected final Capabilities capabilities() {
+    return capabilities;
+  }
+
+  /**
+   * Returns the value for one of this service's nodes.
+   *
+   * @throws IllegalArgumentException if the node is not one of them
+   */
+  protected final <T> T ofNode(Map<String, T> byName, Node node) {
+    var value = byName.get(node.name());
+    if (value == null) {
+      throw new IllegalArgumentException(
+          node.name()
+              + " is not a node of this cluster, whose nodes are "
+              + parts.topology().nodes());
+    }
+    return value;
+  }
+
+  /** Assigns the nodes' addresses, and adds any link server that only this kind of host needs. */
+  protected abstract void prepare();
+
+  /** Launches all nodes of the service, and returns before they are ready. */
+  protected abstract void launchFirst(List<Node> nodes);
+
+  /** Completes the setup, after all nodes have become ready. */
+  protected void opened() {}
+
+  /** Returns an address at which this JVM reaches a port of a node, past all proxies. */
+  public abstract HostPort address(String node, String port);
+
+  /** Returns the address to which a probe of the node itself connects. */
+  protected HostPort probedAddress(Node node) {
+    return address(node.name(), LinkLayout.FIRST);
+  }
+
+  /** Returns how to probe nodes that have no port, if that is possible. */
+  protected abstract Optional<Function<Node, Probes.Answer>> portlessProbe();
+
+  /** Returns the links between the nodes, if they are cut by dropping packets. */
+  protected Optional<PacketLinks> packets() {
+    return Optional.empty();
+  }
+
+  /** Returns the nodes' process ids, if they are children of this JVM. */
+  protected Map<String, List<Long>> childPids() {
+    return Map.of();
+  }
+
+  /** Returns the socket table of each node that has a network namespace of its own. */
+  protected Map<String, Optional<List<String>>> socketTables() {
+    return Map.of();
+  }
+
+  /** Returns how the nodes' network has failed, if it has. */
+  protected Optional<String> broken() {
+    return packets().flatMap(PacketLinks::broken);
+  }
+
+  /** Returns the leader among the nodes, if this service can find it. */
+  protected Optional<Leadership> leadership(List<Node> nodes) {
+    return spec.nodes().leader().map(find -> () -> find.apply(nodes));
+  }
+
+  protected Optional<String> objection(Deed deed) {
+    return Optional.empty();
+  }
+
+  /** Kills the nodes as nearly at once as possible. */
+  protected abstract void kill(List<Node> nodes);
+
+  protected abstract Ending stop(Node node);
+
+  protected abstract void pause(Node node);
+
+  protected abstract void resume(Node node);
+
+  @Override
+  public final Duration startTimeout() {
+    return spec.nodes().startTimeout();
+  }
+
+  @Override
+  public final void admitClients(Node node) {
+    parts.wiring().mesh().serveClients(node.name(), true);
+  }
+
+  protected final void refuseClients(Node node) {
+    parts.wiring().mesh().serveClients(node.name(), false);
+  }
+
+  /** Ends the nodes that this host has started. Idempotent. */
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,103 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.Deaths;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Processes.Deed;
+import dev.ordeal.harness.internal.InParallel;
+import dev.ordeal.harness.internal.nodes.Death;
+import dev.ordeal.harness.internal.nodes.Supervisor;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Kills, pauses and restarts nodes, each through the host of its service. */
+record ServiceProcesses(ClusterParts parts, Supervisor supervisor) implements Processes, Deaths {
+  private ServiceHost host(Node node) {
+    return parts.host(node.name());
+  }
+
+  /** Returns an objection only if no service supports the fault. */
+  @Override
+  public Optional<String> objection(Deed deed) {
+    var objections = parts.hosts().stream().map(host -> host.objection(deed)).toList();
+    return objections.contains(Optional.<String>empty()) ? Optional.empty() : objections.get(0);
+  }
+
+  @Override
+  public Optional<String> objection(Deed deed, Node node) {
+    return host(node).objection(deed);
+  }
+
+  @Override
+  public void kill(Node node) {
+    killTogether(List.of(node));
+  }
+
+  @Override
+  public void killTogether(Collection<Node> nodes) {
+    var byHost = nodes.stream().collect(Collectors.groupingBy(this::host));
+    nodes.forEach(supervisor::ending);
+    if (byHost.size() == 1) {
+      byHost.forEach(ServiceHost::kill);
+    } else {
+      InParallel.run(
+          "killing " + nodes, byHost.entrySet(), one -> one.getKey().kill(one.getValue()));
+    }
+  }
+
+  @Override
+  public Ending stop(Node node) {
+    supervisor.ending(node);
+    return host(node).stop(node);
+  }
+
+  @Override
+  public void start(Node node) {
+    startTogether(List.of(node));
+  }
+
+  @Override
+  public void startTogether(Collection<Node> nodes) {
+    supervisor.start(nodes);
+  }
+
+  @Override
+  public void pause(Node node) {
+    host(node).pause(node);
+  }
+
+  @Override
+  public void resume(Node node) {
+    host(node).resume(node);
+  }
+
+  @Override
+  public boolean alive(Node node) {
+    return host(node).alive(node);
+  }
+
+  @Override
+  public boolean isObserved() {
+    return parts.hosts().stream().allMatch(host -> host.spec().isStarted());
+  }
+
+  @Override
+  public boolean isObserved(Node node) {
+    return host(node).spec().isStarted();
+  }
+
+  @Override
+  public List<String> unasked() {
+    return supervisor.deaths().stream()
+        .map(Death::text)
+        .map(death -> death + parts.data().hint(death))
+        .toList();
+  }
+
+  @Override
+  public Optional<String> broken() {
+    return parts.broken();
+  }
+}

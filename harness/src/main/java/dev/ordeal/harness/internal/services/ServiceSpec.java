@@ -1,0 +1,218 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.NodePlace;
+import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The immutable description of a service: a group of nodes that have the same settings. */
+public final class ServiceSpec {
+  /** The number of a port that Ordeal assigns, or that is not known yet. */
+  public static final int UNNUMBERED = 0;
+
+  /** The name of the only service of a backend such as {@code ProcessBackend}. */
+  private static final String UNNAMED = "";
+
+  private String name = UNNAMED;
+  private Runner runner;
+  private NodeSettings nodes;
+  private Function<? super NodePlace, ? extends List<String>> command = place -> List.of();
+  private Function<? super NodePlace, ? extends Map<String, String>> environment =
+      place -> Map.of();
+  private Function<? super NodePlace, ? extends Map<String, String>> files = place -> Map.of();
+  private Map<String, Integer> ports = Map.of(LinkLayout.FIRST, UNNUMBERED);
+  private List<String> dependencies = List.of();
+  private List<String> aliases = List.of();
+  private boolean isExempt;
+  private boolean isHttp;
+
+  /** Creates an unnamed service, whose nodes are n1, n2 and so on, with one port. */
+  public ServiceSpec(Runner runner, NodeSettings nodes) {
+    this.runner = runner;
+    this.nodes = nodes;
+  }
+
+  private ServiceSpec changed(Consumer<ServiceSpec> change) {
+    var copy = new ServiceSpec(runner, nodes);
+    copy.name = name;
+    copy.command = command;
+    copy.environment = environment;
+    copy.files = files;
+    copy.ports = ports;
+    copy.dependencies = dependencies;
+    copy.aliases = aliases;
+    copy.isExempt = isExempt;
+    copy.isHttp = isHttp;
+    change.accept(copy);
+    return copy;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public boolean isNamed() {
+    return !name.equals(UNNAMED);
+  }
+
+  public List<String> nodeNames() {
+    if (isNamed() && nodes.count() == 1) {
+      return List.of(name);
+    }
+    var prefix = isNamed() ? name + "-" : "n";
+    return IntStream.rangeClosed(1, nodes.count()).mapToObj(number -> prefix + number).toList();
+  }
+
+  public Runner runner() {
+    return runner;
+  }
+
+  public Runner.Kind kind() {
+    return runner.kind();
+  }
+
+  /** Returns whether Ordeal starts the nodes, and so sees their processes and logs. */
+  public boolean isStarted() {
+    return kind() != Runner.Kind.RUNNING;
+  }
+
+  public NodeSettings nodes() {
+    return nodes;
+  }
+
+  public Function<? super NodePlace, ? extends List<String>> command() {
+    return command;
+  }
+
+  public Function<? super NodePlace, ? extends Map<String, String>> environment() {
+    return environment;
+  }
+
+  public Function<? super NodePlace, ? extends Map<String, String>> files() {
+    return files;
+  }
+
+  /** Returns the names of the ports, beginning with the main port. A worker has none. */
+  public List<String> ports() {
+    return List.copyOf(ports.keySet());
+  }
+
+  /** Returns the number of a port in the container network, or {@link #UNNUMBERED}. */
+  public int number(String port) {
+    return ports.getOrDefault(port, UNNUMBERED);
+  }
+
+  /** Returns the names of the services that start before this one. */
+  public List<String> dependencies() {
+    return dependencies;
+  }
+
+  /** Returns the host names by which containers reach this service, besides its name. */
+  public List<String> aliases() {
+    return aliases;
+  }
+
+  public boolean isExempt() {
+    return isExempt;
+  }
+
+  public boolean isHttp() {
+    return isHttp;
+  }
+
+  public ServiceSpec named(String newName) {
+    return changed(copy -> copy.name = newName);
+  }
+
+  public ServiceSpec with(Runner newRunner) {
+    return changed(copy -> copy.runner = newRunner);
+  }
+
+  public ServiceSpec with(NodeSettings newNodes) {
+    return changed(copy -> copy.nodes = newNodes);
+  }
+
+  public ServiceSpec withCommand(Function<? super NodePlace, ? extends List<String>> newCommand) {
+    return changed(copy -> copy.command = newCommand);
+  }
+
+  public ServiceSpec withEnvironment(
+      Function<? super NodePlace, ? extends Map<String, String>> newEnvironment) {
+    return changed(copy -> copy.environment = newEnvironment);
+  }
+
+  /** Returns a copy with one more environment variable, whose value has placeholders. */
+  public ServiceSpec withVariable(String variable, String text) {
+    return withEnvironment(place -> plus(environment.apply(place), variable, place.fill(text)));
+  }
+
+  public ServiceSpec withFiles(
+      Function<? super NodePlace, ? extends Map<String, String>> newFiles) {
+    return changed(copy -> copy.files = newFiles);
+  }
+
+  /** Returns a copy with one more file, whose text has placeholders. */
+  public ServiceSpec withFile(String file, String text) {
+    return withFiles(place -> plus(files.apply(place), file, place.fill(text)));
+  }
+
+  /** Returns a copy that has the given port, with a new number if it had that port already. */
+  public ServiceSpec withPort(String port, int number) {
+    var first = ports.isEmpty() ? Map.of(LinkLayout.FIRST, UNNUMBERED) : ports;
+    return changed(copy -> copy.ports = plus(first, port, number));
+  }
+
+  /** Returns a copy that has the main port and these unnumbered ports, and no others. */
+  public ServiceSpec withPorts(List<String> named) {
+    var spec = withoutPorts().withPort(LinkLayout.FIRST, number(LinkLayout.FIRST));
+    for (String port : named) {
+      spec = spec.withPort(port, UNNUMBERED);
+    }
+    return spec;
+  }
+
+  /** Returns a copy with a port such as {@code p5672} for each number that it does not have. */
+  public ServiceSpec withPortNumbers(List<Integer> numbers) {
+    var spec = this;
+    for (int number : numbers) {
+      spec = spec.ports.containsValue(number) ? spec : spec.withPort("p" + number, number);
+    }
+    return spec;
+  }
+
+  public ServiceSpec withoutPorts() {
+    return changed(copy -> copy.ports = Map.of());
+  }
+
+  public ServiceSpec dependingOn(List<String> more) {
+    return changed(copy -> copy.dependencies = plus(dependencies, more));
+  }
+
+  public ServiceSpec withAliases(List<String> more) {
+    return changed(copy -> copy.aliases = plus(aliases, more));
+  }
+
+  public ServiceSpec exempt() {
+    return changed(copy -> copy.isExempt = true);
+  }
+
+  public ServiceSpec http() {
+    return changed(copy -> copy.isHttp = true);
+  }
+
+  private static <V> Map<String, V> plus(Map<String, V> map, String key, V value) {
+    var all = new LinkedHashMap<>(map);
+    all.put(key, value);
+    return all;
+  }
+
+  private static List<String> plus(List<String> list, List<String> more) {
+    return Stream.concat(list.stream(), more.stream()).distinct().toList();
+  }
+}

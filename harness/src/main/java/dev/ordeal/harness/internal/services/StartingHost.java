@@ -1,0 +1,185 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Leadership;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.NodePlace;
+import dev.ordeal.harness.cluster.Probes.Answer;
+import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.harness.internal.nodes.PrintedLine;
+import dev.ordeal.harness.internal.nodes.ReadyQuestion;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** A host that starts its nodes itself, and so sees their exits and their logs. */
+public abstract class StartingHost extends ServiceHost {
+  /** The exit codes by which a shell or an engine reports that it cannot run a program. */
+  private static final Set<Long> NOT_EXECUTABLE = Set.of(126L, 127L);
+
+  private static final String FAKETIME_DEADLOCK =
+      "; try it without withClocks(): libfaketime can deadlock a program with a built-in memory"
+          + " allocator, such as mongod, before it prints anything";
+
+  private final Optional<SelfDeclaredLeader> declared;
+
+  protected StartingHost(ServiceSpec spec, ClusterParts parts) {
+    super(spec, parts);
+    this.declared = spec.nodes().leaderLine().map(SelfDeclaredLeader::new);
+  }
+
+  /** Launches the node's process or container. */
+  protected abstract void spawn(Node node);
+
+  /** Launches several nodes. */
+  protected void spawn(List<Node> nodes) {
+    nodes.forEach(this::spawn);
+  }
+
+  /** Returns the exit code of a node that has ended. */
+  protected abstract Optional<Long> exitCode(Node node);
+
+  protected abstract boolean isPaused(Node node);
+
+  /** Returns the end of the node's log as text, for a failure. */
+  protected abstract String logText(Node node);
+
+  /** Returns the address on which a node must listen for a port. */
+  protected abstract HostPort listen(String node, String port);
+
+  /** Returns the address of a node's port for peers that use no proxies. */
+  protected abstract HostPort ownAddress(String node, String port);
+
+  protected final boolean has(NodeSettings.Option option) {
+    return spec().nodes().has(option);
+  }
+
+  /** Creates the folder for this service's clock files. */
+  protected final Path clockFolder() {
+    return parts().data().scratch(spec().isNamed() ? "clocks-" + spec().name() : "clocks");
+  }
+
+  /** Returns the addresses that a node needs, and its data folder as the node sees it. */
+  protected final NodePlace place(String node, String data) {
+    var named = new TreeMap<String, NodePlace.Port>();
+    spec().ports().stream()
+        .skip(1)
+        .forEach(
+            port -> named.put(port, new NodePlace.Port(listen(node, port), peers(node, port))));
+    var first = LinkLayout.FIRST;
+    return new NodePlace(
+        node, listen(node, first), peers(node, first), data, named, endpoints(node));
+  }
+
+  private SortedMap<String, HostPort> peers(String node, String port) {
+    var peers = new TreeMap<String, HostPort>();
+    spec().nodeNames().stream()
+        .filter(peer -> !peer.equals(node) && spec().ports().contains(port))
+        .forEach(peer -> peers.put(peer, route(node, peer, port)));
+    return peers;
+  }
+
+  private List<NodePlace.Endpoint> endpoints(String from) {
+    var topology = parts().topology();
+    var endpoints = new ArrayList<NodePlace.Endpoint>();
+    for (String to : topology.isNamed() ? topology.nodes() : List.<String>of()) {
+      var service = topology.of(to);
+      for (String port : service.ports()) {
+        endpoints.add(new NodePlace.Endpoint(service.name(), to, port, route(from, to, port)));
+      }
+    }
+    return endpoints;
+  }
+
+  private HostPort route(String from, String to, String port) {
+    if (from.equals(to)) {
+      return listen(to, port);
+    }
+    return has(NodeSettings.Option.PACKETS)
+        ? ownAddress(to, port)
+        : parts().wiring().entrance(from, to, port);
+  }
+
+  @Override
+  protected final void launchFirst(List<Node> nodes) {
+    declared.ifPresent(leader -> nodes.forEach(node -> leader.listenTo(node, parts().logs())));
+    spawn(nodes);
+  }
+
+  @Override
+  public final void launch(Node node) {
+    declared.ifPresent(leader -> leader.starts(node));
+    spawn(node);
+  }
+
+  /** Uses the user's function if there is one, and otherwise the nodes' logs. */
+  @Override
+  protected final Optional<Leadership> leadership(List<Node> nodes) {
+    return super.leadership(nodes)
+        .or(() -> declared.map(logged -> () -> logged.last().filter(this::alive)));
+  }
+
+  @Override
+  protected final Optional<Function<Node, Answer>> portlessProbe() {
+    return Optional.of(
+        node -> !alive(node) ? Answer.REFUSED : isPaused(node) ? Answer.SILENT : Answer.ANSWERED);
+  }
+
+  @Override
+  public final Optional<String> end(Node node) {
+    return exitCode(node).map(code -> "ended with exit code " + code);
+  }
+
+  @Override
+  public final boolean seesCrashes() {
+    return true;
+  }
+
+  @Override
+  public final ReadyQuestion question(Node node) {
+    var settings = spec().nodes();
+    Predicate<Node> printed =
+        settings
+            .readyLine()
+            .<Predicate<Node>>map(line -> new PrintedLine(line, parts().logFile(node.name())))
+            .orElse(any -> true);
+    return new ReadyQuestion(node, printed.and(this::isHealthy).and(settings.readyWhen()));
+  }
+
+  /** A readiness check that belongs to the kind of service. */
+  protected boolean isHealthy(Node node) {
+    return true;
+  }
+
+  @Override
+  public final String explanation(Node node) {
+    String text = logText(node);
+    boolean mayBeDeadlocked = has(NodeSettings.Option.CLOCKS) && alive(node) && log(node).isEmpty();
+    return parts().data().hint(text) + (mayBeDeadlocked ? FAKETIME_DEADLOCK : "") + "; " + text;
+  }
+
+  @Override
+  public Optional<String> harnessTrouble(Node node) {
+    var data = parts().data();
+    if (data.haveDisksEnded()) {
+      return Optional.of(
+          "the FUSE server behind the fault-injecting disks (withDisks()) has exited");
+    } else if (!data.hint(logText(node)).isEmpty()) {
+      return Optional.of(
+          "the file system of withDisks() does not support an operation that the node needs");
+    } else if (exitCode(node).filter(NOT_EXECUTABLE::contains).isPresent()) {
+      return Optional.of("a program or library is missing or not executable");
+    } else if (has(NodeSettings.Option.CLOCKS)
+        && log(node).stream().anyMatch(line -> line.startsWith("libfaketime"))) {
+      return Optional.of("libfaketime, which withClocks() preloads, reported an error");
+    }
+    return parts().broken();
+  }
+}

@@ -1,0 +1,141 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The services of a cluster, the order in which they start, and the links between their nodes. */
+public final class Topology {
+  private final List<List<ServiceSpec>> stages;
+  private final Map<String, ServiceSpec> byNode = new LinkedHashMap<>();
+  private final ServiceSpec entry;
+
+  /**
+   * Orders the services by their dependencies.
+   *
+   * @param services the services; clients connect to the first
+   * @throws IllegalArgumentException if a dependency is missing or cyclic, or if a name is taken
+   */
+  public Topology(List<ServiceSpec> services) {
+    entry = services.get(0);
+    stages = stages(services);
+    var names = services.stream().map(ServiceSpec::name).toList();
+    for (ServiceSpec service : services()) {
+      for (String node : service.nodeNames()) {
+        if (byNode.put(node, service) != null
+            || (!node.equals(service.name()) && names.contains(node))) {
+          throw new IllegalArgumentException(
+              "%s is both a service and a replica of another service: rename one of them"
+                  .formatted(node));
+        }
+      }
+    }
+  }
+
+  private static List<List<ServiceSpec>> stages(List<ServiceSpec> services) {
+    var stages = new ArrayList<List<ServiceSpec>>();
+    var started = new HashSet<String>();
+    var waiting = new ArrayList<>(services);
+    while (!waiting.isEmpty()) {
+      var stage = waiting.stream().filter(one -> started.containsAll(one.dependencies())).toList();
+      if (stage.isEmpty()) {
+        throw new IllegalArgumentException(
+            "no start order satisfies the dependencies %s: one is cyclic or not a service. A service can connect to another without depending on it"
+                .formatted(
+                    waiting.stream()
+                        .map(one -> one.name() + " on " + one.dependencies())
+                        .toList()));
+      }
+      stages.add(stage);
+      stage.forEach(one -> started.add(one.name()));
+      waiting.removeAll(stage);
+    }
+    return stages;
+  }
+
+  /** Returns the groups of services that start together, in order. */
+  List<List<ServiceSpec>> stages() {
+    return stages;
+  }
+
+  /** Returns the services, each after its dependencies. */
+  public List<ServiceSpec> services() {
+    return stages.stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns whether the services have names, which the only service of a backend does not. */
+  public boolean isNamed() {
+    return entry.isNamed();
+  }
+
+  public List<String> nodes() {
+    return List.copyOf(byNode.keySet());
+  }
+
+  public List<String> nodes(Runner.Kind kind) {
+    return nodes().stream().filter(node -> of(node).kind() == kind).toList();
+  }
+
+  /**
+   * Returns the service of a node.
+   *
+   * @throws IllegalArgumentException if there is no such node
+   */
+  public ServiceSpec of(String node) {
+    var service = byNode.get(node);
+    if (service == null) {
+      throw new IllegalArgumentException(
+          node + " is not a node of this cluster, whose nodes are " + nodes());
+    }
+    return service;
+  }
+
+  /** Returns the first node of the service with this name, or else the name itself. */
+  String firstNode(String name) {
+    return nodes().stream().filter(node -> of(node).name().equals(name)).findFirst().orElse(name);
+  }
+
+  /** Returns whether Ordeal gives the sender of a link a proxy through which to connect. */
+  public boolean isProxied(String from, String to) {
+    return !from.equals(to)
+        && !of(to).ports().isEmpty()
+        && (from.equals(Network.CLIENTS)
+            || (of(from).isStarted() && !of(from).nodes().has(NodeSettings.Option.PACKETS)));
+  }
+
+  /** Returns the node beside which a link's proxy runs: its sender, or the node of a client. */
+  public static String proxySide(String from, String to) {
+    return from.equals(Network.CLIENTS) ? to : from;
+  }
+
+  /** Returns the capability that describes the services. */
+  Services described() {
+    return new Services(
+        services().stream()
+            .map(
+                one ->
+                    new Services.Member(
+                        one.name(),
+                        one.kind().word(),
+                        one.nodeNames(),
+                        one.dependencies(),
+                        one.isExempt(),
+                        one.isHttp()))
+            .toList());
+  }
+
+  /** Returns a role for each service, with the clients at the entry service. */
+  Roles roles() {
+    var roles = new LinkedHashMap<String, Set<String>>();
+    services().forEach(one -> roles.put(one.name(), new LinkedHashSet<>(one.nodeNames())));
+    return new Roles(roles, Set.of(entry.name()));
+  }
+}

@@ -1,0 +1,102 @@
+package dev.ordeal.harness.cluster.services;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A service for tests, with one request line per connection: {@code call ADDRESS} returns the name
+ * of the service at that address, {@code env NAME} an environment variable, {@code read PATH} a
+ * file, and anything else its own name. In an address, {@code $NAME} stands for a variable.
+ */
+public final class Caller implements AutoCloseable {
+  static final String UNREACHABLE = "unreachable";
+  static final int TIMEOUT_MILLIS = 30_000;
+
+  private final String name;
+  private final ServerSocket server = new ServerSocket();
+
+  Caller(String name, String host, int port) throws IOException {
+    this.name = name;
+    server.bind(new InetSocketAddress(host, port));
+    new Thread(this::serve).start();
+  }
+
+  /** Takes a name, a host and a port. It exits unless the service at {@code $NEEDS} responds. */
+  public static void main(String[] args) throws IOException {
+    var needs = System.getenv("NEEDS");
+    if (needs != null && ask(needs, "name").equals(UNREACHABLE)) {
+      System.out.println("a dependency is missing");
+      System.exit(3);
+    }
+    var unused = new Caller(args[0], args[1], Integer.parseInt(args[2]));
+    System.out.println("listening");
+  }
+
+  InetSocketAddress address() {
+    return (InetSocketAddress) server.getLocalSocketAddress();
+  }
+
+  private void serve() {
+    try {
+      while (true) {
+        var socket = server.accept();
+        new Thread(() -> respond(socket)).start();
+      }
+    } catch (IOException closed) {
+      // The service has been closed.
+    }
+  }
+
+  private void respond(Socket socket) {
+    try (socket) {
+      var words = String.valueOf(line(socket)).split(" ", 2);
+      var response =
+          switch (words[0]) {
+            case "call" ->
+                ask(words[1].startsWith("$") ? variable(words[1].substring(1)) : words[1], "name");
+            case "env" -> variable(words[1]);
+            case "read" -> Files.readString(Path.of(words[1]));
+            default -> name;
+          };
+      socket.getOutputStream().write((response + "\n").getBytes(StandardCharsets.UTF_8));
+    } catch (IOException gone) {
+      // The sender sees the connection end.
+    }
+  }
+
+  private static String variable(String name) {
+    return String.valueOf(System.getenv(name));
+  }
+
+  /** Sends a request, and returns the response or {@link #UNREACHABLE}. */
+  static String ask(Object address, String request) {
+    var parts = address.toString().split(":", -1);
+    try (var socket = new Socket(parts[0], Integer.parseInt(parts[1]))) {
+      socket.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));
+      return Objects.requireNonNullElse(line(socket), UNREACHABLE);
+    } catch (IOException failure) {
+      return UNREACHABLE;
+    }
+  }
+
+  private static @Nullable String line(Socket socket) throws IOException {
+    socket.setSoTimeout(TIMEOUT_MILLIS);
+    return new BufferedReader(
+            new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+        .readLine();
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+  }
+}

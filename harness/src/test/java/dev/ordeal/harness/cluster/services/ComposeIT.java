@@ -1,0 +1,123 @@
+package dev.ordeal.harness.cluster.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.junit.RequiresContainers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Needs Docker Compose, which reads the files. */
+@RequiresContainers
+@Tag("engine")
+class ComposeIT {
+  @TempDir private Path folder;
+
+  private Compose compose(String text) throws IOException {
+    return Compose.file(Files.writeString(folder.resolve("compose.yaml"), text));
+  }
+
+  @Test
+  void the_services_of_a_file_reach_each_other_by_name_through_proxies() throws IOException {
+    Files.writeString(folder.resolve("seed.txt"), "seeded");
+    Files.writeString(folder.resolve("app.env"), "FROM_FILE=yes\n");
+    Files.writeString(
+        folder.resolve("Dockerfile"), "FROM " + Callers.IMAGE.build() + "\nEXPOSE 5432\n");
+    var stack =
+        compose(
+                """
+                name: ordeal-compose-test
+                services:
+                  app:
+                    image: ${IMAGE}
+                    command: ["${MAIN}", app, 0.0.0.0, "8080"]
+                    ports: ["80:8080"]
+                    deploy: {replicas: 2}
+                    environment: {NEEDS: "db:5432", PRICE: "$$5 $${name}"}
+                    env_file: app.env
+                    volumes: ["./seed.txt:/seed.txt:ro"]
+                    restart: always
+                    depends_on:
+                      db: {condition: service_healthy}
+                      pay: {condition: service_started}
+                  db:
+                    build: .
+                    command: ${MAIN} db db 5432
+                    container_name: database
+                    volumes: ["data:/data"]
+                    tmpfs: /tmp
+                    mem_limit: 256m
+                    ulimits: {nofile: 1024}
+                    cap_drop: [ALL]
+                    healthcheck: {test: [CMD, java, -version]}
+                  pay:
+                    image: example/never-pulled
+                    expose: ["8080"]
+                volumes:
+                  data:
+                """)
+            .environment("IMAGE", Callers.IMAGE.build())
+            .environment("MAIN", Caller.class.getName())
+            .stack("app");
+
+    try (var stub = new Caller("pay", "127.0.0.1", 0);
+        var cluster = Callers.open(stack.with(Service.running("pay", stub::address)), folder)) {
+      assertThat(Roles.serving(cluster)).extracting(Node::name).containsExactly("app-1", "app-2");
+      assertThat(Callers.ask(cluster, "app-1", "env PRICE")).isEqualTo("$5 ${name}");
+      assertThat(Callers.ask(cluster, "app-1", "env FROM_FILE")).isEqualTo("yes");
+      assertThat(Callers.ask(cluster, "app-1", "read /seed.txt")).isEqualTo("seeded");
+      Callers.assertProxied(cluster, "app-1", "db:5432", "db");
+      Callers.assertProxied(cluster, "app-2", "database:5432", "db");
+      Callers.assertProxied(cluster, "app-2", "pay:8080", "pay");
+    }
+  }
+
+  @Test
+  void all_unsupported_settings_are_named() throws IOException {
+    var compose =
+        compose(
+            """
+            services:
+              app:
+                image: app
+                network_mode: host
+                volumes: ["shared:/a"]
+                depends_on:
+                  migrate: {condition: service_completed_successfully}
+              migrate:
+                image: app
+                privileged: true
+                volumes: ["shared:/a"]
+            volumes:
+              shared: {external: true}
+            """);
+
+    assertThatThrownBy(() -> compose.stack("app"))
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContainingAll(
+            "services.app.network_mode",
+            "services.migrate.privileged",
+            "services.app.depends_on.migrate.condition: service_completed_successfully",
+            "volumes.shared.external",
+            "volumes.shared in several containers");
+  }
+
+  @Test
+  void mistakes_are_reported_with_their_cause() throws IOException {
+    assertThatThrownBy(() -> Compose.file(folder.resolve("absent.yaml")).stack("app"))
+        .hasMessageContaining("there is no Compose file");
+    assertThatThrownBy(() -> compose("services: {app: {imag: x}}").stack("app"))
+        .hasMessageContainingAll("docker compose config failed", "imag");
+    var portless = compose("services: {app: {image: '" + Callers.IMAGE.build() + "'}}");
+    assertThatThrownBy(() -> portless.stack("shop")).hasMessageContaining("the services are [app]");
+    assertThatThrownBy(() -> Callers.open(portless.stack("app"), folder))
+        .hasMessageContaining("its port is not known");
+  }
+}

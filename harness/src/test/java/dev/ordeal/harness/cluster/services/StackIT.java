@@ -1,0 +1,81 @@
+package dev.ordeal.harness.cluster.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.harness.junit.RequiresContainers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.wait.strategy.Wait;
+
+@RequiresContainers
+@Tag("engine")
+class StackIT {
+  @TempDir private Path folder;
+
+  @Test
+  void containers_processes_and_running_services_reach_each_other_through_proxies()
+      throws IOException {
+    try (var stub = new Caller("pay", "127.0.0.1", 0)) {
+      var pay = Service.running("pay", stub::address).port(8080);
+      var db = Callers.container("db", 5432);
+      var cache = Callers.process("cache").dependsOn(db).environment("NEEDS", "${db.address}");
+      var app =
+          Callers.container("app", 8080)
+              .replicas(2)
+              .dependsOn(db, cache, pay)
+              .environment("NEEDS", "${cache.address}");
+
+      try (var cluster = Callers.open(Stack.of(app), folder)) {
+        Callers.assertProxied(cluster, "cache", "$NEEDS", "db");
+        Callers.assertProxied(cluster, "app-1", "$NEEDS", "cache");
+        Callers.assertProxied(cluster, "app-1", "pay:8080", "pay");
+        assertThat(
+                List.of(
+                    Callers.ask(cluster, "db", "call app:8080"),
+                    Callers.ask(cluster, "db", "call app:8080")))
+            .containsExactlyInAnyOrder("app-1", "app-2");
+        assertThat(Callers.ask(cluster, "db", "call db:5432")).isEqualTo("db");
+
+        Callers.restart(cluster, "db");
+        Callers.restart(cluster, "app-1");
+        assertThat(Callers.ask(cluster, "cache", "call $NEEDS")).isEqualTo("db");
+        Callers.assertProxied(cluster, "app-1", "db:5432", "db");
+        Callers.refuse(cluster, "app-1", "db");
+        assertThat(Callers.ask(cluster, "app-2", "call db:5432")).isEqualTo("db");
+      }
+    }
+  }
+
+  @Test
+  void a_testcontainers_object_is_started_by_each_trial_or_used_as_it_runs() throws IOException {
+    try (var container = new GenericContainer<>(Callers.IMAGE.build())) {
+      container
+          .withCommand(Caller.class.getName(), "db", "0.0.0.0", "5432")
+          .withExposedPorts(5432)
+          .waitingFor(Wait.forLogMessage("listening\\s*", 1));
+      var db = Service.container("db", container);
+      var stack =
+          Stack.of(Callers.process("app").dependsOn(db).environment("NEEDS", "${db.address}"));
+      assertThatThrownBy(() -> Callers.open(Stack.of(db.replicas(2)), folder))
+          .hasMessageContaining("supplier");
+
+      try (var cluster = Callers.open(stack, folder)) {
+        Callers.assertProxied(cluster, "app", "$NEEDS", "db");
+      }
+      assertThat(container.isRunning()).isFalse();
+
+      container.start();
+      try (var cluster = Callers.open(stack, folder)) {
+        Callers.restart(cluster, "db");
+        Callers.assertProxied(cluster, "app", "$NEEDS", "db");
+      }
+      assertThat(container.isRunning()).isTrue();
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package dev.ordeal.harness.cluster.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.harness.cluster.Disks;
+import dev.ordeal.harness.cluster.Grudge;
+import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Probes;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Storage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class StackTest {
+  @TempDir private Path folder;
+
+  @Test
+  void services_start_after_their_dependencies_and_reach_them_through_their_own_links()
+      throws IOException {
+    try (var stub = new Caller("pay", "127.0.0.1", 0)) {
+      var pay = Service.running("pay", stub::address).exemptFromFaults();
+      var db = Callers.process("db").readyWhenLogged("listening");
+      var app =
+          Callers.process("app")
+              .replicas(2)
+              .dependsOn(db, pay)
+              .environment("NEEDS", "${db.address}")
+              .environment("PAY", "${pay.host}:${pay.port}")
+              .environment("NUMBER", "${number}");
+
+      try (var cluster = Callers.open(Stack.of(app), folder)) {
+        assertThat(cluster.nodes())
+            .extracting(Node::name)
+            .containsExactly("db", "pay", "app-1", "app-2");
+        assertThat(Roles.serving(cluster)).extracting(Node::name).containsExactly("app-1", "app-2");
+        assertThat(cluster.capability(Services.class).orElseThrow().named("pay"))
+            .contains(
+                new Services.Member("pay", "running", List.of("pay"), List.of(), true, false));
+        assertThat(folder.resolve("app-1.log")).content().doesNotContain("missing");
+        assertThat(Callers.ask(cluster, "app-2", "env NUMBER")).isEqualTo("2");
+        Callers.assertProxied(cluster, "app-1", "$PAY", "pay");
+
+        Callers.restart(cluster, "db");
+        Callers.assertProxied(cluster, "app-1", "$NEEDS", "db");
+        Callers.refuse(cluster, "app-1", "db");
+        assertThat(Callers.ask(cluster, "app-2", "call $NEEDS")).isEqualTo("db");
+      }
+      assertThat(Caller.ask("127.0.0.1:" + stub.address().getPort(), "name")).isEqualTo("pay");
+    }
+  }
+
+  @Test
+  void each_service_has_its_own_capabilities() throws IOException {
+    try (var stub = new Caller("pay", "127.0.0.1", 0);
+        var cluster =
+            Callers.open(
+                Stack.of(Callers.process("app"), Service.running("pay", stub::address))
+                    .role("edge", "pay"),
+                folder)) {
+      var app = Callers.node(cluster, "app");
+      var pay = Callers.node(cluster, "pay");
+      var processes = cluster.capability(Processes.class).orElseThrow();
+      var storage = cluster.capability(Storage.class).orElseThrow();
+
+      assertThat(processes.objection(Processes.Deed.KILL, app)).isEmpty();
+      assertThat(processes.objection(Processes.Deed.KILL, pay))
+          .get()
+          .asString()
+          .contains(".kills(");
+      assertThat(storage.obstacle(app)).isEmpty();
+      assertThat(storage.obstacle(pay)).get().asString().contains("pay", "did not start it");
+      assertThatThrownBy(() -> storage.erase(pay)).hasMessageContaining("did not start it");
+      assertThatThrownBy(() -> storage.erase(app)).hasMessageContaining("app is running");
+      assertThat(cluster.capability(Disks.class)).isEmpty();
+      assertThat(cluster.capability(Roles.class).orElseThrow().nodes())
+          .containsOnlyKeys("app", "pay", "edge");
+      assertThat(Roles.serving(cluster)).containsExactly(app);
+    }
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "pauses a process")
+  void a_worker_without_a_port_is_probed_by_its_process() throws IOException {
+    var db = Callers.process("db");
+    var worker =
+        Service.java("worker", Caller.class)
+            .arguments("worker", "127.0.0.1", "0")
+            .environment("NEEDS", "${db.address}")
+            .withoutPort()
+            .readyWhenLogged("listening")
+            .dependsOn(db);
+    try (var cluster = Callers.open(Stack.of(db, worker), folder)) {
+      var node = Callers.node(cluster, "worker");
+      var probes = cluster.capability(Probes.class).orElseThrow();
+      var processes = cluster.capability(Processes.class).orElseThrow();
+
+      assertThat(probes.node(node).answer()).isEqualTo(Probes.Answer.ANSWERED);
+      processes.pause(node);
+      assertThat(probes.node(node).answer()).isEqualTo(Probes.Answer.SILENT);
+      processes.kill(node);
+      assertThat(probes.node(node).answer()).isEqualTo(Probes.Answer.REFUSED);
+      assertThatThrownBy(node::address).hasMessageContaining("worker has no port");
+    }
+  }
+
+  @Test
+  void a_service_that_cannot_start_is_named_and_its_dependents_are_never_launched() {
+    var db = Callers.process("db").readyWhen(node -> false).startTimeout(Duration.ofMillis(300));
+
+    assertThatThrownBy(() -> Callers.open(Stack.of(Callers.process("app").dependsOn(db)), folder))
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContaining("db was not ready within 0.3 s");
+    assertThat(folder.resolve("app.log")).doesNotExist();
+  }
+
+  @Test
+  void an_unknown_placeholder_lists_the_services() {
+    var app = Callers.process("app").environment("DB", "${database.address}");
+
+    assertThatThrownBy(() -> Callers.open(Stack.of(app), folder))
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContainingAll("${database.address}", "the services with ports are [app]");
+  }
+
+  @Test
+  void a_fault_link_forwards_outside_trials_and_keeps_no_fault() throws IOException {
+    try (var app = new Caller("app", "127.0.0.1", 0);
+        var db = new Caller("db", "127.0.0.1", 0);
+        var link = FaultLink.between("app", Service.running("db", db::address))) {
+      var stack = Stack.of(Service.running("app", app::address).dependsOn(link));
+      assertThatThrownBy(() -> Callers.open(stack, folder)).hasMessageContaining("never requested");
+      var address = link.address();
+
+      for (int trial = 0; trial < 2; trial++) {
+        assertThat(Caller.ask(address, "name")).isEqualTo("db");
+        try (var cluster = Callers.open(stack, folder)) {
+          assertThatThrownBy(() -> Callers.open(stack, folder.resolve("other")))
+              .hasMessageContaining("in use by another cluster");
+          Callers.assertProxied(cluster, "app", address.toString(), "db");
+          Callers.refuse(cluster, "app", "db");
+        }
+      }
+      assertThat(Caller.ask(link.address(), "name")).isEqualTo("db");
+    }
+  }
+
+  @Test
+  void a_fault_between_running_services_without_a_link_is_rejected() throws IOException {
+    try (var stub = new Caller("stub", "127.0.0.1", 0);
+        var cluster =
+            Callers.open(
+                Stack.of(Service.running("a", stub::address), Service.running("b", stub::address)),
+                folder)) {
+      var links = Set.of(new Grudge.Link("a", "b"));
+
+      assertThat(
+              cluster
+                  .capability(Network.class)
+                  .orElseThrow()
+                  .objection(links, new Network.Disturbance.Resetting()))
+          .get()
+          .asString()
+          .contains("FaultLink");
+    }
+  }
+
+  @Test
+  void invalid_definitions_are_rejected_at_once() {
+    var db = Service.process("db", "db");
+    var app = Service.process("app", "app");
+    var stub = Service.running("pay", () -> "127.0.0.1:1");
+
+    assertThatThrownBy(() -> Service.process("my db", "x")).hasMessageContaining("'my db'");
+    assertThatThrownBy(() -> Service.process("leader", "x")).hasMessageContaining("reserved");
+    assertThatThrownBy(() -> db.replicas(0)).hasMessageContaining("at least 1");
+    assertThatThrownBy(() -> db.port(70_000)).hasMessageContaining("70000");
+    assertThatThrownBy(() -> stub.replicas(2)).hasMessageContaining("running service");
+    assertThatThrownBy(() -> stub.dependsOn(db)).hasMessageContaining("FaultLink");
+    assertThatThrownBy(() -> Stack.of(db, db.replicas(2))).hasMessageContaining("two different");
+    assertThatThrownBy(() -> Stack.of(app.dependsOn(db), db.dependsOn(app)))
+        .hasMessageContaining("cyclic");
+    assertThatThrownBy(() -> Stack.of(app.replicas(2), Service.process("app-1", "x")))
+        .hasMessageContaining("app-1 is both");
+    assertThatThrownBy(() -> Stack.of(app).with("db", same -> same)).hasMessageContaining("[app]");
+  }
+
+  @Test
+  void a_listed_service_replaces_the_dependency_of_its_name() {
+    var db = Service.process("db", "db");
+
+    assertThat(Stack.of(Service.process("app", "app").dependsOn(db), db.replicas(3)).describe())
+        .isEqualTo("db (3 processes), app (a process)");
+  }
+}

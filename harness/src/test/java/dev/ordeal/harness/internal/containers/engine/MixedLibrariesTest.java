@@ -1,0 +1,30 @@
+package dev.ordeal.harness.internal.containers.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import org.junit.jupiter.api.Test;
+
+class MixedLibrariesTest {
+
+  @Test
+  void the_libraries_of_this_project_go_together() {
+    assertThatCode(MixedLibraries::require).doesNotThrowAnyException();
+  }
+
+  @Test
+  void a_method_that_is_missing_is_told_with_the_jars_and_what_to_take_out_of_the_pom() {
+    var text = MixedLibraries.explain(new NoSuchMethodError("withCpuQuota(Long)"));
+    assertThat(text)
+        .containsPattern("testcontainers-[\\d.]+\\.jar, docker-java-api-[\\d.]+\\.jar")
+        .contains("withCpuQuota(Long)", "com.github.docker-java from the project's POM")
+        .doesNotContain("\n");
+  }
+
+  @Test
+  void junit_4_that_was_left_out_is_told_with_the_lines_to_add() {
+    assertThat(MixedLibraries.explain(new NoClassDefFoundError("org/junit/rules/TestRule")))
+        .contains("<artifactId>junit</artifactId><version>4.13.2</version>")
+        .doesNotContain("\n");
+  }
+}

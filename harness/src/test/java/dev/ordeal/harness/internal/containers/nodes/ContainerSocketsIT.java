@@ -1,0 +1,94 @@
+package dev.ordeal.harness.internal.containers.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.cluster.ClusterDriver;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.NodePlace;
+import dev.ordeal.harness.cluster.Processes;
+import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.cluster.containers.TestNodes;
+import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
+import dev.ordeal.harness.internal.nodes.DirectConnections;
+import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.services.ServiceCluster;
+import dev.ordeal.harness.junit.RequiresContainers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@RequiresContainers
+@Tag("engine")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "copies this machine's cat into the containers")
+class ContainerSocketsIT {
+  @TempDir private Path folder;
+
+  @Test
+  void a_direct_connection_is_found_with_and_without_the_hosts_proc() throws Exception {
+    var site = new Site(1, folder, Files.createDirectory(folder.resolve("data")));
+    var backend = TestNodes.backend(2).command(ContainerSocketsIT::onlyN2Bypasses);
+    try (var cluster = (ServiceCluster) backend.open(site)) {
+      var on = new ClusterDriver(cluster);
+      on.tellUntilHeard(on.node(1), on.node(2), "proxied");
+      on.tellUntilHeard(on.node(2), on.node(1), "direct");
+      var direct = Set.of(new Link("n2", "n1"));
+      var nodes =
+          Map.of(
+              "n1",
+              ((ContainerHost) cluster.host("n1")).container(on.node(1)),
+              "n2",
+              ((ContainerHost) cluster.host("n1")).container(on.node(2)));
+
+      var traffic = cluster.capability(Traffic.class).orElseThrow();
+      assertThat(traffic.pastTheNetwork()).isEqualTo(direct);
+      assertThat(traffic.mayMissBypass()).isFalse();
+
+      assertThat(DirectConnections.inNamespaces(ContainerSockets.tables(Proc.ABSENT, nodes)))
+          .as("a remote engine, and an image without cat")
+          .isEqualTo(new DirectConnections(Set.of(), false));
+
+      installCat(nodes);
+      assertThat(DirectConnections.inNamespaces(ContainerSockets.tables(Proc.ABSENT, nodes)))
+          .isEqualTo(new DirectConnections(direct, true));
+
+      cluster.capability(Processes.class).orElseThrow().pause(on.node(1));
+      assertThat(
+              DirectConnections.inNamespaces(ContainerSockets.tables(Proc.ABSENT, nodes))
+                  .isComplete())
+          .isTrue();
+      cluster.capability(Processes.class).orElseThrow().resume(on.node(1));
+    }
+  }
+
+  private static List<String> onlyN2Bypasses(NodePlace place) {
+    var peers = new TreeMap<>(place.peers());
+    peers.replace("n1", new HostPort("n1", place.listen().port()));
+    return TestNodeCommand.withClass(
+        new NodePlace(place.name(), place.listen(), peers, place.data(), new TreeMap<>()));
+  }
+
+  /** Copies cat into the only folder on the PATH of a JavaImage. */
+  private void installCat(Map<String, NodeContainer> nodes) throws IOException {
+    var bin = Files.createDirectories(folder.resolve("jre/bin"));
+    Files.copy(Path.of("/bin/cat"), bin.resolve("cat"));
+    for (NodeContainer node : nodes.values()) {
+      node.engine()
+          .client()
+          .copyArchiveToContainerCmd(node.id())
+          .withHostResource(folder.resolve("jre").toString())
+          .withRemotePath("/")
+          .exec();
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package dev.ordeal.toxiproxy.internal.shared;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Listens on the ports of some services in a container network, and passes each connection on to an
+ * address that depends on its port and on the container that it comes from. Several routes with the
+ * same port and sender take turns. Resets and half-closes are passed on.
+ */
+public final class RouterMain implements AutoCloseable {
+  /** The line that is printed when all ports are open. */
+  public static final String READY = "routing";
+
+  private static final int CONNECT_MILLIS = 10_000;
+
+  private final Sockets sockets = new Sockets();
+  private final List<ServerSocket> listeners = new ArrayList<>();
+  private final Map<InetAddress, String> lastSeen = new ConcurrentHashMap<>();
+  private final List<Route> routes;
+
+  private record Route(int port, String sender, String host, int hostPort, AtomicLong uses) {
+    static Route parse(String argument) {
+      var words = argument.split(",", -1);
+      return new Route(
+          Integer.parseInt(words[0]),
+          words[1],
+          words[2],
+          Integer.parseInt(words[3]),
+          new AtomicLong());
+    }
+  }
+
+  RouterMain(InetAddress address, List<String> arguments) throws IOException {
+    routes = arguments.stream().map(Route::parse).toList();
+    for (int port : routes.stream().map(Route::port).distinct().toList()) {
+      var listener = new ServerSocket(port, Sockets.BACKLOG, address);
+      listeners.add(listener);
+      var unused = sockets.accept(listener, client -> sockets.run(() -> pass(client)));
+    }
+  }
+
+  /** Returns the argument for a route from a sender's host name and a port to an address. */
+  public static String route(int port, String sender, String host, int hostPort) {
+    return port + "," + sender + "," + host + "," + hostPort;
+  }
+
+  /** Runs until the container is removed; each argument is a {@link #route}. */
+  public static void main(String[] args) throws IOException, InterruptedException {
+    GatewayMain.disableDnsCache();
+    var unused = new RouterMain(InetAddress.getByName("0.0.0.0"), List.of(args));
+    System.out.println(READY);
+    new CountDownLatch(1).await();
+  }
+
+  private void pass(Socket client) {
+    var sender = sender(client.getInetAddress());
+    var route =
+        routes.stream()
+            .filter(one -> one.port() == client.getLocalPort() && one.sender().equals(sender))
+            .min(Comparator.comparingLong(one -> one.uses().get()));
+    if (route.isEmpty()) {
+      sockets.reset(client);
+      return;
+    }
+    route.get().uses().incrementAndGet();
+    var next = sockets.add(new Socket());
+    try {
+      next.connect(
+          new InetSocketAddress(route.get().host(), route.get().hostPort()), CONNECT_MILLIS);
+    } catch (IOException refused) {
+      sockets.release(next);
+      sockets.reset(client);
+      return;
+    }
+    var open = new AtomicInteger(2);
+    sockets.run(() -> copy(next, client, open));
+    copy(client, next, open);
+  }
+
+  /**
+   * Returns the host name that has an address now, or an empty string. The names are looked up in
+   * parallel, because the lookup of a stopped container takes a second to fail.
+   */
+  private String sender(InetAddress address) {
+    var known = lastSeen.get(address);
+    if (known != null && has(known, address)) {
+      return known;
+    }
+    var names = routes.stream().map(Route::sender).distinct().toList();
+    var found = new CompletableFuture<String>();
+    var pending = new AtomicInteger(names.size());
+    for (String name : names) {
+      sockets.run(
+          () -> {
+            if (has(name, address)) {
+              lastSeen.put(address, name);
+              found.complete(name);
+            } else if (pending.decrementAndGet() == 0) {
+              found.complete("");
+            }
+          });
+    }
+    return found.join();
+  }
+
+  private static boolean has(String name, InetAddress address) {
+    try {
+      return List.of(InetAddress.getAllByName(name)).contains(address);
+    } catch (UnknownHostException stopped) {
+      return false;
+    }
+  }
+
+  private void copy(Socket from, Socket to, AtomicInteger open) {
+    try {
+      to.setTcpNoDelay(true);
+      from.getInputStream().transferTo(to.getOutputStream());
+      to.shutdownOutput();
+      if (open.decrementAndGet() == 0) {
+        sockets.release(from);
+        sockets.release(to);
+      }
+    } catch (IOException reset) {
+      sockets.reset(from);
+      sockets.reset(to);
+    }
+  }
+
+  @Override
+  public void close() {
+    listeners.forEach(Sockets::closeQuietly);
+    sockets.close();
+  }
+}
