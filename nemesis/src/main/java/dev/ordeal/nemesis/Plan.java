@@ -3,6 +3,7 @@ package dev.ordeal.nemesis;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -65,6 +66,11 @@ public sealed interface Plan extends FaultPlan
    */
   static DependenciesOf dependenciesOf(String service) {
     return new DependenciesOf(service);
+  }
+
+  /** Returns the plan {@link #dependenciesOf(String)} for the name of the given service. */
+  static DependenciesOf dependenciesOf(Service service) {
+    return dependenciesOf(service.name());
   }
 
   /**
