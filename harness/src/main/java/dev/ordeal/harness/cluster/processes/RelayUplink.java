@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.processes;
 
+import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.relay.PortMirror;
 import java.io.IOException;
@@ -125,9 +126,7 @@ final class RelayUplink implements Uplink {
   @Override
   public synchronized void refresh(String address, NamespaceKeeper node) {
     nodes.put(address, node);
-    var table =
-        Stream.of("/net/tcp", "/net/tcp6")
-            .flatMap(file -> platform.proc().lines(node.pid() + file).stream());
+    var table = DirectConnections.tables(platform.proc(), node.pid()).stream();
     Optional.ofNullable(mirror).ifPresent(open -> open.mirror(address, ports(table, address)));
   }
 

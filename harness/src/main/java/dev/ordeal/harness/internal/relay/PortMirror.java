@@ -1,6 +1,8 @@
 package dev.ordeal.harness.internal.relay;
 
+import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import java.io.IOException;
@@ -28,11 +30,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PortMirror implements AutoCloseable {
   static final int BACKLOG = 1024;
+  private static final int FIRST_UNPRIVILEGED = 1024;
   private static final System.Logger LOG = System.getLogger(PortMirror.class.getName());
 
   private final Path folder;
   private final Map<InetSocketAddress, ServerSocketChannel> listeners = new HashMap<>();
   private volatile @Nullable Process relay;
+  private volatile @Nullable String conflict;
   private boolean isClosed;
 
   /** Creates a mirror without a relay. Only this user can enter the folder of its socket. */
@@ -102,10 +106,22 @@ public final class PortMirror implements AutoCloseable {
       listeners.put(at, opened.bind(at, BACKLOG));
       Tunnel.inBackground(() -> serve(opened));
     } catch (IOException unavailable) {
-      // The port is privileged, or a program on this machine listens at it on all addresses.
       close(listener);
+      if (at.getPort() >= FIRST_UNPRIVILEGED && isTakenEverywhere(at)) {
+        conflict =
+            ("a node listens on port %d, but so does a program on all addresses of this machine,"
+                 + " which the node's clients would reach instead: stop that program, or change the"
+                 + " port")
+                .formatted(at.getPort());
+      }
       LOG.log(Level.DEBUG, "cannot relay " + at, unavailable);
     }
+  }
+
+  /** Tries the same port on an address of the nodes' subnet that no node has. */
+  private static boolean isTakenEverywhere(InetSocketAddress at) {
+    var spare = at.getHostString().replaceFirst("\\d+$", "254");
+    return !Listening.isFree(new HostPort(spare, at.getPort()));
   }
 
   private void serve(ServerSocketChannel listener) {
@@ -134,11 +150,12 @@ public final class PortMirror implements AutoCloseable {
     }
   }
 
-  /** Describes how the relay exited, or returns empty if it is running. */
+  /** Describes why clients may not reach the nodes, or returns empty if they do. */
   public Optional<String> ending() {
     return Optional.ofNullable(relay)
         .filter(process -> !process.isAlive())
-        .map(process -> "the relay to the nodes has exited with code " + process.exitValue());
+        .map(process -> "the relay to the nodes has exited with code " + process.exitValue())
+        .or(() -> Optional.ofNullable(conflict));
   }
 
   private static void close(@Nullable ServerSocketChannel listener) {
