@@ -149,9 +149,7 @@ class ArchitectureTest {
         .resideInAnyPackage("dev.ordeal.harness..")
         .and()
         .resideOutsideOfPackages(
-            "dev.ordeal.harness.cluster.processes..",
-            "dev.ordeal.harness.cluster.containers..",
-            "dev.ordeal.harness.cluster.running..")
+            "dev.ordeal.harness.internal.services", "dev.ordeal.harness.internal.containers.links")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("dev.ordeal.toxiproxy..")
@@ -216,16 +214,12 @@ class ArchitectureTest {
   private static final class HarnessPackages implements SliceAssignment {
     private static final String TOP = "dev.ordeal.harness";
 
-    /** The mutually dependent packages. For example, clients and nodes refer to each other. */
+    /**
+     * The packages that released signatures tie together: {@code Node.rpc()}, {@code
+     * Client.Connector.open(Node)} and the interpreter's {@code Setup.signals()}.
+     */
     private static final Set<String> TIED =
-        Set.of(
-            TOP,
-            TOP + ".client",
-            TOP + ".cluster",
-            TOP + ".interpreter",
-            TOP + ".internal",
-            TOP + ".internal.classpath",
-            TOP + ".internal.reaper");
+        Set.of(TOP, TOP + ".client", TOP + ".cluster", TOP + ".interpreter");
 
     @Override
     public SliceIdentifier getIdentifierOf(JavaClass type) {

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal;
 
-import dev.ordeal.harness.client.RpcException;
 import dev.ordeal.history.FailureCause;
 import java.io.IOException;
 import java.net.BindException;
@@ -49,8 +48,8 @@ public final class ThrownCause {
       return Optional.of(FailureCause.NO_RESPONSE);
     }
     for (Throwable link : chain) {
-      if (link instanceof RpcException rpc) {
-        return Optional.of(rpc.failureCause());
+      if (link instanceof Classified known) {
+        return Optional.of(known.failureCause());
       }
       if (isConnectFailure(link)) {
         return Optional.of(

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal;
 
-import dev.ordeal.harness.client.RpcException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
@@ -10,7 +9,7 @@ public final class ThrownText {
   private ThrownText() {}
 
   /**
-   * Returns the exception's class name and message. For an {@link RpcException}, returns only the
+   * Returns the exception's class name and message. For an {@code RpcException}, returns only the
    * message.
    */
   public static String of(Throwable thrown) {
@@ -19,7 +18,7 @@ public final class ThrownText {
     if (message == null || message.isBlank()) {
       return kind;
     }
-    return thrown instanceof RpcException ? message : kind + ": " + message;
+    return thrown instanceof Classified ? message : kind + ": " + message;
   }
 
   /** Returns the exception without the wrappers that futures add. */

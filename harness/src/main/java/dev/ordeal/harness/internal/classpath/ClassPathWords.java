@@ -1,8 +1,8 @@
 package dev.ordeal.harness.internal.classpath;
 
-import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.CacheFolder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ public final class ClassPathWords {
       Files.setLastModifiedTime(folder, FileTime.from(Instant.now()));
       return file;
     } catch (IOException failure) {
-      throw new SetupFailure(
+      throw new UncheckedIOException(
           "a class path of "
               + text.length()
               + " characters needs an argument file, but "
