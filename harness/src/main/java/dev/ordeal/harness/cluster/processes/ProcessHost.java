@@ -174,11 +174,6 @@ final class ProcessHost extends StartingHost {
   }
 
   @Override
-  public String port(Node node) {
-    return probedAddress(node).toString();
-  }
-
-  @Override
   public void ready(Node node) {
     homes.refresh(node.name());
     process(node).ready();

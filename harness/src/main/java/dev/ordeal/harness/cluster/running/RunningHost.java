@@ -133,11 +133,6 @@ final class RunningHost extends ServiceHost {
   }
 
   @Override
-  public String port(Node node) {
-    return isInThisJvm() ? "in this JVM" : probedAddress(node).toString();
-  }
-
-  @Override
   public ReadyQuestion question(Node node) {
     return new ReadyQuestion(node, runner.isUp().and(spec().nodes().readyWhen()));
   }

@@ -41,6 +41,7 @@ public record RunningRunner(
    *
    * @param there injects the fault
    * @param back heals it
+   * @hidden
    */
   public record Way(NodeAction there, NodeAction back) {}
 

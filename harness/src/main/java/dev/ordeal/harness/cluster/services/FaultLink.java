@@ -50,7 +50,8 @@ public final class FaultLink implements AutoCloseable {
       return running.address(0, to.name());
     }
     throw new SetupFailure(
-        "%s must be running before %s connects to it: start its container first, or use Service.running"
+        ("%s must be running before %s connects to it: start its container first, or use"
+                + " Service.running")
             .formatted(to.name(), from));
   }
 

@@ -147,7 +147,9 @@ public final class Service {
   public Service dependsOn(Service... services) {
     if (!spec.isStarted()) {
       throw new IllegalArgumentException(
-          "Ordeal does not start %s, and so cannot give it the addresses of its dependencies: connect it through FaultLink.between(\"%s\", ...), and pass that link to dependsOn"
+          ("Ordeal does not start %s, and so cannot give it the addresses of its dependencies:"
+               + " connect it through FaultLink.between(\"%s\", ...), and pass that link to"
+               + " dependsOn")
               .formatted(name(), name()));
     }
     return after(List.of(services));
@@ -191,6 +193,14 @@ public final class Service {
   /** Returns a copy that listens on no port, such as a worker that only consumes messages. */
   public Service withoutPort() {
     return started("withoutPort").with(spec.withoutPorts());
+  }
+
+  /**
+   * Returns a copy that runs once, as a database migration does. Its dependents start when it has
+   * exited with code 0. It has no port, and no fault targets it.
+   */
+  public Service runsOnce() {
+    return started("runsOnce").with(spec.asJob());
   }
 
   /** Returns a copy with more arguments at the end of its command. */

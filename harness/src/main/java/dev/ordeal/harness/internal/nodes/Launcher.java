@@ -52,8 +52,8 @@ public interface Launcher {
   /** Returns whether the node accepts connections. */
   boolean listens(Node node);
 
-  /** Returns the port that {@link #listens} tries, for messages. */
-  String port(Node node);
+  /** Returns the port that {@link #listens} tries, for messages, if the node has one. */
+  Optional<String> port(Node node);
 
   /** Lets clients through to a node that accepts connections. */
   void admitClients(Node node);

@@ -265,11 +265,11 @@ final class NodeStart {
 
   private StartFailure notReady() {
     var asked = question;
-    String port = "its port " + launcher.port(node);
+    var port = launcher.port(node).map("its port "::concat);
     String missing =
         asked == null
-            ? port + " does not accept connections"
-            : port + " accepts connections, but " + asked.no();
+            ? port.map(text -> text + " does not accept connections").orElse("it has not started")
+            : port.map(text -> text + " accepts connections, but ").orElse("") + asked.no();
     double seconds = timer.limit(launcher.startTimeout()).toMillis() / 1e3;
     return failure(Kind.NOT_READY, "was not ready within " + seconds + " s: " + missing);
   }

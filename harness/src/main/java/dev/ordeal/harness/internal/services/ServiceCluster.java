@@ -23,6 +23,7 @@ import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.Steps;
 import dev.ordeal.harness.internal.nodes.BypassDetector;
 import dev.ordeal.harness.internal.nodes.DirectConnections;
+import dev.ordeal.harness.internal.nodes.Launcher;
 import dev.ordeal.harness.internal.nodes.Supervisor;
 import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.platform.Proc;
@@ -60,7 +61,7 @@ public final class ServiceCluster implements Cluster {
   private ServiceCluster(Topology topology, Site site) {
     this.topology = topology;
     this.parts = new ClusterParts(site, topology);
-    this.supervisor = new Supervisor(this::nodes, node -> parts.host(node.name()));
+    this.supervisor = new Supervisor(this::nodes, this::launcher);
     this.processes = new ServiceProcesses(parts, supervisor);
     capabilities
         .with(Processes.class, () -> processes)
@@ -100,12 +101,21 @@ public final class ServiceCluster implements Cluster {
       boolean isCalled =
           service.name().equals(entry.name())
               || services.stream().anyMatch(one -> one.dependencies().contains(service.name()));
-      if (isCalled && service.kind() == Runner.Kind.CONTAINERS && service.ports().isEmpty()) {
+      if (isCalled
+          && !service.isJob()
+          && service.kind() == Runner.Kind.CONTAINERS
+          && service.ports().isEmpty()) {
         throw new SetupFailure(
-            "clients or other services connect to %s, but its port is not known: declare it with .port(...), or with expose in a Compose file"
+            ("clients or other services connect to %s, but its port is not known: declare"
+                    + " it with .port(...), or with expose in a Compose file")
                 .formatted(service.name()));
       }
     }
+  }
+
+  private Launcher launcher(Node node) {
+    var host = parts.host(node.name());
+    return host.spec().isJob() ? new JobLauncher((StartingHost) host) : host;
   }
 
   private ServiceCluster opened() {
@@ -119,6 +129,10 @@ public final class ServiceCluster implements Cluster {
         supervisor.awaitFirstStart(stage.stream().flatMap(one -> nodesOf(one).stream()).toList());
       }
       parts.hosts().forEach(ServiceHost::opened);
+      var broken = parts.broken();
+      if (broken.isPresent()) {
+        throw new SetupFailure(broken.get());
+      }
       return this;
     } catch (RuntimeException | Error failure) {
       try {

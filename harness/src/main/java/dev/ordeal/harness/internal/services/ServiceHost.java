@@ -128,6 +128,16 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
     parts.wiring().mesh().serveClients(node.name(), true);
   }
 
+  @Override
+  public final Optional<String> port(Node node) {
+    return spec.ports().isEmpty() ? Optional.empty() : Optional.of(mainPortText(node));
+  }
+
+  /** Describes the main port of a node for messages. */
+  protected String mainPortText(Node node) {
+    return probedAddress(node).toString();
+  }
+
   protected final void refuseClients(Node node) {
     parts.wiring().mesh().serveClients(node.name(), false);
   }

@@ -31,6 +31,7 @@ public final class ServiceSpec {
   private List<String> aliases = List.of();
   private boolean isExempt;
   private boolean isHttp;
+  private boolean isJob;
 
   /** Creates an unnamed service, whose nodes are n1, n2 and so on, with one port. */
   public ServiceSpec(Runner runner, NodeSettings nodes) {
@@ -49,6 +50,7 @@ public final class ServiceSpec {
     copy.aliases = aliases;
     copy.isExempt = isExempt;
     copy.isHttp = isHttp;
+    copy.isJob = isJob;
     change.accept(copy);
     return copy;
   }
@@ -124,6 +126,15 @@ public final class ServiceSpec {
 
   public boolean isHttp() {
     return isHttp;
+  }
+
+  /** Returns whether the nodes run to their end before the dependents start. */
+  public boolean isJob() {
+    return isJob;
+  }
+
+  public ServiceSpec asJob() {
+    return withoutPorts().exempt().changed(copy -> copy.isJob = true);
   }
 
   public ServiceSpec named(String newName) {

@@ -60,7 +60,8 @@ public final class StandingLink implements AutoCloseable {
     var name = "the FaultLink from " + link.from() + " to " + link.to();
     if (open == null) {
       throw new SetupFailure(
-          "the address of %s was never requested, so no fault could affect %s: configure it with the link's address() before it starts"
+          ("the address of %s was never requested, so no fault could affect %s: configure"
+                  + " it with the link's address() before it starts")
               .formatted(name, link.from()));
     } else if (loan != null) {
       throw new SetupFailure(name + " is in use by another cluster: run the trials one at a time");

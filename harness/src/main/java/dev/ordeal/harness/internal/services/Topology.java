@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The services of a cluster, the order in which they start, and the links between their nodes. */
 public final class Topology {
@@ -48,7 +49,8 @@ public final class Topology {
       var stage = waiting.stream().filter(one -> started.containsAll(one.dependencies())).toList();
       if (stage.isEmpty()) {
         throw new IllegalArgumentException(
-            "no start order satisfies the dependencies %s: one is cyclic or not a service. A service can connect to another without depending on it"
+            ("no start order satisfies the dependencies %s: one is cyclic or not a"
+                    + " service. A service can connect to another without depending on it")
                 .formatted(
                     waiting.stream()
                         .map(one -> one.name() + " on " + one.dependencies())
@@ -126,10 +128,21 @@ public final class Topology {
                         one.name(),
                         one.kind().word(),
                         one.nodeNames(),
-                        one.dependencies(),
+                        called(one).distinct().toList(),
                         one.isExempt(),
                         one.isHttp()))
             .toList());
+  }
+
+  /** Returns the dependencies that have ports. Those of a migration count as its dependent's. */
+  private Stream<String> called(ServiceSpec service) {
+    return service.dependencies().stream()
+        .map(name -> of(firstNode(name)))
+        .flatMap(
+            one ->
+                one.isJob()
+                    ? called(one)
+                    : Stream.of(one.name()).filter(any -> !one.ports().isEmpty()));
   }
 
   /** Returns a role for each service, with the clients at the entry service. */

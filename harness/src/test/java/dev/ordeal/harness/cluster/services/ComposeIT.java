@@ -47,6 +47,10 @@ class ComposeIT {
                     depends_on:
                       db: {condition: service_healthy}
                       pay: {condition: service_started}
+                      migrate: {condition: service_completed_successfully}
+                  migrate:
+                    image: ${IMAGE}
+                    entrypoint: [java, -version]
                   db:
                     build: .
                     command: ${MAIN} db db 5432
@@ -104,7 +108,6 @@ class ComposeIT {
         .hasMessageContainingAll(
             "services.app.network_mode",
             "services.migrate.privileged",
-            "services.app.depends_on.migrate.condition: service_completed_successfully",
             "volumes.shared.external",
             "volumes.shared in several containers");
   }

@@ -13,6 +13,7 @@ import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Storage;
+import dev.ordeal.harness.internal.supervision.Supervision;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,6 +124,33 @@ class StackTest {
         .isInstanceOf(SetupFailure.class)
         .hasMessageContaining("db was not ready within 0.3 s");
     assertThat(folder.resolve("app.log")).doesNotExist();
+  }
+
+  @Test
+  void a_job_must_succeed_before_its_dependents_start() throws IOException {
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var db = Callers.process("db");
+    var job = Service.process("migrate", java, "-version").dependsOn(db).runsOnce();
+    var stack = Stack.of(Callers.process("app").dependsOn(job));
+
+    try (var cluster = Callers.open(stack, folder)) {
+      assertThat(
+              cluster
+                  .capability(Services.class)
+                  .orElseThrow()
+                  .named("app")
+                  .orElseThrow()
+                  .dependencies())
+          .containsExactly("db");
+      var supervision = cluster.capability(Supervision.class).orElseThrow();
+      supervision.beginFinalHeal(Duration.ZERO);
+      assertThat(supervision.settle()).isEmpty();
+      assertThat(supervision.newCrashes()).isEmpty();
+      assertThat(folder.resolve("migrate.log")).content().doesNotContain("start 2");
+    }
+    var failing = Service.process("migrate", java, "NoSuchMigration").runsOnce();
+    assertThatThrownBy(() -> Callers.open(stack.with(failing), folder))
+        .hasMessageContainingAll("migrate ended with exit code 1", "NoSuchMigration");
   }
 
   @Test

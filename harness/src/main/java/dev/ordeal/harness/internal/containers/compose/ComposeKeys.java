@@ -43,11 +43,7 @@ final class ComposeKeys {
     found.addAll(service.get("deploy").except(Set.of("replicas", "restart_policy")));
     var networks = service.get("networks");
     networks.keys().forEach(name -> found.addAll(networks.get(name).except(Set.of("aliases"))));
-    var dependencies = service.get("depends_on");
-    dependencies.keys().stream()
-        .map(name -> dependencies.get(name).get("condition"))
-        .filter(condition -> condition.is("service_completed_successfully"))
-        .forEach(condition -> found.add(condition.path() + ": service_completed_successfully"));
+
     for (Setting volume : service.get("volumes").items()) {
       var type = volume.get("type");
       if (!type.is("bind") && !type.is("volume") && !type.is("tmpfs")) {

@@ -34,7 +34,8 @@ public final class ComposeProject {
     unsupported.addAll(ComposeKeys.sharedVolumes(services));
     if (!unsupported.isEmpty()) {
       throw new SetupFailure(
-          "%s has settings that Ordeal does not support: %s. Remove them, or unset them with !reset in an override file"
+          ("%s has settings that Ordeal does not support: %s. Remove them, or unset them"
+                  + " with !reset in an override file")
               .formatted(cli, String.join(", ", unsupported)));
     }
     var names =
@@ -47,7 +48,14 @@ public final class ComposeProject {
     var prefix = project.get("name").text().orElse("") + "-";
     return names.stream()
         .map(name -> service(cli, name, services.get(name), prefix, names))
+        .map(spec -> isJob(spec.name(), services) ? spec.asJob() : spec)
         .toList();
+  }
+
+  private static boolean isJob(String name, Setting services) {
+    return services.keys().stream()
+        .map(other -> services.get(other).get("depends_on").get(name).get("condition"))
+        .anyMatch(condition -> condition.is("service_completed_successfully"));
   }
 
   private static ServiceSpec service(

@@ -83,7 +83,8 @@ public final class LinksContainer implements LinkLayout {
     int ports = topology.services().stream().mapToInt(one -> one.ports().size()).max().orElse(0);
     if (nodes > NODES_MAX || ports > PORTS_MAX + 1) {
       throw new SetupFailure(
-          "a cluster with containers may have %d nodes with %d ports each, but has %d nodes with up to %d"
+          ("a cluster with containers may have %d nodes with %d ports each, but has %d"
+                  + " nodes with up to %d")
               .formatted(NODES_MAX, PORTS_MAX + 1, nodes, ports));
     }
   }

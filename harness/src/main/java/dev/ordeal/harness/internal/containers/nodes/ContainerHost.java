@@ -208,7 +208,7 @@ final class ContainerHost extends StartingHost {
   }
 
   @Override
-  public String port(Node node) {
+  protected String mainPortText(Node node) {
     return Integer.toString(mainPort());
   }
 

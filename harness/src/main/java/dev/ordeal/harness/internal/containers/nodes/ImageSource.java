@@ -53,7 +53,8 @@ public record ImageSource(Function<Engine, String> image, Consumer<GenericContai
     if (spec.number(LinkLayout.FIRST) == ServiceSpec.UNNUMBERED) {
       if (exposed.size() > 1) {
         throw new SetupFailure(
-            "the image of %s exposes the ports %s: choose the one that its clients use with .port(...), or with expose in a Compose file"
+            ("the image of %s exposes the ports %s: choose the one that its clients use"
+                    + " with .port(...), or with expose in a Compose file")
                 .formatted(spec.name(), exposed));
       }
       all =

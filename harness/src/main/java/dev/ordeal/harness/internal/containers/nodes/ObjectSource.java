@@ -30,7 +30,7 @@ public final class ObjectSource implements ContainerRunner.Source {
 
   /** Adds the ports and network aliases that a Testcontainers object declares to a service. */
   public static ServiceSpec described(ServiceSpec spec, GenericContainer<?> container) {
-    var exposed = container.getExposedPorts();
+    var exposed = spec.ports().isEmpty() ? List.<Integer>of() : container.getExposedPorts();
     var aliases = container.getNetworkAliases().stream().filter(one -> !one.startsWith("tc-"));
     var all = spec.withAliases(aliases.toList());
     if (spec.number(LinkLayout.FIRST) == ServiceSpec.UNNUMBERED) {
@@ -44,11 +44,14 @@ public final class ObjectSource implements ContainerRunner.Source {
     var options = spec.nodes().options();
     if (spec.nodes().count() > 1 || !options.isEmpty()) {
       throw new SetupFailure(
-          "the service %s is one Testcontainers object, which cannot have replicas, withDisks() or withClocks(): pass Service.container a supplier of new objects instead"
+          ("the service %s is one Testcontainers object, which cannot have replicas,"
+                  + " withDisks() or withClocks(): pass Service.container a supplier of new objects"
+                  + " instead")
               .formatted(spec.name()));
     } else if (restore != null) {
       throw new SetupFailure(
-          "another cluster is running the Testcontainers object of %s: pass Service.container a supplier of new objects instead"
+          ("another cluster is running the Testcontainers object of %s: pass"
+                  + " Service.container a supplier of new objects instead")
               .formatted(spec.name()));
     }
     var described = described(spec, container);
@@ -61,7 +64,8 @@ public final class ObjectSource implements ContainerRunner.Source {
         || spec.nodes().readyLine().isPresent()
         || !spec.dependencies().isEmpty()) {
       throw new SetupFailure(
-          "the container of %s is running already, so it must expose a port, and cannot have dependencies or readyWhenLogged: let the trial start it"
+          ("the container of %s is running already, so it must expose a port, and cannot"
+                  + " have dependencies or readyWhenLogged: let the trial start it")
               .formatted(spec.name()));
     }
     var adopted = new AdoptedContainers(spec.number(LinkLayout.FIRST), List.of(() -> container));

@@ -16,7 +16,8 @@ public record SuppliedSource(Supplier<? extends GenericContainer<?>> containers)
     var example = containers.get();
     if (example == containers.get()) {
       throw new SetupFailure(
-          "the supplier of %s must return a new object each time; to use one object, pass it to Service.container itself"
+          ("the supplier of %s must return a new object each time; to use one object, pass"
+                  + " it to Service.container itself")
               .formatted(spec.name()));
     }
     return ObjectSource.described(spec, example);

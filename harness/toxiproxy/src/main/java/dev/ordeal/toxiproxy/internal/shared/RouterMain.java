@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,14 +20,14 @@ import java.util.concurrent.atomic.AtomicLong;
  * address that depends on its port and on the container that it comes from. Several routes with the
  * same port and sender take turns. Resets and half-closes are passed on.
  */
-public final class RouterMain implements AutoCloseable {
+public final class RouterMain {
   /** The line that is printed when all ports are open. */
   public static final String READY = "routing";
 
   private static final int CONNECT_MILLIS = 10_000;
 
   private final Sockets sockets = new Sockets();
-  private final List<ServerSocket> listeners = new ArrayList<>();
+
   private final Map<InetAddress, String> lastSeen = new ConcurrentHashMap<>();
   private final List<Route> routes;
 
@@ -44,11 +43,10 @@ public final class RouterMain implements AutoCloseable {
     }
   }
 
-  RouterMain(InetAddress address, List<String> arguments) throws IOException {
+  private RouterMain(List<String> arguments) throws IOException {
     routes = arguments.stream().map(Route::parse).toList();
     for (int port : routes.stream().map(Route::port).distinct().toList()) {
-      var listener = new ServerSocket(port, Sockets.BACKLOG, address);
-      listeners.add(listener);
+      var listener = new ServerSocket(port, Sockets.BACKLOG);
       var unused = sockets.accept(listener, client -> sockets.run(() -> pass(client)));
     }
   }
@@ -61,7 +59,7 @@ public final class RouterMain implements AutoCloseable {
   /** Runs until the container is removed; each argument is a {@link #route}. */
   public static void main(String[] args) throws IOException, InterruptedException {
     GatewayMain.disableDnsCache();
-    var unused = new RouterMain(InetAddress.getByName("0.0.0.0"), List.of(args));
+    var unused = new RouterMain(List.of(args));
     System.out.println(READY);
     new CountDownLatch(1).await();
   }
@@ -138,11 +136,5 @@ public final class RouterMain implements AutoCloseable {
       sockets.reset(from);
       sockets.reset(to);
     }
-  }
-
-  @Override
-  public void close() {
-    listeners.forEach(Sockets::closeQuietly);
-    sockets.close();
   }
 }

@@ -91,6 +91,28 @@ class GatewayTest {
   }
 
   @Test
+  void a_port_beside_the_gateway_leads_back_to_this_side_and_is_reset_when_nothing_listens()
+      throws IOException {
+    int port;
+    try (var free = new ServerSocket(0, 0, LOOPBACK)) {
+      port = free.getLocalPort();
+    }
+    client.forwardBack(port, () -> new InetSocketAddress(LOOPBACK, server.getLocalPort()));
+
+    try (var first = connect(port);
+        var firstHere = server.accept();
+        var second = connect(port);
+        var secondHere = server.accept()) {
+      second.getOutputStream().write(2);
+      firstHere.getOutputStream().write(1);
+      assertThat(secondHere.getInputStream().read()).isEqualTo(2);
+      assertThat(first.getInputStream().read()).isEqualTo(1);
+    }
+    server.close();
+    assertTunnelIsReset(port);
+  }
+
+  @Test
   void another_secret_cannot_control_the_proxies() throws IOException {
     try (var stranger = new GatewayClient(published, Secret.random())) {
       int port = stranger.forward(0, at(proxies.port())).port();
