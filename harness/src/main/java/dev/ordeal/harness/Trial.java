@@ -189,9 +189,9 @@ public final class Trial {
   }
 
   /**
-   * Returns a copy of this trial that allows the given nodes to fail to restart after a crash. If
-   * no node is given, this applies to all nodes. Such a failure is then reported only as a note. By
-   * default, it is reported as the anomaly {@code failed-restart}.
+   * Returns a copy of this trial that allows the given nodes or services to fail to restart after a
+   * crash. If no node is given, this applies to all nodes. Such a failure is then reported only as
+   * a note. By default, it is reported as the anomaly {@code failed-restart}.
    */
   public Trial expectsFailedRestarts(String... nodes) {
     return with(trial -> trial.fragileNodes = Optional.of(List.of(nodes)));

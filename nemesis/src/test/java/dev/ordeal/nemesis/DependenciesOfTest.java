@@ -155,6 +155,8 @@ class DependenciesOfTest {
         "kill pay ! the fault 'kill pay' targets the service pay, which is exempt from faults",
         "pause n1,n5 ! the service pay, which is exempt",
         "stall db 1 s ! at n3, the simulated backend cannot stall nodes: n3 is no JVM",
+        "full-disk cache ! at n4, the simulated backend cannot fill the disks of nodes: n4 has"
+            + " none",
         "kill ap ! unknown node ap; the nodes are [n1, n2, n3, n4, n5], and the services are [db,",
         "silence app->bd ! unknown node bd"
       })
@@ -188,6 +190,28 @@ class DependenciesOfTest {
             .filter(line -> line.matches("\\S+ (kill|stall|pause) .*"))
             .map(line -> line.split(" ")[2]);
     assertThat(hits).containsExactly(hit.split(" "));
+  }
+
+  @Test
+  void a_power_loss_only_kills_the_nodes_without_disks() throws IOException {
+    Run mixed = run("power-loss all, once for 1 s", 10, 0);
+    mixed.assertValid();
+    assertThat(Rehearsal.hits(mixed)).contains("0.000 power-loss n1,n2,n3,n4");
+    assertThat(mixed.text()).doesNotContain("only killed");
+    assertThat(run("power-loss cache, once for 1 s", 10, 0).text()).contains("only killed");
+  }
+
+  @Test
+  void failed_restarts_may_be_expected_of_a_service() throws IOException {
+    try (var world = new World(folder.resolve("world"))) {
+      var store = RunStore.at(folder.resolve("runs")).withoutReports();
+      var trial =
+          Rehearsal.in(folder)
+              .trial(Plan.calm())
+              .on(SimulatedServices.of(world, Duration.ZERO), store.create("plan", Instant.now()));
+      trial.expectsFailedRestarts("app").run().assertValid();
+      assertThatThrownBy(trial.expectsFailedRestarts("ap")::run).isInstanceOf(SetupFailure.class);
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis;
 
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Jvms;
 import dev.ordeal.harness.cluster.Network;
@@ -20,7 +21,8 @@ import java.util.stream.Collectors;
 
 /**
  * Presents a simulated cluster as services, to test schedules in virtual time: {@code app} (n1 and
- * n2), {@code db} (n3, no JVM), {@code cache} (n4) and the exempt HTTP service {@code pay} (n5).
+ * n2), {@code db} (n3, no JVM), {@code cache} (n4, no disk faults) and the exempt HTTP service
+ * {@code pay} (n5).
  */
 final class SimulatedServices {
   private static final Services SERVICES =
@@ -61,11 +63,18 @@ final class SimulatedServices {
             method.getName().equals("obstacle") && ((Node) args[1]).name().equals("n3")
                 ? Optional.of("n3 is no JVM")
                 : method.invoke(jvms, args);
+    var disks = cluster.capability(Disks.class).orElseThrow();
+    InvocationHandler exceptCache =
+        (self, method, args) ->
+            method.getName().equals("obstacle") && ((Node) args[0]).name().equals("n4")
+                ? Optional.of("n4 has none")
+                : method.invoke(disks, args);
     return new Lacking(
         cluster,
         Map.of(
             Services.class, Optional.of(SERVICES),
             Traffic.class, Optional.empty(),
+            Disks.class, Optional.of(proxy(Disks.class, exceptCache)),
             Processes.class, Optional.of(proxy(Processes.class, slowStart)),
             Jvms.class, Optional.of(proxy(Jvms.class, exceptDb)),
             Network.class,

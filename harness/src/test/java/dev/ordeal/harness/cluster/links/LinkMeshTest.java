@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.links.EchoPeer.Dialogue;
@@ -68,6 +69,16 @@ class LinkMeshTest {
     server.close();
     for (var peer : peers.values()) {
       peer.close();
+    }
+  }
+
+  @Test
+  void faults_of_connections_need_the_proxy_server_of_ordeal() {
+    var objection = mesh.objection(link("n1", "n2").links(), new Network.Disturbance.Silencing());
+    if (jointly()) {
+      assertThat(objection).isEmpty();
+    } else {
+      assertThat(objection.orElseThrow()).contains("use ProxyServer.embedded()");
     }
   }
 
