@@ -148,8 +148,8 @@ public final class Service {
     if (!spec.isStarted()) {
       throw new IllegalArgumentException(
           ("Ordeal does not start %s, and so cannot give it the addresses of its dependencies:"
-               + " connect it through FaultLink.between(\"%s\", ...), and pass that link to"
-               + " dependsOn")
+                  + " connect it through FaultLink.between(\"%s\", ...), and pass that link to"
+                  + " dependsOn")
               .formatted(name(), name()));
     }
     return after(List.of(services));

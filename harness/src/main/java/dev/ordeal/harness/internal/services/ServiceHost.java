@@ -19,7 +19,7 @@ import java.util.function.Function;
 /**
  * Runs the nodes of one service in one cluster. The cluster calls {@link #prepare} on all hosts,
  * creates the links, and then calls {@link #launchFirst} on each host when its dependencies are
- * ready. From then on, the {@link Supervisor} restarts nodes through the {@link Launcher} methods.
+ * ready. From then on, the {@code Supervisor} restarts nodes through the {@link Launcher} methods.
  */
 public abstract class ServiceHost implements Launcher, AutoCloseable {
   private final ServiceSpec spec;

@@ -7,7 +7,7 @@ import org.testcontainers.containers.Network;
 
 /**
  * Presents a Docker network that Ordeal created as a Testcontainers {@code Network}. The Docker
- * network is removed by {@link ContainerCleanup}.
+ * network is removed by {@code ContainerCleanup}.
  */
 record SharedNetwork(String id) implements Network {
 

@@ -174,7 +174,7 @@ public final class Sidecar implements AutoCloseable {
     return Objects.requireNonNull(namespace, node + " has not been started");
   }
 
-  /** Ends the thread that sends commands. {@link ContainerCleanup} removes the container. */
+  /** Ends the thread that sends commands. {@code ContainerCleanup} removes the container. */
   @Override
   public void close() {
     var commands = input;

@@ -28,7 +28,7 @@ public final class SwarmEngines implements AutoCloseable {
   /**
    * Connects to the engines.
    *
-   * @param words the engines' endpoints, as passed to {@link Swarm#of}
+   * @param words the engines' endpoints, as passed to {@code Swarm.of}
    * @throws SetupFailure if an engine is not usable; the message gives the cause and a fix
    */
   public static SwarmEngines connect(List<String> words) {
