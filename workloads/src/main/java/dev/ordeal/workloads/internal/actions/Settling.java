@@ -15,11 +15,7 @@ import java.util.Optional;
  * The final phase. It polls every observer until the effects have been correct and unchanged for
  * the quiet period and actions have succeeded again, or until the recovery time is over.
  *
- * <p>New actions could repair a stale state and so hide it. They therefore begin only when the
- * state is consistent, or after a third of the recovery time.
- *
  * @param quiet the quiet period in nanoseconds
- * @param probeFrom when actions may begin
  * @param consistentSince since when the state has been consistent and unchanged
  */
 public record Settling(
@@ -28,7 +24,6 @@ public record Settling(
     Ledger ledger,
     List<Poll> polls,
     Probes probes,
-    long probeFrom,
     long consistentSince)
     implements Generator {
   private static final long NEVER = Long.MAX_VALUE;
@@ -54,7 +49,6 @@ public record Settling(
               Ledger.of(observers, history),
               observers.stream().map(one -> new Poll(one, 0, 0, 0)).toList(),
               Probes.of(kinds, history, schedule),
-              schedule.start() + recovery / 3,
               NEVER);
         });
   }
@@ -69,15 +63,14 @@ public record Settling(
     if (first.due <= now && !context.free().isEmpty()) {
       Op op = first.observer.invocation().withProcess(context.free().pick(now)).withTime(now);
       var running = with(first, new Poll(first.observer, NEVER, now, first.confirmed));
-      return new Emit(
-          op, new Settling(schedule, quiet, ledger, running, probes, probeFrom, consistentSince));
+      return new Emit(op, new Settling(schedule, quiet, ledger, running, probes, consistentSince));
     }
-    var probe = now < probeFrom ? null : probes.begin(context).orElse(null);
+    var probe = probes.begin(context).orElse(null);
     if (probe != null) {
       return new Emit(
-          probe.op(), new Settling(schedule, quiet, ledger, polls, probe.rest(), probeFrom, NEVER));
+          probe.op(), new Settling(schedule, quiet, ledger, polls, probe.rest(), NEVER));
     }
-    long wake = Math.min(schedule.deadline(), now < probeFrom ? probeFrom : probes.wake(now));
+    long wake = Math.min(schedule.deadline(), probes.wake(now));
     return new Pending(first.due > now ? Math.min(wake, first.due) : wake, this);
   }
 
@@ -95,13 +88,7 @@ public record Settling(
     Long id = probes.inFlight().get(event.process());
     if (id != null) {
       return new Settling(
-          schedule,
-          quiet,
-          ledger.withProbe(id, event),
-          polls,
-          probes.after(event),
-          probeFrom,
-          NEVER);
+          schedule, quiet, ledger.withProbe(id, event), polls, probes.after(event), NEVER);
     }
     Poll poll =
         polls.stream().filter(one -> one.observer.f().equals(event.f())).findFirst().orElseThrow();
@@ -112,8 +99,7 @@ public record Settling(
     Ledger seen = isOk ? ledger.withResult(poll.observer, event) : ledger;
     boolean isUnchanged = seen == ledger && consistentSince != NEVER;
     long since = isUnchanged ? consistentSince : seen.isConsistent() ? now : NEVER;
-    return new Settling(
-        schedule, quiet, seen, with(poll, polled), probes, Math.min(probeFrom, since), since);
+    return new Settling(schedule, quiet, seen, with(poll, polled), probes, since);
   }
 
   private List<Poll> with(Poll old, Poll changed) {
