@@ -146,6 +146,9 @@ public final class VerdictText {
 
   private static void gaps(Screen screen, Verdict verdict, FaultSummary summary) {
     List<String> gaps = verdict.evidence().gaps();
+    if (gaps.isEmpty()) {
+      return;
+    }
     gaps.stream().limit(GAPS).forEach(gap -> screen.cause("missing:     ", gap));
     if (gaps.size() > GAPS) {
       more(screen, gaps.size() - GAPS);
