@@ -16,6 +16,7 @@ import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,7 +49,9 @@ final class EffectCheck {
   private final Set<Declaration> unusable = new HashSet<>();
   private final Map<Declaration, List<Op>> closing = new HashMap<>();
   private final Map<Declaration, List<Op>> secondHalf = new HashMap<>();
-  private boolean isCatchingUp;
+
+  /** The observers in which an action of the load first appeared in the last stability period. */
+  private final Set<Declaration> catchingUp = new HashSet<>();
 
   EffectCheck(ActionHistory run) {
     this.run = run;
@@ -120,12 +123,12 @@ final class EffectCheck {
     List<Op> window = end.window(observer, end.closing());
     closing.put(declared, window);
     secondHalf.put(declared, end.window(observer, end.halfway()));
-    if (!window.isEmpty()) {
-      isCatchingUp |=
-          last.keySet().stream()
-              .filter(id -> !observer.counts(window.get(0)).containsKey(id))
-              .map(run::action)
-              .anyMatch(action -> action != null && action.invocation().index() < end.heal());
+    if (!window.isEmpty()
+        && last.keySet().stream()
+            .filter(id -> !observer.counts(window.get(0)).containsKey(id))
+            .map(run::action)
+            .anyMatch(action -> action != null && action.invocation().index() < end.heal())) {
+      catchingUp.add(declared);
     }
   }
 
@@ -137,8 +140,10 @@ final class EffectCheck {
     boolean isOfLoad = action.invocation().index() < end.heal();
     var proved = new ArrayList<>(violations(action, rules, closing::get));
     proved.removeIf(one -> !isIrreparable(one));
-    if (isOfLoad && !isCatchingUp) {
-      proved.addAll(violations(action, rules, secondHalf::get));
+    if (isOfLoad) {
+      violations(action, rules, secondHalf::get).stream()
+          .filter(one -> !mayBeBacklog(one))
+          .forEach(proved::add);
     }
     for (Violation violation : proved) {
       String name = name(violation.kind());
@@ -150,6 +155,16 @@ final class EffectCheck {
           "the effects were not seen to settle within the recovery time: %s %s, and its counts are %s. Raise the recovery time"
               .formatted(title(action), outcome(action), places(action, rules)));
     }
+  }
+
+  /** A missing effect may wait for any other, because effects can be stages of a pipeline. */
+  private boolean mayBeBacklog(Violation violation) {
+    return switch (violation.kind()) {
+      case LOST, PARTIAL -> !catchingUp.isEmpty();
+      case REPEATED, ABORTED ->
+          !Collections.disjoint(catchingUp, violation.effect().compensations());
+      case EXCESS_COMPENSATION -> catchingUp.contains(violation.effect().observer());
+    };
   }
 
   private static boolean isIrreparable(Violation violation) {

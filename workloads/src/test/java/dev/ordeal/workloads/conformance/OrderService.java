@@ -252,7 +252,7 @@ final class OrderService {
   /** Runs background work after a delay, once any node is running. */
   private void later(Runnable work) {
     world.after(
-        1 + world.upTo(world.has(Quirk.LATE_EFFECTS) ? ofSeconds(4) : ofMillis(200)),
+        1 + world.upTo(world.has(Quirk.LATE_EFFECTS) ? ofSeconds(2) : ofMillis(200)),
         () -> {
           if (isRunning()) {
             work.run();

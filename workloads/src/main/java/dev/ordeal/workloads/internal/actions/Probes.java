@@ -70,10 +70,7 @@ record Probes(Schedule schedule, List<Owed> owed, Map<Integer, Long> inFlight, I
       var process = context.free().stream().filter(p -> schedule.node(p) == one.node).findFirst();
       boolean isTried = inFlight.keySet().stream().anyMatch(p -> schedule.node(p) == one.node);
       if (one.notBefore <= now && process.isPresent() && (context.free().size() > 1 || !isTried)) {
-        long pause =
-            Math.min(
-                Math.round(1e9 * schedule.nodes() / one.kind.rate()),
-                (schedule.deadline() - schedule.start()) / LEAST_ATTEMPTS);
+        long pause = pause(one.kind, now);
         var later = new ArrayList<>(owed);
         later.remove(one);
         later.add(new Owed(one.kind, one.node, now + pause));
@@ -85,6 +82,13 @@ record Probes(Schedule schedule, List<Owed> owed, Map<Integer, Long> inFlight, I
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns the time between attempts on one node. It begins as under load, and then grows. */
+  private long pause(ActionKind kind, long now) {
+    long usual = Math.round(1e9 * schedule.nodes() / kind.rate());
+    long longest = (schedule.deadline() - schedule.start()) / LEAST_ATTEMPTS;
+    return Math.min(longest, Math.max(usual, (now - schedule.start()) / LEAST_ATTEMPTS));
   }
 
   Probes after(Op completion) {
