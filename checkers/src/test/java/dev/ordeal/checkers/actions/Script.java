@@ -51,7 +51,10 @@ final class Script {
             });
   }
 
+  /** Adds a kill, after the plan's agenda, which is no fault. */
   Script kill(int from, int to, String node) {
+    var agenda = Map.<String, Object>of("faults", List.of("kill " + node));
+    nemesis(0, "agenda", agenda, agenda);
     nemesis(from, "kill", null, Map.of("nodes", List.of(node), "bit", true));
     nemesis(to, "restart", null, Map.of("nodes", List.of(node)));
     return this;
