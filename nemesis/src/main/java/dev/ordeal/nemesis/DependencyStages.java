@@ -33,6 +33,7 @@ final class DependencyStages {
   private static final double REQUEST_LOSS = 0.3;
   private static final double EACH_STATUS = 0.15;
   private static final int SILENCES = 4;
+  private static final double STANDSTILL = 4.3;
 
   private final Member app;
   private final List<String> victims;
@@ -56,7 +57,7 @@ final class DependencyStages {
     this.crashes = app.isExempt() ? List.of() : crashes(allows);
     var stages = new ArrayList<>(List.of(lostResponses()));
     dependencies.forEach(dependency -> stages.add(outage(dependency)));
-    victims.forEach(victim -> stages.add(standstill(victim, allows)));
+    stages.add(standstills(allows));
     this.middle = kept(stages, allows);
     this.closing = kept(List.of(silences()), allows);
   }
@@ -174,10 +175,22 @@ final class DependencyStages {
   }
 
   /**
+   * The second victim stops as the first resumes. By then it has taken over the leases of the
+   * first, whereas after a gap either of them might hold those.
+   */
+  private Stage standstills(Predicate<Fault> allows) {
+    var steps = new ArrayList<Step>();
+    for (int i = 0; i < victims.size(); i++) {
+      steps.addAll(standstill(victims.get(i), 1.5 + STANDSTILL * i, allows));
+    }
+    return new Stage(steps, 6.0 * victims.size());
+  }
+
+  /**
    * A replica stops for longer than a lease. Latency first prolongs its jobs, so that it stops in
    * the middle of one. If it cannot be paused, its links stall instead.
    */
-  private Stage standstill(String victim, Predicate<Fault> allows) {
+  private List<Step> standstill(String victim, double from, Predicate<Fault> allows) {
     Fault pause = Fault.pause(Targets.named(victim));
     boolean pauses = !app.isExempt() && allows.test(pause);
     var steps = new ArrayList<Step>();
@@ -185,13 +198,14 @@ final class DependencyStages {
       String name = dependency.name();
       steps.add(
           pauses
-              ? new Step(Fault.slow(Shape.pair(app.name(), name), ofMillis(50)), 0.2, 1.5)
-              : new Step(Fault.slow(Shape.pair(victim, name), Duration.ofSeconds(30)), 1.5, 4.3));
+              ? new Step(Fault.slow(Shape.pair(app.name(), name), ofMillis(50)), from - 1.3, 1.5)
+              : new Step(
+                  Fault.slow(Shape.pair(victim, name), Duration.ofSeconds(30)), from, STANDSTILL));
     }
     if (pauses) {
-      steps.add(new Step(pause, 1.5, 4.3));
+      steps.add(new Step(pause, from, STANDSTILL));
     }
-    return new Stage(steps, 6);
+    return steps;
   }
 
   /** Repeated, because a pool validates its idle connections, so only the busy ones hang. */

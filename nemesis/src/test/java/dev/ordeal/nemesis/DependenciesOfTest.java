@@ -74,6 +74,9 @@ class DependenciesOfTest {
         .contains("pause n1", "pause n2", "http-error app->pay 500 after 0.15")
         .noneMatch(text -> text.matches("http-error app->(db|cache).*|(kill|pause) n[345]"));
     assertThat(times(run, "kill")).hasSize(kills);
+    assertThat(Duration.ofNanos(times(run, "pause").get(1) - times(run, "resume").get(0)).abs())
+        .as("the time for which the first replica could take its leases back")
+        .isLessThan(Duration.ofMillis(10));
     assertThat(times(run, "silence"))
         .hasSize(12)
         .allMatch(at -> at > times(run, "restart").get(kills - 1));
