@@ -4,6 +4,8 @@ import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -24,7 +26,10 @@ final class FaultContext {
 
   /** Returns a phrase such as {@code during kill db}, or names the nearest fault. */
   String during(long from, long to) {
-    var active = faults.stream().filter(fault -> fault.overlaps(from, to)).toList();
+    var active =
+        new ArrayList<>(faults.stream().filter(fault -> fault.overlaps(from, to)).toList());
+    // The latest fault is the most likely one to have ended an operation.
+    Collections.reverse(active);
     if (!active.isEmpty()) {
       return "during "
           + listed(active.stream().map(FaultContext::name).distinct().toList(), " and ");

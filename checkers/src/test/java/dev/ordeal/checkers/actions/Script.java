@@ -31,6 +31,7 @@ final class Script {
 
   Script() {
     var input = Map.of("clients", List.of("n1", "n2"), "recovery-ms", 10_000);
+    nemesis(50, "agenda", null, null);
     nemesis(2_000, "heal", input, null);
     for (int i = 0; i < 8; i++) {
       add(100 + 2 * i, i % 2, Op.invoke("order", nextId++), Op::ok);
