@@ -111,7 +111,10 @@ final class DependencyStages {
     return Shape.link(app.name(), dependency.name());
   }
 
-  /** HTTP dependencies fail, while latency to the others widens the races between replicas. */
+  /**
+   * HTTP dependencies fail, while latency to the others widens the races between replicas. Those
+   * also lose responses already, because a slow restart shortens the later stage for that.
+   */
   private Stage errorsAndLatency() {
     var steps = new ArrayList<Step>();
     for (Member dependency : dependencies) {
@@ -122,7 +125,8 @@ final class DependencyStages {
         steps.add(new Step(Fault.httpErrorAfter(link, 500, EACH_STATUS), 1, 4.5));
         steps.add(new Step(Fault.httpErrorAfter(link, 503, EACH_STATUS), 1, 4.5));
       } else {
-        steps.add(new Step(Fault.slow(link, ofMillis(20)), 2.5, 3));
+        steps.add(new Step(Fault.loseResponses(link, STATEMENT_LOSS), 1, 4.5));
+        steps.add(new Step(Fault.slow(link, ofMillis(20)), 4, 1.5));
       }
     }
     return new Stage(steps, 6);

@@ -2,6 +2,7 @@ package dev.ordeal.results.report;
 
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.NemesisValue;
+import dev.ordeal.checkers.timeline.internal.shared.Observations;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.ids.internal.shared.NemesisIds;
 import java.util.ArrayList;
@@ -117,6 +118,9 @@ final class NemesisOpText {
   }
 
   private static String seen(String observation, boolean isIneffective) {
+    if (observation.equals(Observations.AT_HEAL)) {
+      return "";
+    }
     String seen = ValueText.escape(observation, Screen.COLUMNS * 2);
     return isIneffective && !seen.isEmpty() ? "not confirmed: " + seen : seen;
   }

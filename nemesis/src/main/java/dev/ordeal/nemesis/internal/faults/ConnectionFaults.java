@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.faults;
 
+import dev.ordeal.checkers.timeline.internal.shared.Observations;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Grudge.Link;
@@ -111,8 +112,7 @@ public final class ConnectionFaults {
       var done = new LinkedHashMap<String, Object>();
       done.put(parameters.text(Parameters.SHAPE), new TreeMap<String, Object>(grudge.plain()));
       done.putAll(parameters.without(Parameters.SHAPE));
-      return new Effect(
-          done, new ProbeResult(false, "the effect is checked when the fault is healed"));
+      return new Effect(done, new ProbeResult(false, Observations.AT_HEAL));
     }
 
     private ProbeResult result(Map<Link, Long> affected) {

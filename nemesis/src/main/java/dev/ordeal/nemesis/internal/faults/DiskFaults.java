@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.faults;
 
+import dev.ordeal.checkers.timeline.internal.shared.Observations;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.DiskEvidence;
 import dev.ordeal.harness.cluster.Disks;
@@ -161,8 +162,7 @@ public final class DiskFaults {
         undo.add(() -> end(disks, node, parameters));
         begin(disks, node, parameters);
       }
-      return new Effect(
-          chosen.done(), new ProbeResult(false, "the effect is checked when the fault is healed"));
+      return new Effect(chosen.done(), new ProbeResult(false, Observations.AT_HEAL));
     }
 
     private synchronized void begin(Disks disks, Node node, Parameters parameters) {

@@ -9,5 +9,8 @@ public final class Observations {
   /** The value of {@code unverified} if direct connections between nodes could not be observed. */
   public static final String BYPASS = "bypass";
 
+  /** The observation at the injection of a fault whose heal reports whether it took effect. */
+  public static final String AT_HEAL = "the effect is checked when the fault is healed";
+
   private Observations() {}
 }
