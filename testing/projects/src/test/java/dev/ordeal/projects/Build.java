@@ -13,19 +13,24 @@ import java.util.stream.Stream;
 
 /** Runs a build tool in a project's directory and writes its output to {@code build.log} there. */
 final class Build {
-  private static final int MINUTES_MAX = 10;
+  private static final int MINUTES_MAX = 15;
   private static final int LINES_SHOWN = 40;
 
   private final Path folder;
   private final Path reports;
   private final Path log;
-  private final String seed;
+  private final Map<String, String> environment;
 
   /** Creates a build whose trials use the given seed, or fresh seeds if it is empty. */
   Build(Path folder, BuildTool tool, String seed) {
-    this.seed = seed;
+    this(folder, tool.reports(folder), Map.of("ORDEAL_SEED", seed));
+  }
+
+  /** Creates a build with more environment variables, whose test reports are in a given folder. */
+  Build(Path folder, Path reports, Map<String, String> environment) {
+    this.environment = environment;
     this.folder = folder;
-    this.reports = tool.reports(folder);
+    this.reports = reports;
     this.log = folder.resolve("build.log");
   }
 
@@ -40,7 +45,7 @@ final class Build {
     builder.environment().put("JAVA_HOME", System.getProperty("projects.jdk"));
     // Short-lived JVMs take half the CPU time without the optimising compiler.
     builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-    builder.environment().put("ORDEAL_SEED", seed);
+    builder.environment().putAll(environment);
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     var process = builder.start();
     try {

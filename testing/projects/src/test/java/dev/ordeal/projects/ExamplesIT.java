@@ -1,92 +1,81 @@
 package dev.ordeal.projects;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.ordeal.harness.cluster.containers.ContainerEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Copies each project in {@code examples}, as a user would, and runs it on this build's jars. */
+/**
+ * Copies each project in {@code examples}, as a user would, and runs it on this build's jars. The
+ * shop's trials take over a minute, so they run beside the other examples.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ExamplesIT {
-  private static final Path EXAMPLES = Path.of("../../examples").toAbsolutePath().normalize();
-  private static final Path TARGET = Path.of("target").toAbsolutePath();
+  private static final FutureTask<Path> SHOP = new FutureTask<>(ExamplesIT::testShop);
+  private static final Thread BESIDE = new Thread(SHOP, "shop");
 
-  private static final int ATTEMPTS = 3;
-  private static final Pattern UNLUCKY = Pattern.compile(" is (VALID|INCONCLUSIVE)");
+  @BeforeAll
+  static void startShop() {
+    BESIDE.start();
+  }
 
-  /** The version of Ordeal that the examples declare: the default of the root pom. */
-  private static final Pattern REVISION = Pattern.compile("<revision>(.+)</revision>");
-
-  /** What a run of an example in the checkout leaves behind. */
-  private static final List<String> OUTPUT = List.of("target", "build", "results", ".gradle");
+  @AfterAll
+  static void stopShop() throws InterruptedException {
+    SHOP.cancel(true);
+    BESIDE.join();
+  }
 
   static List<String> examples() throws IOException {
-    try (Stream<Path> files = Files.list(EXAMPLES)) {
-      return files.filter(Files::isDirectory).map(f -> "" + f.getFileName()).sorted().toList();
+    try (Stream<Path> files = Files.list(Example.ALL)) {
+      var names = files.filter(Files::isDirectory).map(f -> "" + f.getFileName());
+      return names.filter(name -> !name.equals("shop")).sorted().toList();
     }
   }
 
+  @Order(1)
   @ParameterizedTest
   @MethodSource("examples")
   void every_test_of_an_example_passes(String name) throws IOException, InterruptedException {
-    Path example = EXAMPLES.resolve(name);
-    var tool = Files.exists(example.resolve("pom.xml")) ? BuildTool.MAVEN : BuildTool.GRADLE;
-    Path copy = TARGET.resolve("examples").resolve(name);
-    Build.delete(copy);
-    String sources = copy(example, copy);
-    if (sources.contains("@RequiresContainers")) {
+    var example = Example.copy(name);
+    if (example.sources("Test").contains("@RequiresContainers")) {
       ContainerEngine.problem().ifPresent(Assumptions::abort);
     }
-    tool.settle(copy, TARGET.resolve("repository"));
-
-    var build = new Build(copy, tool, System.getProperty("ordeal.seed", ""));
-    var failures = build.run(tool.test());
-    for (int attempt = 2; attempt <= ATTEMPTS && isUnlucky(failures.values()); attempt++) {
-      System.out.printf("%s, attempt %d, after %s%n", name, attempt, failures);
-      failures = build.run(tool.test());
-    }
-    long tests = Pattern.compile("@Test\\b").matcher(sources).results().count();
-    assertThat(failures).as(build.said()).isNotEmpty().hasSize((int) tests);
-    assertThat(failures).allSatisfy((test, failure) -> assertThat(failure).as(test).isEmpty());
-    assertThat(Files.readString(copy.resolve("build.log"))).as("the output").contains("VALID");
+    example.assertTestsPass(Map.of());
   }
 
-  /**
-   * Returns whether tests failed only because a trial was inconclusive or missed a race, as can
-   * happen on a busy machine. A violation in a correct system is never retried.
-   */
-  private static boolean isUnlucky(Collection<String> results) {
-    var failures = results.stream().filter(failure -> !failure.isEmpty()).toList();
-    return !failures.isEmpty() && failures.stream().allMatch(UNLUCKY.asPredicate());
+  @Order(2)
+  @Test
+  void the_shop_passes_as_processes() throws Throwable {
+    try {
+      Build.delete(SHOP.get());
+    } catch (ExecutionException failure) {
+      throw failure.getCause();
+    }
   }
 
-  /**
-   * Copies an example with this build's version of Ordeal, and returns the text of all its files.
-   */
-  private static String copy(Path from, Path to) throws IOException {
-    String root = Files.readString(EXAMPLES.resolveSibling("pom.xml"));
-    String declared = REVISION.matcher(root).results().findFirst().orElseThrow().group(1);
-    var all = new StringBuilder();
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.filter(Files::isRegularFile).map(from::relativize).toList()) {
-        if (!OUTPUT.contains(file.getName(0).toString())) {
-          String text = Files.readString(from.resolve(file));
-          all.append(text);
-          Files.createDirectories(to.resolve(file).getParent());
-          Files.writeString(
-              to.resolve(file), text.replace(declared, System.getProperty("projects.ordeal")));
-        }
-      }
-    }
-    assertThat(all).as("%s depends on the root pom's version", from).contains(declared);
-    return all.toString();
+  /** Returns the folder of the stored runs. */
+  private static Path testShop() throws IOException, InterruptedException {
+    Programs.assumeInstalled();
+    // Under root, PostgreSQL runs as another user, who may be unable to reach the checkout.
+    var readable =
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x"));
+    Path runs = Files.createTempDirectory("ordeal-shop", readable);
+    Example.copy("shop").assertTestsPass(Map.of("ORDEAL_RESULTS", runs.toString()));
+    return runs;
   }
 }

@@ -1,0 +1,43 @@
+package shop;
+
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.cluster.services.Compose;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.harness.junit.RequiresContainers;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs the same trial on the containers of {@code compose.yaml}. */
+@RequiresContainers
+@ExtendWith(OrdealExtension.class)
+class ComposeIT {
+  @Test
+  void the_correct_shop_keeps_its_invariants(Trial trial) throws IOException {
+    try (var stub = new PaymentStub()) {
+      ShopTrial.of(trial, stack(stub, Bug.NONE), stub).run().assertValid();
+    }
+  }
+
+  @Test
+  void a_dual_write_loses_shipments(Trial trial) throws IOException {
+    try (var stub = new PaymentStub()) {
+      ShopTrial.of(trial, stack(stub, Bug.DUAL_WRITE), stub).run().assertAnomaly("lost-effect");
+    }
+  }
+
+  static Stack stack(PaymentStub stub, Bug bug) {
+    var pay = Service.running("pay", stub::address).http();
+    return Compose.file(Path.of("compose.yaml"))
+        .environment("SHOP_BUG", bug.name())
+        .stack("app")
+        .with("db", db -> db.probe(Question.postgresql()))
+        .with("redis", redis -> redis.probe(Question.redis()))
+        .with("app", app -> app.dependsOn(pay).readyAt("/health"))
+        .with("app", app -> app.environment("SHOP_PAYMENTS", "http://${pay.address}"));
+  }
+}

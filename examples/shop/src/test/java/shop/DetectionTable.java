@@ -1,0 +1,103 @@
+package shop;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Seeds;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.results.run.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Measures how often the trial finds each bug. The example's README lists the settings. */
+class DetectionTable {
+  private static final double REQUIRED_SHARE = 0.9;
+
+  /** A bug counts as found only if an anomaly, as "name: explanation", is typical of that bug. */
+  private static final Map<Bug, String> SYMPTOMS =
+      Map.of(
+          Bug.DUAL_WRITE, "missing from shipments",
+          Bug.NO_IDEMPOTENCY_KEY, "is in charges",
+          Bug.RETRIED_COMMIT, "is in sales more than once",
+          Bug.EARLY_ACK, "missing from shipments",
+          Bug.LOST_INVALIDATION, "cachedAsUnshipped",
+          Bug.CHECK_THEN_ACT, "^invariant-violation",
+          Bug.UNFENCED_LEASE, "is in invoices more than once",
+          Bug.NO_SOCKET_TIMEOUT, "^no-progress|missing from",
+          Bug.NO_COMPENSATION, "missing from sales|is in charges");
+
+  private record Result(Bug bug, long seed, boolean expected, String found, String where) {
+    @Override
+    public String toString() {
+      return "%s seed %d: %s%s %s".formatted(bug, seed, expected ? "" : "MISS ", found, where);
+    }
+  }
+
+  @Test
+  void finds_each_bug_and_passes_the_correct_shop() {
+    var pool = Executors.newFixedThreadPool(Integer.getInteger("shop.parallel", 3));
+    var runs = new ArrayList<CompletableFuture<Result>>();
+    for (Bug bug : bugs()) {
+      for (long seed : Seeds.configured(bug == Bug.NONE ? 20 : 10).list()) {
+        runs.add(CompletableFuture.supplyAsync(() -> print(run(bug, seed)), pool));
+      }
+    }
+    pool.shutdown();
+    var results = runs.stream().map(CompletableFuture::join).toList();
+    System.out.println("Misses:");
+    results.stream().filter(result -> !result.expected).forEach(DetectionTable::print);
+    System.out.println("Runs with the expected result:");
+    var failed = bugs().stream().filter(bug -> !printRow(bug, results)).toList();
+    assertThat(failed).as("modes with too many misses").isEmpty();
+  }
+
+  private static List<Bug> bugs() {
+    String names = System.getProperty("shop.bugs", "");
+    return names.isEmpty()
+        ? List.of(Bug.values())
+        : Stream.of(names.split(",")).map(Bug::valueOf).toList();
+  }
+
+  private static Result run(Bug bug, long seed) {
+    try {
+      Run run = ShopTest.run(Trial.named("shop-" + bug).seed(seed).quiet(), bug);
+      boolean expected =
+          bug == Bug.NONE
+              ? run.outcome() == Outcome.VALID
+              : run.verdict().anomalies().stream().anyMatch(anomaly -> isSymptom(anomaly, bug));
+      String found = run.outcome() + " " + run.verdict().counts().keySet();
+      return new Result(bug, seed, expected, found, "" + run.directory());
+    } catch (Exception | AssertionError failure) {
+      return new Result(bug, seed, false, failure.getClass().getSimpleName(), failure.getMessage());
+    }
+  }
+
+  private static boolean isSymptom(Anomaly anomaly, Bug bug) {
+    String text = anomaly.name() + ": " + anomaly.because();
+    return Pattern.compile(SYMPTOMS.get(bug)).matcher(text).find();
+  }
+
+  /** Prints the results of one mode, and returns whether enough of them are as expected. */
+  private static boolean printRow(Bug bug, List<Result> all) {
+    var results = all.stream().filter(result -> result.bug == bug).toList();
+    long expected = results.stream().filter(Result::expected).count();
+    var found = results.stream().collect(groupingBy(Result::found, TreeMap::new, counting()));
+    System.out.printf("%-18s %2d of %2d  %s%n", bug, expected, results.size(), found);
+    return expected >= results.size() * (bug == Bug.NONE ? 1 : REQUIRED_SHARE);
+  }
+
+  private static Result print(Result result) {
+    System.out.println(result);
+    return result;
+  }
+}

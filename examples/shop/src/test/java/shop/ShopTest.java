@@ -1,0 +1,33 @@
+package shop;
+
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.junit.OrdealExtension;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+
+/** Runs the shop, PostgreSQL and Redis as processes. {@link DetectionTable} runs every bug. */
+@ExtendWith(OrdealExtension.class)
+@Execution(CONCURRENT)
+class ShopTest {
+  @Test
+  void the_correct_shop_keeps_its_invariants(Trial trial) throws IOException {
+    run(trial, Bug.NONE).assertValid();
+  }
+
+  @Test
+  void a_dual_write_loses_shipments(Trial trial) throws IOException {
+    run(trial, Bug.DUAL_WRITE).assertAnomaly("lost-effect");
+  }
+
+  static Run run(Trial trial, Bug bug) throws IOException {
+    try (var stub = new PaymentStub()) {
+      var stack = ShopTrial.stack(Servers.postgres("db"), Servers.redis("redis"), stub, bug);
+      return ShopTrial.of(trial, stack, stub).run();
+    }
+  }
+}

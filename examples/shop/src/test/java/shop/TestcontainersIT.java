@@ -1,0 +1,26 @@
+package shop;
+
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.harness.junit.RequiresContainers;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.testcontainers.postgresql.PostgreSQLContainer;
+
+/** Runs the same trial with a Testcontainers database. The shop and Redis are still processes. */
+@RequiresContainers
+@ExtendWith(OrdealExtension.class)
+class TestcontainersIT {
+  @Test
+  void the_shop_works_with_a_database_container(Trial trial) throws IOException {
+    PostgreSQLContainer postgres = Containers.postgres();
+    var db = Service.container("db", postgres).probe(Question.postgresql());
+    try (var stub = new PaymentStub()) {
+      var stack = ShopTrial.stack(db, Servers.redis("redis"), stub, Bug.NONE);
+      ShopTrial.of(trial, stack, stub).run().assertValid();
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package dev.ordeal.projects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A copy of a project in {@code examples} that uses this build's jars. */
+record Example(Path folder, BuildTool tool) {
+  static final Path ALL = Path.of("../../examples").toAbsolutePath().normalize();
+  private static final Path TARGET = Path.of("target").toAbsolutePath();
+
+  private static final int ATTEMPTS = 3;
+  private static final Pattern UNLUCKY = Pattern.compile(" is (VALID|INCONCLUSIVE)");
+
+  /** The version of Ordeal that the examples declare: the default of the root pom. */
+  private static final Pattern REVISION = Pattern.compile("<revision>(.+)</revision>");
+
+  /** What a run of an example in the checkout leaves behind. */
+  private static final List<String> OUTPUT = List.of("target", "build", "results", ".gradle");
+
+  /** Copies the example with the given name, as a user would. */
+  static Example copy(String name) throws IOException {
+    Path from = ALL.resolve(name);
+    Path to = TARGET.resolve("examples").resolve(name);
+    Build.delete(to);
+    String root = Files.readString(ALL.resolveSibling("pom.xml"));
+    String declared = REVISION.matcher(root).results().findFirst().orElseThrow().group(1);
+    var all = new StringBuilder();
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.filter(Files::isRegularFile).map(from::relativize).toList()) {
+        if (!OUTPUT.contains(file.getName(0).toString())) {
+          String text = Files.readString(from.resolve(file));
+          all.append(text);
+          Files.createDirectories(to.resolve(file).getParent());
+          Files.writeString(
+              to.resolve(file), text.replace(declared, System.getProperty("projects.ordeal")));
+        }
+      }
+    }
+    assertThat(all).as("%s depends on the root pom's version", from).contains(declared);
+    var tool = Files.exists(from.resolve("pom.xml")) ? BuildTool.MAVEN : BuildTool.GRADLE;
+    tool.settle(to, TARGET.resolve("repository"));
+    return new Example(to, tool);
+  }
+
+  /** Returns the text of the test classes whose names have the given suffix. */
+  String sources(String suffix) throws IOException {
+    var all = new StringBuilder();
+    try (Stream<Path> files = Files.walk(folder.resolve("src/test"))) {
+      for (Path file : files.filter(f -> f.toString().endsWith(suffix + ".java")).toList()) {
+        all.append(Files.readString(file));
+      }
+    }
+    return all.toString();
+  }
+
+  /** Asserts that every test in the classes named {@code *Test} passes. */
+  void assertTestsPass(Map<String, String> environment) throws IOException, InterruptedException {
+    assertPass("Test", tool.test(), tool.reports(folder), environment);
+  }
+
+  /** Asserts that every test in the classes named {@code *IT} of a Maven project passes. */
+  void assertIntegrationTestsPass(Map<String, String> environment)
+      throws IOException, InterruptedException {
+    String maven = tool.test().get(0);
+    var command =
+        List.of(maven, "verify", "-Dtest=none", "-Dsurefire.failIfNoSpecifiedTests=false");
+    assertPass("IT", command, folder.resolve("target/failsafe-reports"), environment);
+  }
+
+  private void assertPass(
+      String suffix, List<String> command, Path reports, Map<String, String> more)
+      throws IOException, InterruptedException {
+    var environment = new HashMap<>(more);
+    environment.put("ORDEAL_SEED", System.getProperty("ordeal.seed", ""));
+    var build = new Build(folder, reports, environment);
+    var failures = build.run(command);
+    for (int attempt = 2; attempt <= ATTEMPTS && isUnlucky(failures.values()); attempt++) {
+      System.out.printf("%s, attempt %d, after %s%n", folder.getFileName(), attempt, failures);
+      failures = build.run(command);
+    }
+    long tests = Pattern.compile("@Test\\b").matcher(sources(suffix)).results().count();
+    assertThat(failures).as(build.said()).isNotEmpty().hasSize((int) tests);
+    assertThat(failures).allSatisfy((test, failure) -> assertThat(failure).as(test).isEmpty());
+    assertThat(Files.readString(folder.resolve("build.log"))).as("the output").contains("VALID");
+  }
+
+  /**
+   * Returns whether tests failed only because a trial was inconclusive or missed a race, as can
+   * happen on a busy machine. A violation in a correct system is never retried.
+   */
+  private static boolean isUnlucky(Collection<String> results) {
+    var failures = results.stream().filter(failure -> !failure.isEmpty()).toList();
+    return !failures.isEmpty() && failures.stream().allMatch(UNLUCKY.asPredicate());
+  }
+}

@@ -1,0 +1,102 @@
+package dev.ordeal.projects;
+
+import dev.ordeal.harness.cluster.containers.JavaImage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.testcontainers.images.builder.ImageFromDockerfile;
+
+/**
+ * Builds stand-ins for the shop's official images from Debian's programs on this machine, so that
+ * no registry is needed.
+ */
+final class LocalImages {
+  private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
+
+  /** Like the official image, this starts a temporary server first. Testcontainers expects that. */
+  private static final String POSTGRES_ENTRY =
+      """
+      set -e
+      if [ ! -f "$PGDATA/PG_VERSION" ]; then
+        initdb --auth=trust --no-sync --no-locale
+        echo 'host all all all trust' >> "$PGDATA/pg_hba.conf"
+        pg_ctl start
+        pg_ctl stop
+        echo "listen_addresses = '*'" >> "$PGDATA/postgresql.conf"
+      fi
+      exec "$@"
+      """;
+
+  private LocalImages() {}
+
+  /** Returns the environment variables that make the shop use the stand-ins. */
+  static Map<String, String> environment() throws IOException {
+    var jre = JavaImage.holding(LocalImages.class).modules("java.se");
+    return Map.of("POSTGRES_IMAGE", postgres(), "REDIS_IMAGE", redis(), "JRE_IMAGE", jre.build());
+  }
+
+  private static String redis() throws IOException {
+    return image("redis", Stream.of(Path.of("/usr/bin/redis-server")))
+        .withFileFromString("Dockerfile", "FROM scratch\nCOPY root /\nWORKDIR /data\n")
+        .get();
+  }
+
+  private static String postgres() throws IOException {
+    Path home = Programs.postgres();
+    var programs =
+        Stream.of(
+                "/bin/sh bin/postgres bin/initdb bin/pg_ctl bin/pg_isready lib/plpgsql.so"
+                    .concat(" lib/dict_snowball.so")
+                    .split(" "))
+            .map(home::resolve);
+    String share = "/usr/share/postgresql/" + home.getFileName();
+    String dockerfile =
+        """
+        FROM scratch
+        COPY root /
+        COPY --chown=999:999 empty /var/run/postgresql/
+        COPY --chown=999:999 empty /var/lib/postgresql/
+        ENV PATH=%s/bin PGDATA=/var/lib/postgresql/data
+        USER 999:999
+        EXPOSE 5432
+        ENTRYPOINT ["/bin/sh", "/entry.sh"]
+        CMD ["postgres"]
+        """;
+    var image = image("postgres", programs);
+    for (String folder : new String[] {share, "/usr/share/zoneinfo"}) {
+      try (Stream<Path> files = Files.walk(Path.of(folder))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          image.withFileFromPath("root" + file, file.toRealPath());
+        }
+      }
+    }
+    return image
+        .withFileFromString("root/etc/passwd", "postgres:x:999:999::/:/bin/sh\n")
+        .withFileFromString("root/entry.sh", POSTGRES_ENTRY)
+        .withFileFromString("empty/.keep", "")
+        .withFileFromString("Dockerfile", dockerfile.formatted(home))
+        .get();
+  }
+
+  /** Returns an image whose folder {@code root} holds the programs and their shared libraries. */
+  private static ImageFromDockerfile image(String name, Stream<Path> programs) throws IOException {
+    var files = new TreeSet<Path>();
+    for (Path program : programs.toList()) {
+      files.add(program);
+      try (var ldd = new ProcessBuilder("ldd", program.toString()).start().getInputStream()) {
+        var lines = new String(ldd.readAllBytes(), StandardCharsets.UTF_8);
+        LIBRARY.matcher(lines).results().forEach(found -> files.add(Path.of(found.group(1))));
+      }
+    }
+    var image = new ImageFromDockerfile("localhost/ordeal-test/" + name + ":1", false);
+    for (Path file : files) {
+      image.withFileFromPath("root" + file, file.toRealPath());
+    }
+    return image;
+  }
+}
