@@ -8,6 +8,7 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -167,6 +169,27 @@ class DependenciesOfTest {
     assertThatThrownBy(() -> run(plan, 10, 0))
         .isInstanceOf(SetupFailure.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void a_service_that_is_not_declared_as_a_dependency_is_noted() throws IOException {
+    Run run =
+        run(
+            Plan.dependenciesOf("app"),
+            60,
+            world -> {
+              var cluster = SimulatedServices.of(world, Duration.ZERO);
+              var all = new ArrayList<>(cluster.capability(Services.class).orElseThrow().all());
+              all.set(
+                  3,
+                  new Services.Member(
+                      "app", "processes", List.of("n1", "n2"), List.of("db"), false, true));
+              return new Lacking(cluster, Map.of(Services.class, Optional.of(new Services(all))));
+            });
+
+    assertThat(run.text())
+        .contains("The link app->cache had no faults")
+        .doesNotContain("app->db had");
   }
 
   @Test

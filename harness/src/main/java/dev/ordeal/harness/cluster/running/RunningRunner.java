@@ -74,7 +74,8 @@ public record RunningRunner(
   /**
    * Returns the current address of a node.
    *
-   * @throws dev.ordeal.harness.cluster.SetupFailure if its supplier throws or returns an invalid address
+   * @throws dev.ordeal.harness.cluster.SetupFailure if its supplier throws or returns an invalid
+   *     address
    */
   public HostPort address(int index, String name) {
     return new Addresses(addresses).of(index, name);
