@@ -113,7 +113,8 @@ final class EffectCheck {
     if (!foreign.isEmpty() && last.keySet().stream().allMatch(id -> run.action(id) == null)) {
       unusable.add(declared);
       doubts.add(
-          "the observer %s returned no id of any action, but %s. Make it return the id that the action received"
+          ("the observer %s returned no id of any action, but %s. Make it return the id"
+                  + " that the action received")
               .formatted(declared.name(), ObservedIds.excerpt(foreign)));
     } else if (!foreign.isEmpty()) {
       notes.add(
@@ -152,7 +153,8 @@ final class EffectCheck {
     boolean hadTime = isOfLoad || action.last().time() < end.halfway();
     if (proved.isEmpty() && (hadTime || atEnd.stream().anyMatch(EffectCheck::isIrreparable))) {
       doubts.add(
-          "the effects were not seen to settle within the recovery time: %s %s, and its counts are %s. Raise the recovery time"
+          ("the effects were not seen to settle within the recovery time: %s %s, and its"
+                  + " counts are %s. Raise the recovery time")
               .formatted(title(action), outcome(action), places(action, rules)));
     }
   }

@@ -107,12 +107,14 @@ final class InvariantCheck {
         || items(end.window(observer, end.closing()).get(0)).size()
             > items(observer.last()).size()) {
       doubts.add(
-          "the invariant %s was not seen to settle within the recovery time, and was last violated by %s. Raise the recovery time"
+          ("the invariant %s was not seen to settle within the recovery time, and was last"
+                  + " violated by %s. Raise the recovery time")
               .formatted(name, all));
       return;
     }
     String because =
-        "the invariant %s must hold after the final heal, but was violated from %s to the end of the recovery time, by %s"
+        ("the invariant %s must hold after the final heal, but was violated from %s to the"
+                + " end of the recovery time, by %s")
             .formatted(name, Notation.moment(window.get(0).time()), ObservedIds.excerpt(left));
     var witness = List.of(run.history().get(end.heal()), window.get(0), observer.last());
     findings.add(name, new Anomaly("invariant-not-restored", because, witness));

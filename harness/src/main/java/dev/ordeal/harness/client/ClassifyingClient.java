@@ -1,6 +1,5 @@
 package dev.ordeal.harness.client;
 
-import dev.ordeal.harness.internal.ThrownText;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.io.IOException;

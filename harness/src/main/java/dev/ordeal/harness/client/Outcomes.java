@@ -1,8 +1,6 @@
 package dev.ordeal.harness.client;
 
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.internal.ThrownCause;
-import dev.ordeal.harness.internal.ThrownText;
 import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;

@@ -1,13 +1,12 @@
 package dev.ordeal.harness.client;
 
-import dev.ordeal.harness.internal.Classified;
 import dev.ordeal.history.FailureCause;
 
 /**
  * Signals that a request did not succeed. {@link #definite} states whether the request definitely
  * did not take effect, or may have.
  */
-public final class RpcException extends Exception implements Classified {
+public final class RpcException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final boolean definite;
@@ -46,7 +45,6 @@ public final class RpcException extends Exception implements Classified {
    * Returns why the request did not succeed: it was not sent, it got no response, or the response
    * was a rejection or an error.
    */
-  @Override
   public FailureCause failureCause() {
     return failureCause;
   }

@@ -1,8 +1,8 @@
 package dev.ordeal.harness.interpreter;
 
 import dev.ordeal.harness.client.RpcException;
-import dev.ordeal.harness.internal.ThrownCause;
-import dev.ordeal.harness.internal.ThrownText;
+import dev.ordeal.harness.client.ThrownCause;
+import dev.ordeal.harness.client.ThrownText;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.internal;
+package dev.ordeal.harness.client;
 
 import dev.ordeal.history.FailureCause;
 import java.io.IOException;
@@ -20,8 +20,14 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apiguardian.api.API;
 
-/** Derives the cause of a failed or indeterminate operation from the class of its exception. */
+/**
+ * Derives the cause of a failed or indeterminate operation from the class of its exception.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class ThrownCause {
   private static final List<Class<?>> NOT_SENT =
       List.of(
@@ -48,8 +54,8 @@ public final class ThrownCause {
       return Optional.of(FailureCause.NO_RESPONSE);
     }
     for (Throwable link : chain) {
-      if (link instanceof Classified known) {
-        return Optional.of(known.failureCause());
+      if (link instanceof RpcException rpc) {
+        return Optional.of(rpc.failureCause());
       }
       if (isConnectFailure(link)) {
         return Optional.of(

@@ -1,15 +1,21 @@
-package dev.ordeal.harness.internal;
+package dev.ordeal.harness.client;
 
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import org.apiguardian.api.API;
 
-/** Formats an exception as the error text of an operation in the history. */
+/**
+ * Formats an exception as the error text of an operation in the history.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class ThrownText {
 
   private ThrownText() {}
 
   /**
-   * Returns the exception's class name and message. For an {@code RpcException}, returns only the
+   * Returns the exception's class name and message. For an {@link RpcException}, returns only the
    * message.
    */
   public static String of(Throwable thrown) {
@@ -18,7 +24,7 @@ public final class ThrownText {
     if (message == null || message.isBlank()) {
       return kind;
     }
-    return thrown instanceof Classified ? message : kind + ": " + message;
+    return thrown instanceof RpcException ? message : kind + ": " + message;
   }
 
   /** Returns the exception without the wrappers that futures add. */
