@@ -13,7 +13,7 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 /** Runs the same trial with a Testcontainers database. The shop and Redis are still processes. */
 @RequiresContainers
 @ExtendWith(OrdealExtension.class)
-class TestcontainersIT {
+class DatabaseContainerIT {
   @Test
   void the_shop_works_with_a_database_container(Trial trial) throws IOException {
     PostgreSQLContainer postgres = Containers.postgres();
