@@ -18,6 +18,7 @@ import dev.ordeal.harness.cluster.processes.JavaCommand;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
 import dev.ordeal.harness.cluster.testnode.TestNodeMain;
+import dev.ordeal.harness.internal.services.Wiring;
 import dev.ordeal.harness.trials.OnePlan;
 import dev.ordeal.harness.trials.Outage;
 import dev.ordeal.harness.trials.Registers;
@@ -214,9 +215,10 @@ class ProcessFailuresTest extends Matrix {
   /** Closes the cluster's proxy server by reflection, because the server is private to it. */
   private static void closeProxies(Cluster cluster) {
     try {
-      var field = cluster.getClass().getDeclaredField("server");
+      var links = ((Wiring) network(cluster)).servers().get(0);
+      var field = links.getClass().getDeclaredField("server");
       field.setAccessible(true);
-      ((ToxiproxyServer) field.get(cluster)).close();
+      ((ToxiproxyServer) field.get(links)).close();
     } catch (ReflectiveOperationException renamed) {
       throw new AssertionError(renamed);
     }
