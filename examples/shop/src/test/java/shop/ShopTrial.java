@@ -28,7 +28,8 @@ final class ShopTrial {
             .environment("SPRING_DATASOURCE_URL", "jdbc:postgresql://${db.address}/postgres")
             .environment("SHOP_REDIS", "redis://${redis.address}")
             .environment("SHOP_PAYMENTS", "http://${pay.address}")
-            .readyAt("/health"));
+            .readyAt("/health")
+            .startTimeout(ofSeconds(90)));
   }
 
   static Actions orders(PaymentStub stub) {
