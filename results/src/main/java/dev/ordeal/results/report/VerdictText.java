@@ -210,7 +210,9 @@ public final class VerdictText {
   private static void where(Screen screen, RunInfo info, Path dir, String files) {
     List<String> nodes = info.cluster().nodes();
     String logs = "";
-    if (!nodes.isEmpty()) {
+    if (!info.cluster().services().isEmpty()) {
+      logs = "  *.log";
+    } else if (!nodes.isEmpty()) {
       String last = nodes.size() == 1 ? "" : ".." + nodes.get(nodes.size() - 1);
       logs = "  " + ValueText.escape(nodes.get(0) + last + ".log", NAME_WIDTH);
     }
