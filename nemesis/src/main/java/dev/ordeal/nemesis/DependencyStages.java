@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Services.Member;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -33,6 +34,8 @@ final class DependencyStages {
   private static final double REQUEST_LOSS = 0.3;
   private static final double EACH_STATUS = 0.15;
   private static final int SILENCES = 4;
+  private static final double ALL_SILENCES = 10;
+  private static final double LEAST_SILENCE = 0.3;
   private static final double STANDSTILL = 4.3;
 
   private final Member app;
@@ -59,7 +62,7 @@ final class DependencyStages {
     dependencies.forEach(dependency -> stages.add(outage(dependency)));
     stages.add(standstills(allows));
     this.middle = kept(stages, allows);
-    this.closing = kept(List.of(silences()), allows);
+    this.closing = kept(List.of(silences(allows)), allows);
   }
 
   /** Returns the stages before the crashes. They also let the service warm up. */
@@ -212,14 +215,33 @@ final class DependencyStages {
     return steps;
   }
 
-  /** Repeated, because a pool validates its idle connections, so only the busy ones hang. */
-  private Stage silences() {
+  /**
+   * One link at a time, because a thread that waits on one link does not use the others. HTTP comes
+   * first, because its idle connections soon expire, and would do so during such a wait. Each link
+   * is silenced repeatedly, because a pool validates its idle connections, so only the busy ones
+   * hang.
+   */
+  private Stage silences(Predicate<Fault> allows) {
+    var silenced =
+        dependencies.stream()
+            .filter(one -> allows.test(Fault.silence(link(one))))
+            .sorted(Comparator.comparing(one -> !one.isHttp()))
+            .toList();
+    int shares = silenced.stream().mapToInt(DependencyStages::shareOfSilence).sum();
     var steps = new ArrayList<Step>();
-    for (Member dependency : dependencies) {
-      for (int i = 0; i < SILENCES; i++) {
-        steps.add(new Step(Fault.silence(link(dependency)), 1 + 2.5 * i, 2));
+    double from = 1;
+    for (Member dependency : silenced) {
+      double period =
+          Math.max(LEAST_SILENCE, ALL_SILENCES / SILENCES / shares) * shareOfSilence(dependency);
+      for (int i = 0; i < SILENCES; i++, from += period) {
+        steps.add(new Step(Fault.silence(link(dependency)), from, 0.8 * period));
       }
     }
-    return new Stage(steps, 1 + 2.5 * SILENCES);
+    return new Stage(steps, from);
+  }
+
+  /** An HTTP client replaces a connection at once, whereas other pools need time to refill. */
+  private static int shareOfSilence(Member dependency) {
+    return dependency.isHttp() ? 1 : 2;
   }
 }

@@ -19,12 +19,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +86,19 @@ class DependenciesOfTest {
         .allMatch(at -> at > times(run, "restart").get(kills - 1));
     assertThat(Duration.ofNanos(times(run, "end-silence").get(11)))
         .isBetween(ofSeconds(seconds).multipliedBy(9).dividedBy(10), ofSeconds(seconds));
+  }
+
+  @Test
+  void one_link_is_silenced_at_a_time_and_http_comes_first() throws IOException {
+    Run run = run("dependencies-of app", 60, 8);
+    assertThat(injected(run).stream().filter(text -> text.startsWith("silence")))
+        .containsExactlyElementsOf(
+            Stream.of("pay", "db", "cache")
+                .flatMap(name -> Collections.nCopies(4, "silence app->" + name).stream())
+                .toList());
+    for (int i = 1; i < 12; i++) {
+      assertThat(times(run, "silence").get(i)).isGreaterThan(times(run, "end-silence").get(i - 1));
+    }
   }
 
   @Test
