@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Replaces the placeholders in a text with the values of a node; see {@link NodePlace#fill}. */
 final class PlaceText {
-  private static final Pattern OPEN = Pattern.compile("\\$\\{([^}]*)}");
+  private static final Pattern OPEN = Pattern.compile("(\\$?)(\\$\\{([^}]*)})");
 
   private final NodePlace place;
 
@@ -22,11 +23,16 @@ final class PlaceText {
   }
 
   String fill(String text) {
-    return OPEN.matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    value(found.group(1)).orElseThrow(() -> unknown(found.group()))));
+    return OPEN.matcher(text).replaceAll(found -> Matcher.quoteReplacement(replacement(found)));
+  }
+
+  /** A second dollar sign escapes a text that is no placeholder, such as a shell's variable. */
+  private String replacement(MatchResult found) {
+    var escape = found.group(1);
+    return value(found.group(3))
+        .map(escape::concat)
+        .or(() -> Optional.of(found.group(2)).filter(literal -> !escape.isEmpty()))
+        .orElseThrow(() -> unknown(found.group(2)));
   }
 
   private Optional<String> value(String words) {
@@ -96,6 +102,8 @@ final class PlaceText {
                 .formatted(open, place.name(), place.all().keySet(), place.ports().keySet())
             + (place.services().isEmpty()
                 ? ""
-                : "; the services with ports are " + place.services()));
+                : "; the services with ports are " + place.services())
+            + ". To keep the text as it is, write $"
+            + open);
   }
 }

@@ -203,6 +203,14 @@ public final class Service {
     return started("runsOnce").with(spec.asJob());
   }
 
+  /**
+   * Returns a copy whose nodes are started again as soon as they exit by themselves, as under a
+   * container's restart policy. By default, such a node stays down until the final heal.
+   */
+  public Service restartsOnExit() {
+    return started("restartsOnExit").with(spec.nodes().with(NodeSettings.Option.RESTARTS));
+  }
+
   /** Returns a copy with more arguments at the end of its command. */
   public Service arguments(String... arguments) {
     var more = List.of(arguments);

@@ -38,6 +38,12 @@ public final class Stack implements Backend {
     var names = Set.copyOf(services.keySet());
     listed.forEach(service -> addDependencies(service, names));
     topology = new Topology(specs());
+    if (listed.get(0).spec().ports().isEmpty()) {
+      throw new IllegalArgumentException(
+          "clients connect to the first service, but "
+              + listed.get(0)
+              + " has no port: list another first");
+    }
     var leaders = specs().stream().filter(spec -> spec.nodes().leader().isPresent()).toList();
     if (leaders.size() > 1) {
       throw new IllegalArgumentException(

@@ -31,6 +31,11 @@ public interface Launcher {
     return !alive(node);
   }
 
+  /** Returns whether a node that exits by itself is started again at once. */
+  default boolean restartsOnExit() {
+    return false;
+  }
+
   /** Returns whether the backend sees a node crash. */
   default boolean seesCrashes() {
     return false;

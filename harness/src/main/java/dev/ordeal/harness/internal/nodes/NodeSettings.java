@@ -42,7 +42,9 @@ public record NodeSettings(
     /** The nodes' data folders are on a file system that supports disk faults. */
     DISKS,
     /** Nodes run under libfaketime. */
-    CLOCKS
+    CLOCKS,
+    /** A node that exits by itself is started again at once. */
+    RESTARTS
   }
 
   /** Copies the options. */

@@ -36,6 +36,8 @@ import java.util.stream.Collectors;
 public final class Supervisor implements Supervision {
   private static final long LOOK = Duration.ofMillis(20).toNanos();
 
+  private static final Duration EXIT_POLL = Duration.ofMillis(250);
+
   private final Supplier<List<Node>> nodes;
   private final Function<Node, Launcher> launchers;
   private final StartTimer timer = new StartTimer();
@@ -142,7 +144,7 @@ public final class Supervisor implements Supervision {
     var failures = new ArrayList<StartFailure>();
     var revived = new ArrayList<NodeStart>();
     for (NodeStart start : dead()) {
-      if (isOfFinalHeal(start)) {
+      if (isOfFinalHeal(start) && !launchers.apply(start.node()).restartsOnExit()) {
         failures.add(start.diedInFinalPhase());
       } else {
         revived.add(begin(start.node(), Mode.REVIVAL));
@@ -217,10 +219,44 @@ public final class Supervisor implements Supervision {
 
   /** Returns the starts of the nodes that became ready, and then died. */
   private List<NodeStart> dead() {
-    return starts.values().stream()
-        .filter(start -> !start.isPending() && start.failure().isEmpty())
-        .filter(start -> launchers.apply(start.node()).isDead(start.node()))
-        .toList();
+    return starts.values().stream().filter(this::hasDied).toList();
+  }
+
+  /**
+   * Starts a thread that restarts those nodes that ask for it when they exit by themselves. The
+   * thread ends when this supervisor is closed.
+   */
+  public void restartOnExit() {
+    if (nodes.get().stream().map(launchers).anyMatch(Launcher::restartsOnExit)) {
+      var thread = new Thread(this::watchExits, "ordeal-restarts");
+      thread.setDaemon(true);
+      thread.start();
+    }
+  }
+
+  private void watchExits() {
+    for (; !isClosed(); Waiting.pause(EXIT_POLL)) {
+      try {
+        starts.values().stream()
+            .filter(start -> launchers.apply(start.node()).restartsOnExit() && hasDied(start))
+            .forEach(this::restartUnlessReplaced);
+      } catch (IllegalStateException engineFailure) {
+        // The cluster is closing, or the next call from the trial reports the same failure.
+      }
+    }
+  }
+
+  /** A fault that has killed the node in the meantime has removed its start. */
+  private synchronized void restartUnlessReplaced(NodeStart died) {
+    if (starts.get(died.node().name()) == died) {
+      begin(died.node(), Mode.RESTART);
+    }
+  }
+
+  private boolean hasDied(NodeStart start) {
+    return !start.isPending()
+        && start.failure().isEmpty()
+        && launchers.apply(start.node()).isDead(start.node());
   }
 
   private void revive(List<NodeStart> dead) {

@@ -133,6 +133,7 @@ public final class ServiceCluster implements Cluster {
       if (broken.isPresent()) {
         throw new SetupFailure(broken.get());
       }
+      supervisor.restartOnExit();
       return this;
     } catch (RuntimeException | Error failure) {
       try {

@@ -138,6 +138,11 @@ public abstract class StartingHost extends ServiceHost {
   }
 
   @Override
+  public final boolean restartsOnExit() {
+    return has(NodeSettings.Option.RESTARTS);
+  }
+
+  @Override
   public final boolean seesCrashes() {
     return true;
   }

@@ -63,6 +63,7 @@ public final class Caller implements AutoCloseable {
           switch (words[0]) {
             case "call" ->
                 ask(words[1].startsWith("$") ? variable(words[1].substring(1)) : words[1], "name");
+            case "exit" -> exit();
             case "env" -> variable(words[1]);
             case "read" -> Files.readString(Path.of(words[1]));
             default -> name;
@@ -71,6 +72,11 @@ public final class Caller implements AutoCloseable {
     } catch (IOException gone) {
       // The sender sees the connection end.
     }
+  }
+
+  private static String exit() {
+    Runtime.getRuntime().halt(4);
+    return UNREACHABLE;
   }
 
   private static String variable(String name) {

@@ -10,6 +10,8 @@ import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +79,10 @@ class ComposeIT {
       assertThat(Callers.ask(cluster, "app-1", "env PRICE")).isEqualTo("$5 ${name}");
       assertThat(Callers.ask(cluster, "app-1", "env FROM_FILE")).isEqualTo("yes");
       assertThat(Callers.ask(cluster, "app-1", "read /seed.txt")).isEqualTo("seeded");
+      Callers.ask(cluster, "app-1", "exit");
+      Awaitility.await("restart: always")
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> Callers.ask(cluster, "app-1", "name").equals("app"));
       Callers.assertProxied(cluster, "app-1", "db:5432", "db");
       Callers.assertProxied(cluster, "app-2", "database:5432", "db");
       Callers.assertProxied(cluster, "app-2", "pay:8080", "pay");

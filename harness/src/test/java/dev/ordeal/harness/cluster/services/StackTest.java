@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.services;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.harness.cluster.Deaths;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Network;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -154,6 +156,26 @@ class StackTest {
   }
 
   @Test
+  void a_service_can_be_restarted_when_it_exits_but_not_when_a_fault_kills_it() throws IOException {
+    var app = Callers.process("app").replicas(2).restartsOnExit().environment("KEPT", "$${HOME}");
+    try (var cluster = Callers.open(Stack.of(app), folder)) {
+      var processes = cluster.capability(Processes.class).orElseThrow();
+      processes.kill(Callers.node(cluster, "app-1"));
+
+      Callers.ask(cluster, "app-2", "exit");
+
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> Callers.ask(cluster, "app-2", "env KEPT").equals("${HOME}"));
+      assertThat(processes.alive(Callers.node(cluster, "app-1"))).isFalse();
+      assertThat(cluster.capability(Deaths.class).orElseThrow().unasked())
+          .singleElement()
+          .asString()
+          .contains("app-2", "exit code 4");
+    }
+  }
+
+  @Test
   void an_unknown_placeholder_lists_the_services() {
     var app = Callers.process("app").environment("DB", "${database.address}");
 
@@ -212,6 +234,8 @@ class StackTest {
 
     assertThatThrownBy(() -> Service.process("my db", "x")).hasMessageContaining("'my db'");
     assertThatThrownBy(() -> Service.process("leader", "x")).hasMessageContaining("reserved");
+    assertThatThrownBy(() -> Stack.of(app.withoutPort(), db))
+        .hasMessageContaining("list another first");
     assertThatThrownBy(() -> db.replicas(0)).hasMessageContaining("at least 1");
     assertThatThrownBy(() -> db.port(70_000)).hasMessageContaining("70000");
     assertThatThrownBy(() -> stub.replicas(2)).hasMessageContaining("running service");

@@ -12,14 +12,13 @@ final class ComposeKeys {
 
   /** The keys that {@link ComposeProject} and {@link ComposeContainer} apply. */
   private static final String APPLIED =
-      "image build command entrypoint environment depends_on ports expose healthcheck deploy scale"
-          + " volumes tmpfs user working_dir networks container_name hostname labels init shm_size"
-          + " mem_limit read_only ulimits cap_add cap_drop";
+      "image build command entrypoint environment depends_on ports expose healthcheck deploy"
+          + " restart scale volumes tmpfs user working_dir networks container_name hostname labels"
+          + " init shm_size mem_limit read_only ulimits cap_add cap_drop";
 
   /** The keys that Compose has resolved, and those whose job Ordeal does. */
   private static final String IGNORED =
-      "env_file profiles extends restart pull_policy logging stop_grace_period develop tty"
-          + " stdin_open";
+      "env_file profiles extends pull_policy logging stop_grace_period develop tty stdin_open";
 
   private static final Set<String> SERVICE = Set.of((APPLIED + " " + IGNORED).split(" "));
 

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.links.LinkLayout;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
 import dev.ordeal.harness.internal.containers.nodes.ImageSource;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,7 @@ public final class ComposeProject {
     var environment = ComposeContainer.mapping(service.get("environment"));
     var ports = ports(service);
     return spec.named(name)
+        .with(restarts(service) ? spec.nodes().with(NodeSettings.Option.RESTARTS) : spec.nodes())
         .with(((ContainerRunner) spec.runner()).withHealthCheck(healthCheck(service)))
         .withCommand(place -> command)
         .withEnvironment(place -> environment)
@@ -78,6 +80,13 @@ public final class ComposeProject {
         .withPortNumbers(ports)
         .withAliases(aliases(service))
         .dependingOn(service.get("depends_on").keys().stream().filter(names::contains).toList());
+  }
+
+  private static boolean restarts(Setting service) {
+    var policy = service.get("deploy").get("restart_policy");
+    return policy.isPresent()
+        ? !policy.get("condition").is("none")
+        : service.get("restart").isPresent() && !service.get("restart").is("no");
   }
 
   /** Returns a function that builds an image at its first call. */

@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.links.LinkLayout;
 import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +43,9 @@ public final class ObjectSource implements ContainerRunner.Source {
   @Override
   public synchronized ServiceSpec resolve(ServiceSpec spec) {
     var options = spec.nodes().options();
-    if (spec.nodes().count() > 1 || !options.isEmpty()) {
+    if (spec.nodes().count() > 1
+        || options.contains(NodeSettings.Option.DISKS)
+        || options.contains(NodeSettings.Option.CLOCKS)) {
       throw new SetupFailure(
           ("the service %s is one Testcontainers object, which cannot have replicas,"
                   + " withDisks() or withClocks(): pass Service.container a supplier of new objects"
