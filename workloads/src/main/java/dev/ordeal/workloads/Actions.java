@@ -240,8 +240,9 @@ public final class Actions implements Workload.Builder {
 
   /**
    * Returns a copy whose final phase ends only when the effects have been correct and unchanged for
-   * this long, or when the recovery time is over. Choose more than the application's longest retry
-   * delay, or a late duplicate is missed. The default is a quarter of the recovery time.
+   * this long. If the recovery time is over first, the run is inconclusive. Choose more than the
+   * application's longest retry delay, or a late duplicate is missed. The default is a quarter of
+   * the recovery time, or as much of that as is left.
    *
    * @throws IllegalArgumentException if the period is not positive
    */

@@ -154,7 +154,11 @@ class ActionsTest {
   @Test
   void a_stored_run_gets_the_same_verdict_and_its_failure_fits_one_screen() {
     Run run =
-        trial(orders().eventually(exactlyOnce(this::charges), exactlyOnce(() -> List.of())))
+        trial(
+                orders()
+                    .eventually(
+                        exactlyOnce(this::charges),
+                        exactlyOnce(() -> charges.stream().skip(3).toList())))
             .run()
             .assertAnomaly("lost-effect");
 
@@ -182,11 +186,50 @@ class ActionsTest {
     assertEndsAtOnce(node -> null, "effect never succeeded", "returned null");
   }
 
+  @Test
+  void an_error_names_a_missing_driver_but_no_password() {
+    String secret = "jdbc:absent://shop:hunter2@db/shop?password=hunter2";
+    assertEndsAtOnce(Sql.at(secret).ids("select 1"), "add the driver", "jdbc:absent:...");
+    assertEndsAtOnce(node -> List.of(DriverManager.getConnection(secret)), "password=***");
+  }
+
+  @Test
+  void a_set_is_rejected_where_duplicates_matter() {
+    Observer distinct = node -> Set.copyOf(charges);
+
+    trial(orders().eventually(atLeastOnce(distinct))).run().assertValid();
+    assertThat(trial(orders().eventually(exactlyOnce(distinct))).run().verdict().reason())
+        .contains("a Set, which cannot show duplicates");
+  }
+
+  @Test
+  void a_quiet_period_that_was_cut_short_is_inconclusive() {
+    Actions prompt = orders().eventually(exactlyOnce(this::charges)).quietPeriod(ofSeconds(8));
+    Run tooLong = trial(prompt).recovery(ofSeconds(5)).run();
+    assertThat(tooLong.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(tooLong.verdict().reason()).contains("quietPeriod of 8.0 s", "Raise .recovery");
+
+    charges.clear();
+    History settled = trial(prompt).recovery(ofSeconds(10)).run().assertValid().history();
+    long late = settled.time(settled.size() - 1) - ofSeconds(4).toNanos();
+    var delayed =
+        settled.stream()
+            .map(
+                op ->
+                    op.time() < late && op.f().equals("observe:charges") && op.type() == Op.Type.OK
+                        ? op.withValue(List.of())
+                        : op);
+    Verdict verdict = Checkers.named("actions").orElseThrow().check(History.of(delayed.toList()));
+    assertThat(verdict.reason()).contains("quietPeriod of 8.0 s");
+  }
+
   private void assertEndsAtOnce(Observer observer, String... reason) {
     Run run = trial(orders().eventually(atLeastOnce(observer))).time(ofSeconds(60)).run();
 
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.verdict().reason()).contains(reason);
+    assertThat(run.text()).doesNotContain("No client used", "hunter2");
+    assertThat(run.history().stream().map(Op::toString)).noneMatch(op -> op.contains("hunter2"));
     assertThat(charges).isEmpty();
   }
 

@@ -35,6 +35,9 @@ public final class ActionCheckers {
       parts.put("invariants", new InvariantCheck(run).verdict());
     }
     parts.put("progress", new ProgressCheck(run).verdict());
+    if (parts.values().stream().allMatch(part -> part.validity() == Verdict.Validity.VALID)) {
+      parts.put("observers", QuietCheck.verdict(run, run.end().orElseThrow()));
+    }
     return Verdict.compose(parts).withStats(stats(run));
   }
 

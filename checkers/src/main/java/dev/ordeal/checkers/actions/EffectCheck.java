@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
@@ -52,6 +53,9 @@ final class EffectCheck {
 
   /** The observers in which an action of the load first appeared in the last stability period. */
   private final Set<Declaration> catchingUp = new HashSet<>();
+
+  /** For each effect that has stopped, the invocation of the last action that has it. */
+  private final Map<Declaration, Op> stalls = new HashMap<>();
 
   EffectCheck(ActionHistory run) {
     this.run = run;
@@ -116,11 +120,19 @@ final class EffectCheck {
           ("the observer %s returned no id of any action, but %s. Make it return the id"
                   + " that the action received")
               .formatted(declared.name(), ObservedIds.excerpt(foreign)));
+    } else if (isBlind(observer)) {
+      unusable.add(declared);
+      doubts.add(
+          ("the observer %s never returned the id of any action, so it may be wrong. Check what it"
+                  + " reads. If it is right, the effect never occurred: check its consumer, or"
+                  + " raise the recovery time")
+              .formatted(declared.name()));
     } else if (!foreign.isEmpty()) {
       notes.add(
           "Ids that no action of this run issued appeared in %s, and were ignored: %s."
               .formatted(declared.name(), ObservedIds.excerpt(foreign)));
     }
+    findStall(observer, end);
     List<Op> window = end.window(observer, end.closing());
     closing.put(declared, window);
     secondHalf.put(declared, end.window(observer, end.halfway()));
@@ -131,6 +143,44 @@ final class EffectCheck {
             .anyMatch(action -> action != null && action.invocation().index() < end.heal())) {
       catchingUp.add(declared);
     }
+  }
+
+  /** An observer that has never seen its effect proves neither a loss nor a lack of duplicates. */
+  private boolean isBlind(Observed observer) {
+    return observer.declared().rule() != Rule.COMPENSATION
+        && acknowledged(observer).findAny().isPresent()
+        && observer.results().stream()
+            .flatMap(result -> observer.counts(result).keySet().stream())
+            .allMatch(id -> run.action(id) == null || preexisting.contains(id));
+  }
+
+  private Stream<Action> acknowledged(Observed observer) {
+    return run.actions().stream()
+        .filter(one -> one.outcome() == Op.Type.OK)
+        .filter(one -> one.kind().equals(observer.declared().subject()));
+  }
+
+  /** Notes the last action with an effect, if a later one of the final phase waited in vain. */
+  private void findStall(Observed observer, Ending end) {
+    observer.counts(observer.last()).keySet().stream()
+        .flatMap(id -> Stream.ofNullable(run.action(id)))
+        .map(Action::invocation)
+        .max(Comparator.comparingInt(Op::index))
+        .filter(
+            latest ->
+                acknowledged(observer)
+                    .filter(one -> one.invocation().index() > Math.max(end.heal(), latest.index()))
+                    .anyMatch(one -> one.last().time() < end.halfway()))
+        .ifPresent(latest -> stalls.put(observer.declared(), latest));
+  }
+
+  /** Returns the invocation after which the effect stopped, if that explains the violation. */
+  private Optional<Op> stall(Action action, Violation violation) {
+    Observed observer = run.observer(violation.effect().observer());
+    return Optional.ofNullable(stalls.get(observer.declared()))
+        .filter(any -> violation.kind() == Kind.LOST || violation.kind() == Kind.PARTIAL)
+        .filter(any -> !observer.counts(observer.last()).containsKey(action.id()))
+        .filter(latest -> latest.index() < action.last().index());
   }
 
   private void check(Action action, EffectRules rules, Ending end) {
@@ -147,7 +197,7 @@ final class EffectCheck {
           .forEach(proved::add);
     }
     for (Violation violation : proved) {
-      String name = name(violation.kind());
+      String name = name(action, violation);
       findings.add(action.id(), name, () -> anomaly(action, rules, violation));
     }
     boolean hadTime = isOfLoad || action.last().time() < end.halfway();
@@ -190,8 +240,11 @@ final class EffectCheck {
         });
   }
 
-  private static String name(Kind kind) {
-    return switch (kind) {
+  private String name(Action action, Violation violation) {
+    if (stall(action, violation).isPresent()) {
+      return "stalled-effect";
+    }
+    return switch (violation.kind()) {
       case LOST -> "lost-effect";
       case PARTIAL -> "partial-effect";
       case REPEATED -> "repeated-effect";
@@ -226,7 +279,15 @@ final class EffectCheck {
             .flatMap(one -> Stream.concat(Stream.of(one.observer()), one.compensations().stream()))
             .map(one -> run.observer(one).last());
     var witness = ActionHistory.witness(Stream.concat(action.ops().stream(), reads));
-    return new Anomaly(name(violation.kind()), because, witness, List.of(), breaks);
+    String stopped =
+        stall(action, violation)
+            .map(
+                latest ->
+                    (". The effect stopped at %s: no later action has it. Its consumer is hung, or"
+                            + " the recovery time is too short for it")
+                        .formatted(Notation.moment(latest.time())))
+            .orElse("");
+    return new Anomaly(name(action, violation), because + stopped, witness, List.of(), breaks);
   }
 
   private static String title(Action action) {

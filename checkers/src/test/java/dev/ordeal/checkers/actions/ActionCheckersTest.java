@@ -172,7 +172,7 @@ class ActionCheckersTest {
     var broken = new Declaration("shipments", EXACTLY_ONCE, "order");
 
     assertThat(order(OK).observer(broken, null, round -> null).verdict().reason())
-        .contains("shipments never succeeded: no such table", "Correct its query");
+        .contains("shipments never succeeded: no such table", "Remove that cause");
     assertThat(order(OK).observer(broken, List.of(), round -> null).verdict().reason())
         .contains("shipments did not succeed after the final heal: no such table");
     assertThat(
@@ -217,7 +217,30 @@ class ActionCheckersTest {
     assertThat(order(OK).observer(keys, List.of(), round -> List.of(1, 2)).verdict().reason())
         .contains("shipments returned no id of any action, but [1 2]");
     assertThat(order(OK).observer(keys, List.of(1, 2), round -> List.of(1, 2)).result())
-        .isEqualTo("lost-effect");
+        .isEqualTo("unknown");
+  }
+
+  @Test
+  void an_effect_that_was_never_observed_is_inconclusive() {
+    for (Rule rule : List.of(EXACTLY_ONCE, AT_LEAST_ONCE, AT_MOST_ONCE)) {
+      var blind = new Declaration("mails", rule, "order");
+      Verdict verdict = order(OK).observer(blind, List.of(), round -> List.of()).verdict();
+
+      assertThat(verdict.validity()).isEqualTo(Verdict.Validity.UNKNOWN);
+      assertThat(verdict.reason()).contains("mails never returned the id of any action");
+    }
+  }
+
+  @Test
+  void an_effect_that_no_later_action_has_is_stalled_and_not_lost() {
+    var hung = order(OK).order(2_100, 8, OK).effect("mails", EXACTLY_ONCE, round -> List.of());
+    var lossy = order(OK).order(2_100, 8, OK).effect("mails", EXACTLY_ONCE, round -> List.of(8));
+
+    assertThat(hung.result()).isEqualTo("stalled-effect");
+    assertThat(hung.verdict().anomalies().get(0).because())
+        .contains("The effect stopped at 0.114s", "recovery time is too short");
+    assertThat(AnomalyTable.named("stalled-effect")).isPresent();
+    assertThat(lossy.result()).isEqualTo("lost-effect");
   }
 
   @Test

@@ -93,10 +93,11 @@ public final class NodeLiveness {
   private void check(int node) {
     Streak failing = streak(node, responses::works);
     String name = responses.nodes().get(node);
-    if (history
-        .invocations()
-        .filter(at -> Observers.isLoad(history, at))
-        .noneMatch(at -> history.process(at) % responses.nodes().size() == node)) {
+    if (history.invocations().anyMatch(at -> Observers.isLoad(history, at))
+        && history
+            .invocations()
+            .filter(at -> Observers.isLoad(history, at))
+            .noneMatch(at -> history.process(at) % responses.nodes().size() == node)) {
       notes.add(
           "No client used %s, so its state was not checked: raise the concurrency."
               .formatted(name));

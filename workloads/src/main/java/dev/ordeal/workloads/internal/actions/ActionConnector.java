@@ -2,6 +2,7 @@ package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
@@ -19,6 +20,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,11 @@ public record ActionConnector(
     implements RunConnector {
   /** More offending items would only enlarge the history. */
   private static final int MOST_ITEMS = 1_000;
+
+  private static final Pattern NAMED_PASSWORD =
+      Pattern.compile("(?i)((?:password|pwd)\\d?=)(?:\\{[^}]*}|[^&;\\s]*)");
+  private static final Pattern PASSWORD_BEFORE_HOST =
+      Pattern.compile("(://[^\\s:/@]*:|jdbc:oracle:\\w+:[^\\s:/@]+/)[^\\s/]*@");
 
   /** The function behind an observer. */
   @FunctionalInterface
@@ -88,6 +96,13 @@ public record ActionConnector(
     if (result == null) {
       throw new IllegalStateException("the observer returned null instead of a collection");
     }
+    if (result instanceof Set
+        && !declared.rule().isInvariant()
+        && declared.rule() != Rule.AT_LEAST_ONCE) {
+      throw new IllegalStateException(
+          "the observer returned a Set, which cannot show duplicates. Return a List with the id"
+              + " once for each occurrence");
+    }
     // Unlike iteration, toArray is atomic for synchronized collections.
     Stream<@Nullable Object> items = Arrays.stream(result.toArray());
     return declared.rule().isInvariant()
@@ -106,7 +121,13 @@ public record ActionConnector(
   private static String text(Throwable thrown) {
     String message = thrown.getMessage();
     return thrown.getClass().getSimpleName()
-        + (message == null ? "" : ": " + message.strip().replaceAll("\\s+", " "));
+        + (message == null ? "" : ": " + withoutPasswords(message).strip().replaceAll("\\s+", " "));
+  }
+
+  /** Drivers quote their URL in errors, and errors are stored and printed. */
+  private static String withoutPasswords(String message) {
+    String named = NAMED_PASSWORD.matcher(message).replaceAll("$1***");
+    return PASSWORD_BEFORE_HOST.matcher(named).replaceAll("$1***@");
   }
 
   /** Blocks in real time, and passes on the asynchronous operations of a simulation. */

@@ -35,7 +35,7 @@ public record Settling(
    * @param begun when its latest run began
    * @param confirmed when its latest successful run began
    */
-  record Poll(Declaration observer, long due, long begun, long confirmed) {}
+  record Poll(Declaration observer, Op invocation, long due, long begun, long confirmed) {}
 
   /** Returns the final generator. */
   public static Generator of(
@@ -43,11 +43,14 @@ public record Settling(
     return Schedule.whenFinal(
         (history, schedule) -> {
           long recovery = schedule.deadline() - schedule.start();
+          Duration required = quietPeriod.orElse(Duration.ZERO);
           return new Settling(
               schedule,
               quietPeriod.map(Duration::toNanos).orElse(recovery / 4),
               Ledger.of(observers, history),
-              observers.stream().map(one -> new Poll(one, 0, 0, 0)).toList(),
+              observers.stream()
+                  .map(one -> new Poll(one, one.invocation(required), 0, 0, 0))
+                  .toList(),
               Probes.of(kinds, history, schedule),
               NEVER);
         });
@@ -61,8 +64,9 @@ public record Settling(
     }
     Poll first = Collections.min(polls, Comparator.comparingLong(Poll::due));
     if (first.due <= now && !context.free().isEmpty()) {
-      Op op = first.observer.invocation().withProcess(context.free().pick(now)).withTime(now);
-      var running = with(first, new Poll(first.observer, NEVER, now, first.confirmed));
+      Op op = first.invocation.withProcess(context.free().pick(now)).withTime(now);
+      var running =
+          with(first, new Poll(first.observer, first.invocation, NEVER, now, first.confirmed));
       return new Emit(op, new Settling(schedule, quiet, ledger, running, probes, consistentSince));
     }
     var probe = probes.begin(context).orElse(null);
@@ -95,7 +99,12 @@ public record Settling(
     long now = event.time();
     boolean isOk = event.type() == Op.Type.OK;
     var polled =
-        new Poll(poll.observer, schedule.nextPoll(now), 0, isOk ? poll.begun : poll.confirmed);
+        new Poll(
+            poll.observer,
+            poll.invocation,
+            schedule.nextPoll(now),
+            0,
+            isOk ? poll.begun : poll.confirmed);
     Ledger seen = isOk ? ledger.withResult(poll.observer, event) : ledger;
     boolean isUnchanged = seen == ledger && consistentSince != NEVER;
     long since = isUnchanged ? consistentSince : seen.isConsistent() ? now : NEVER;

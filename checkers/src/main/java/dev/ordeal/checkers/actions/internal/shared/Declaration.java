@@ -2,6 +2,7 @@ package dev.ordeal.checkers.actions.internal.shared;
 
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.Observers;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 public record Declaration(String name, Rule rule, String subject) {
   private static final String RULE = "rule";
   private static final String SUBJECT = "of";
+  private static final String QUIET = "quiet-ms";
 
   /** Returns the declaration in an observer's invocation, or empty if it is malformed. */
   public static Optional<Declaration> in(Op invocation) {
@@ -31,6 +33,14 @@ public record Declaration(String name, Rule rule, String subject) {
         .map(rule -> new Declaration(name, rule, subject));
   }
 
+  /** Returns the quiet period that an observer's invocation requires, or zero. */
+  public static Duration quietPeriodIn(Op invocation) {
+    return invocation.value() instanceof Map<?, ?> input
+            && input.get(QUIET) instanceof Number millis
+        ? Duration.ofMillis(millis.longValue())
+        : Duration.ZERO;
+  }
+
   /** Returns the function of the observer's operations. */
   public String f() {
     return Observers.PREFIX + name;
@@ -38,17 +48,25 @@ public record Declaration(String name, Rule rule, String subject) {
 
   /** Returns an invocation of the observer. */
   public Op invocation() {
+    return invocation(Duration.ZERO);
+  }
+
+  /** Returns an invocation that also states the required quiet period, unless that is zero. */
+  public Op invocation(Duration quietPeriod) {
     var input = new LinkedHashMap<String, Object>();
     input.put(RULE, rule.key());
     if (!subject.isEmpty()) {
       input.put(SUBJECT, subject);
+    }
+    if (!quietPeriod.isZero()) {
+      input.put(QUIET, quietPeriod.toMillis());
     }
     return Op.invoke(f(), input);
   }
 
   /** Returns the cause and the fix for an observer that has never succeeded. */
   public String neverSucceeded(String error) {
-    return "the observer %s never succeeded: %s. Correct its query or address; it must also work"
+    return "the observer %s never succeeded: %s. Remove that cause; an observer must also work"
             .formatted(name, error.replaceAll("[.\\s]+$", ""))
         + " before the first action";
   }

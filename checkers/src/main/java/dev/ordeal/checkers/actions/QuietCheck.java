@@ -1,0 +1,73 @@
+package dev.ordeal.checkers.actions;
+
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks that the quiet period that the user set was observed in full. It begins with the last
+ * change of any result or the last acknowledgement, and every observer must have read after it.
+ */
+final class QuietCheck {
+  private QuietCheck() {}
+
+  /** Returns the verdict for a run in which every observer succeeded after the final heal. */
+  static Verdict verdict(ActionHistory run, Ending end) {
+    History history = run.history();
+    long quiet = 0;
+    long since = end.start();
+    long until = Long.MAX_VALUE;
+    for (Observed observer : run.observers()) {
+      Op invocation = history.get(history.partner(observer.last().index()));
+      quiet = Math.max(quiet, Declaration.quietPeriodIn(invocation).toNanos());
+      since = Math.max(since, lastChange(run, observer, end));
+      until = Math.min(until, invocation.time());
+    }
+    for (var action : run.actions()) {
+      if (action.outcome() == Op.Type.OK) {
+        since = Math.max(since, action.last().time());
+      }
+    }
+    long observed = Math.max(0, until - since);
+    if (observed >= quiet) {
+      return Verdict.valid();
+    }
+    return Verdict.unknown(
+        ("the results were seen unchanged for only %s s of the quietPeriod of %s s, so a late"
+                + " duplicate may have been missed. Raise .recovery(...) from %s s to well above"
+                + " %s s, to cover both the time to settle and the quiet period")
+            .formatted(
+                seconds(observed),
+                seconds(quiet),
+                seconds(end.recovery()),
+                seconds(Math.max(end.recovery(), since - end.start() + quiet))));
+  }
+
+  private static long lastChange(ActionHistory run, Observed observer, Ending end) {
+    List<Op> results = observer.after(end.heal());
+    var last = state(run, observer, observer.last());
+    int first = results.size() - 1;
+    while (first > 0 && state(run, observer, results.get(first - 1)).equals(last)) {
+      first--;
+    }
+    return results.get(first).time();
+  }
+
+  private static Map<Object, Integer> state(ActionHistory run, Observed observer, Op result) {
+    var counts = new HashMap<>(observer.counts(result));
+    if (observer.declared().rule() != Rule.EVENTUALLY) {
+      counts.keySet().removeIf(id -> run.action(id) == null);
+    }
+    return counts;
+  }
+
+  private static double seconds(long nanos) {
+    return Duration.ofNanos(nanos).toMillis() / 1e3;
+  }
+}
