@@ -88,7 +88,7 @@ final class PageAnomalies {
   }
 
   /** Returns one bar per operation of the witness, from invocation to completion where present. */
-  private static List<Map<String, @Nullable Object>> bars(Anomaly anomaly) {
+  static List<Map<String, @Nullable Object>> bars(Anomaly anomaly) {
     var bars = new ArrayList<Map<String, @Nullable Object>>();
     var open = new HashMap<Integer, Map<String, @Nullable Object>>();
     for (Op op :
@@ -97,9 +97,10 @@ final class PageAnomalies {
       if (bar == null) {
         bar = begun(op);
         bars.add(bar);
-        open.put(op.process(), bar);
       }
-      if (op.type() != Type.INVOKE) {
+      if (op.type() == Type.INVOKE) {
+        open.put(op.process(), bar);
+      } else {
         bar.put("to", PageOps.micros(op.time()));
         bar.put("end", op.type().name().toLowerCase(Locale.ROOT));
         bar.put("output", PageOps.answer(op));

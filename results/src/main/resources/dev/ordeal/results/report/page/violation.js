@@ -25,7 +25,8 @@ function drawViolation(anomaly) {
   const width = Math.max(place(last), ...bars.map((bar) => place(bar.from) + label(bar).length * LETTER)) + 24;
   const height = TOP + lanes.length * LANE + 22;
   const picture = svg('svg', {width: width - NAMED, height, viewBox: `${NAMED} 0 ${width - NAMED} ${height}`});
-  const names = svg('svg', {width: NAMED, height, class: 'names'});
+  const named = Math.max(NAMED, ...lanes.map((process) => who(process).length * LETTER + 12));
+  const names = svg('svg', {width: named, height, class: 'names'});
   faults.forEach((fault) => picture.append(...band(fault, place, first, last, width, height)));
   if (all.length > faults.length) {
     names.append(svg('text', {x: 8, y: 13, class: 'soft'}, `+ ${all.length - faults.length} faults`,
