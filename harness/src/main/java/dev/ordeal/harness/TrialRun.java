@@ -58,6 +58,7 @@ final class TrialRun {
   private final Instant started = Instant.now();
   private final List<String> problems = new CopyOnWriteArrayList<>();
   private final List<String> leftOut = new ArrayList<>();
+  private final List<String> linkNotes = new CopyOnWriteArrayList<>();
   private @Nullable RunInfo info;
   private boolean areCrashesRecorded;
 
@@ -108,8 +109,11 @@ final class TrialRun {
     if (!areCrashesRecorded) {
       deaths(cluster);
     }
-    close(cluster);
     var history = driver.history();
+    if (broke == null) {
+      noteLinks(cluster, history);
+    }
+    close(cluster);
     if (broke instanceof SetupFailure failure && history.size() == 0) {
       throw concluded(failure);
     }
@@ -240,6 +244,17 @@ final class TrialRun {
     }
   }
 
+  private void noteLinks(Cluster cluster, History history) {
+    try {
+      Bounded.undisturbed(
+          "the check of the links",
+          trial.stepTimeout(),
+          () -> linkNotes.addAll(LinkNotes.of(cluster, history, trial.faults().kinds())));
+    } catch (Throwable failure) {
+      problems.add("could not check the links at the end of the run: " + failure);
+    }
+  }
+
   private void close(Cluster cluster) {
     if (trial.cluster().isPresent()) {
       return;
@@ -327,7 +342,9 @@ final class TrialRun {
             trial.workload().expected(),
             info == null ? List.of() : info.cluster().clientsAt(),
             recovery);
-    return complete.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), leftOut));
+    return complete.withEvidence(
+        new Evidence(Map.of(), Map.of(), List.of(), leftOut)
+            .and(Evidence.noting(Evidence.NoteKind.UNTESTED, linkNotes)));
   }
 
   /** Notifies the observer, and returns false if it throws. The exception is only a problem. */

@@ -84,14 +84,19 @@ final class DependencyFit {
       throw failure("has no link to test: declare the dependencies with dependsOn(...)");
     }
     services.all().stream()
-        .filter(one -> isUndeclared(one, app))
+        .filter(one -> isUndeclared(one, app, services))
         .forEach(one -> noteUndeclared(one, app));
     return new DependencyStages(app, replicas, dependencies, this::allows);
   }
 
-  /** A service is likely a dependency if the application has used it, or if it has none itself. */
-  private boolean isUndeclared(Member other, Member app) {
-    if (other.equals(app) || app.dependencies().contains(other.name())) {
+  /**
+   * A service that no service declares is likely a dependency if the application has used it, or if
+   * it has none itself. The trial reports the use of other services when the run ends.
+   */
+  private boolean isUndeclared(Member other, Member app, Services services) {
+    if (other.equals(app)
+        || other.dependencies().contains(app.name())
+        || services.all().stream().anyMatch(one -> one.dependencies().contains(other.name()))) {
       return false;
     }
     return (other.dependencies().isEmpty() && !other.isExempt())

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.harness.cluster.Cluster;
@@ -13,6 +14,7 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.running.RunningBackend;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -142,6 +144,24 @@ class ConnectionFaultsTest {
       try (var fresh = connect()) {
         assertThat(request(fresh)).isEqualTo("204");
       }
+    }
+  }
+
+  @Test
+  void a_silenced_request_is_unanswered_until_its_client_gives_up() throws Exception {
+    var traffic = cluster.capability(Traffic.class).orElseThrow();
+    var link = new Link("clients", "n1");
+    try (var idle = connect()) {
+      try (var busy = connect()) {
+        assertThat(request(idle) + request(busy)).isEqualTo("204204");
+        var silence = Fault.silence(LINK);
+        World.inject(RealFaults.nemesis(silence), silence, 0, cluster);
+        assertThat(traffic.unanswered()).isEmpty();
+        busy.getOutputStream().write('G');
+        await().until(() -> traffic.unanswered().containsKey(link));
+        assertThat(traffic.unanswered().get(link)).hasSize(1);
+      }
+      await().until(() -> traffic.unanswered().isEmpty());
     }
   }
 

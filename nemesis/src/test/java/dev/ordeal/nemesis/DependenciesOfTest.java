@@ -9,7 +9,9 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the plan that is derived from services, and service names in plans, in virtual time. */
 class DependenciesOfTest {
@@ -205,6 +208,93 @@ class DependenciesOfTest {
     assertThat(run.text())
         .contains("The link app->cache had no faults")
         .doesNotContain("app->db had");
+  }
+
+  /** Returns the services api (n1) and worker (n2), which share db. Only the worker uses bank. */
+  private static Cluster withWorker(World world, Optional<Traffic> traffic) {
+    var services =
+        List.of(
+            new Member("db", "processes", List.of("n3"), List.of(), false, false),
+            new Member("bank", "processes", List.of("n4"), List.of(), false, true),
+            new Member("api", "processes", List.of("n1"), List.of("db"), false, true),
+            new Member("worker", "processes", List.of("n2"), List.of("db", "bank"), false, false));
+    return new Lacking(
+        SimulatedServices.of(world, Duration.ZERO),
+        Map.of(Services.class, Optional.of(new Services(services)), Traffic.class, traffic));
+  }
+
+  private List<String> notes(Plan plan, Optional<Traffic> traffic) throws IOException {
+    return run(plan, 60, world -> withWorker(world, traffic)).verdict().evidence().notes();
+  }
+
+  @Test
+  void declared_links_without_faults_are_noted() throws IOException {
+    var api = Plan.dependenciesOf("api");
+    assertThat(notes(api, Optional.empty()))
+        .filteredOn(note -> note.contains("had no faults"))
+        .singleElement()
+        .asString()
+        .startsWith("These declared links had no faults: worker->db, worker->bank.");
+    assertThat(notes(Plan.together(api, Plan.dependenciesOf("worker")), Optional.empty()))
+        .noneMatch(note -> note.contains("had no faults"));
+  }
+
+  @Test
+  void the_end_of_a_run_notes_undeclared_use_and_hung_connections() throws IOException {
+    var traffic =
+        new Observed(
+            Set.of(new Link("n1", "n4"), new Link("n4", "n1")),
+            Map.of(new Link("n1", "n3"), List.of(ofSeconds(12))));
+    assertThat(notes(Plan.dependenciesOf("api"), Optional.of(traffic)))
+        .anyMatch(note -> note.startsWith("The link api->bank was used, but had no faults"))
+        .anyMatch(note -> note.contains("1 on n1->n3 for up to 12 s"))
+        .noneMatch(note -> note.contains("bank->api"));
+  }
+
+  private record Observed(Set<Link> ever, Map<Link, List<Duration>> unanswered) implements Traffic {
+    @Override
+    public Ear since(Duration ago) {
+      return () -> ever;
+    }
+
+    @Override
+    public boolean isAvoidable() {
+      return true;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_unused_link_is_blamed_on_the_dependent(boolean isBypassed) throws IOException {
+    var traffic = new DirectTraffic(isBypassed ? Set.of(new Link("n2", "n4")) : Set.of(), false);
+    var plan = Plan.parse("partition worker|bank, once for 2 s after 1 s");
+    Run run = run(plan, 10, world -> withWorker(world, Optional.of(traffic)));
+    assertThat(String.join(" ", run.verdict().evidence().gaps()))
+        .contains("n2 never used its address for n4: does it connect to ${bank.address}?")
+        .doesNotContain("packets()", "peers()");
+  }
+
+  @Test
+  void a_target_that_is_down_is_reported_as_down() throws IOException {
+    var plan = Plan.parse("kill worker, once for 20 s; and pause worker, once for 1 s after 2 s");
+    assertThat(run(plan, 10, world -> withWorker(world, Optional.empty())).text())
+        .containsIgnoringWhitespaces("no node matches 'worker': n2 is down", "restartsOnExit()")
+        .doesNotContain(".leader(");
+  }
+
+  @Test
+  void a_silence_that_was_never_confirmed_is_the_first_note() throws IOException {
+    Run run =
+        run(
+            Plan.dependenciesOf("app"),
+            60,
+            world -> {
+              var cluster = SimulatedServices.of(world, Duration.ZERO);
+              var network = cluster.capability(Network.class).orElseThrow();
+              return new Lacking(cluster, Map.of(Network.class, Optional.of(new Sparing(network))));
+            });
+    assertThat(run.verdict().evidence().notes().get(0))
+        .startsWith("Timeouts were not tested on app->cache:");
   }
 
   @Test

@@ -120,7 +120,8 @@ class NodeFaultsTest extends SimulatedFaults {
     world.cluster().capability(Processes.class).orElseThrow().kill(world.node("n1"));
     assertThat(nodes(World.inject(nemesis, fault, 0, world.cluster()))).containsExactly("n2");
     assertThat(World.inject(nemesis, fault, 0, world.cluster()))
-        .isEqualTo(Map.of("nodes", List.of(), "failed", "no node matches 'n1,n2'"));
+        .isEqualTo(
+            Map.of("nodes", List.of(), "failed", "no node matches 'n1,n2': n1, n2 are down"));
   }
 
   @Test

@@ -2,6 +2,8 @@ package dev.ordeal.harness.cluster;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -42,6 +44,14 @@ public interface Traffic {
    */
   default boolean mayMissBypass() {
     return false;
+  }
+
+  /**
+   * Returns the silenced connections that carried a request and that their clients have not closed.
+   * Each is given as the time for which its client has waited. The default is an empty map.
+   */
+  default Map<Link, List<Duration>> unanswered() {
+    return Map.of();
   }
 
   /** An observation of the traffic since a point in time. */

@@ -133,8 +133,11 @@ final class EvidenceText {
                   + " periods; a crash lasts until its node is ready again");
       case NO_TARGET ->
           Optional.of(
-              "make sure that the nodes that the fault targets exist; to target the leader,"
-                  + " configure .leader(...) on the backend");
+              gap.text().endsWith(" is down.") || gap.text().endsWith(" are down.")
+                  ? "read the log of the node that is down, unless another fault killed it; if a"
+                      + " service exits on errors by design, use Service.restartsOnExit()"
+                  : "make sure that the nodes that the fault targets exist; to target the leader,"
+                      + " configure .leader(...) on the backend");
       case FAILED_STEP ->
           Optional.of("fix the injection or heal that failed; the plan cannot continue without it");
       case INTERRUPTED, OTHER -> Optional.empty();

@@ -8,6 +8,9 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.jdbc.Sql;
 import java.util.List;
@@ -39,6 +42,16 @@ final class ActionFragments {
             .always(sql.noRows("select sku from stock where units < 0"))
             .eventually(
                 exactlyOnce(stub::charges), exactlyOnce(sql.ids("select id from shipments"))));
+  }
+
+  static Trial withWorker(Trial trial, Service api, Service db, Service pay, Class<?> main) {
+    var worker =
+        Service.java("worker", main)
+            .withoutPort()
+            .dependsOn(db, pay)
+            .arguments("--db=${db.address}", "--pay=${pay.address}");
+    var faults = Plan.together(Plan.dependenciesOf(api), Plan.dependenciesOf(worker));
+    return trial.on(Stack.of(api, worker)).faults(faults);
   }
 
   static void severalActions(Trial trial, Stub stub, Shop shop, Mailbox mailbox) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  */
 record Agenda(Map<String, List<AppliedFault>> injections) {
   private static final int MOST_LISTED = 3;
+  private static final String SILENCE = "silence ";
 
   static Agenda of(FaultTimeline timeline) {
     History history = timeline.history();
@@ -68,10 +70,20 @@ record Agenda(Map<String, List<AppliedFault>> injections) {
         injections.keySet().stream()
             .filter(one -> !of(one).isEmpty())
             .filter(one -> of(one).stream().noneMatch(AppliedFault::isConfirmed))
-            .toList();
-    return unconfirmed.isEmpty()
-        ? List.of()
-        : List.of("Injected, but never confirmed: " + listed(unconfirmed) + ".");
+            .collect(Collectors.partitioningBy(one -> one.startsWith(SILENCE)));
+    var notes = new ArrayList<String>();
+    // No gap, because a correct client may open a connection for each request.
+    for (String silence : unconfirmed.getOrDefault(true, List.of())) {
+      notes.add(
+          ("Timeouts were not tested on %s: no silenced connection carried data. Raise the rate; if"
+                  + " each request opens a connection, use Fault.loseResponsesSilently.")
+              .formatted(silence.substring(SILENCE.length())));
+    }
+    var others = unconfirmed.getOrDefault(false, List.of());
+    if (!others.isEmpty()) {
+      notes.add("Injected, but never confirmed: " + listed(others) + ".");
+    }
+    return notes;
   }
 
   private List<AppliedFault> of(String fault) {

@@ -45,8 +45,8 @@ public final class RunEvidence {
     gaps.addAll(standstills.gaps());
     gaps.addAll(Exercise.gaps(timeline, expected.exempt()));
     return new Evidence(tallies, faults.all(), List.of())
-        .and(FaultNotes.of(timeline))
         .and(Evidence.noting(NoteKind.UNTESTED, agenda.notes()))
+        .and(FaultNotes.of(timeline))
         .and(SuspiciousEndings.evidence(history))
         .and(Evidence.noting(NoteKind.OBSERVATION, standstills.notes()))
         .and(Evidence.missing(gaps));

@@ -3,7 +3,10 @@ package dev.ordeal.harness.cluster.links;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Traffic;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -33,6 +36,17 @@ record JointTraffic(List<Traffic> parts) implements Traffic {
   @Override
   public Set<Link> pastTheNetwork() {
     return all(parts, Traffic::pastTheNetwork);
+  }
+
+  @Override
+  public Map<Link, List<Duration>> unanswered() {
+    var all = new HashMap<Link, List<Duration>>();
+    for (Traffic part : parts) {
+      part.unanswered()
+          .forEach(
+              (link, ages) -> all.computeIfAbsent(link, any -> new ArrayList<>()).addAll(ages));
+    }
+    return all;
   }
 
   private static <T> Set<Link> all(List<T> parts, Function<T, Set<Link>> links) {

@@ -7,8 +7,11 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Traffic;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -59,6 +62,23 @@ final class ProxyTraffic implements Traffic {
   @Override
   public Set<Link> pastTheNetwork() {
     return direct.get();
+  }
+
+  @Override
+  public Map<Link, List<Duration>> unanswered() {
+    var answer = ask();
+    var ages = new HashMap<Link, List<Duration>>();
+    for (JsonElement one : answer.getAsJsonArray("proxies")) {
+      var use = one.getAsJsonObject();
+      var link = links.get(use.get("proxy").getAsString());
+      if (link != null && use.has("unanswered")) {
+        for (JsonElement since : use.getAsJsonArray("unanswered")) {
+          ages.computeIfAbsent(link, any -> new ArrayList<>())
+              .add(Duration.between(Instant.parse(since.getAsString()), time(answer, "now")));
+        }
+      }
+    }
+    return ages;
   }
 
   private JsonObject ask() {

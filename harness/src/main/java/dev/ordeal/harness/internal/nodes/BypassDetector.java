@@ -3,6 +3,8 @@ package dev.ordeal.harness.internal.nodes;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Traffic;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,11 @@ public final class BypassDetector {
       @Override
       public Set<Link> pastTheNetwork() {
         return read().links();
+      }
+
+      @Override
+      public Map<Link, List<Duration>> unanswered() {
+        return proxied.unanswered();
       }
 
       @Override

@@ -194,6 +194,9 @@ final class BeyondApi {
     object.addProperty("proxy", use.proxy());
     object.addProperty("upstream", use.upstream().map(Instant::toString).orElse(null));
     object.addProperty("downstream", use.downstream().map(Instant::toString).orElse(null));
+    JsonArray unanswered = new JsonArray();
+    use.unanswered().forEach(since -> unanswered.add(since.toString()));
+    object.add("unanswered", unanswered);
     return object;
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.toxiproxy.model;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -10,7 +11,12 @@ import org.apiguardian.api.API;
  *
  * @param upstream when a client last connected or sent a byte
  * @param downstream when the upstream last sent a byte
+ * @param unanswered for each open silenced connection with a request, since when it has waited
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
-public record LastUse(String proxy, Optional<Instant> upstream, Optional<Instant> downstream) {}
+public record LastUse(
+    String proxy,
+    Optional<Instant> upstream,
+    Optional<Instant> downstream,
+    List<Instant> unanswered) {}

@@ -254,7 +254,8 @@ final class Clients implements Connection.Owner {
 
   /** Returns when a client other than a probe last used the proxy. */
   LastUse lastUse() {
-    return new LastUse(proxy, at(ofAll.upstream()), at(ofAll.downstream()));
+    var unanswered = silent.stream().flatMap(one -> at(one.firstRequest()).stream()).toList();
+    return new LastUse(proxy, at(ofAll.upstream()), at(ofAll.downstream()), unanswered);
   }
 
   private Optional<Instant> at(Moment moment) {

@@ -104,6 +104,9 @@ final class Connection {
     if (isUsed) {
       silent.used();
     }
+    if (hasLostData || exchanges.awaitsResponse()) {
+      silent.requested();
+    }
   }
 
   void add(PlacedToxic placed) {

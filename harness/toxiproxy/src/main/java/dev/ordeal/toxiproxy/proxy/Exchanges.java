@@ -21,6 +21,10 @@ final class Exchanges {
     this.http = new HttpExchanges(faults, upstream, downstream);
   }
 
+  boolean awaitsResponse() {
+    return awaitsResponse;
+  }
+
   void fromClient(ByteBuffer bytes) {
     awaitsResponse = true;
     http.fromClient(bytes);

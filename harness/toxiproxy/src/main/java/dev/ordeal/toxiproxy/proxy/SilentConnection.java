@@ -16,6 +16,7 @@ final class SilentConnection {
   private final Peer client;
   private final Peer server;
   private final Consumer<SilentConnection> whenOver;
+  private final Moment firstRequest;
   private Runnable whenUsed;
 
   /**
@@ -34,6 +35,7 @@ final class SilentConnection {
     this.server = server;
     this.whenUsed = whenUsed;
     this.whenOver = whenOver;
+    this.firstRequest = new Moment(loop);
   }
 
   void start() {
@@ -47,6 +49,17 @@ final class SilentConnection {
     whenUsed = () -> {};
   }
 
+  /** Records that the client has sent data to which it will get no response. */
+  void requested() {
+    if (firstRequest.last().isEmpty()) {
+      firstRequest.isNow();
+    }
+  }
+
+  Moment firstRequest() {
+    return firstRequest;
+  }
+
   private void drain(Peer peer, Runnable atEnd) {
     peer.wantWrite(false);
     peer.start(
@@ -58,6 +71,9 @@ final class SilentConnection {
               atEnd.run();
             } else if (count > 0) {
               used();
+              if (peer.equals(client)) {
+                requested();
+              }
             }
           }
 

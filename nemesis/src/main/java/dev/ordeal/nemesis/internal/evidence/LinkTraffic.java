@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Network.Disturbance.Resetting;
 import dev.ordeal.harness.cluster.Network.Disturbance.Severed;
+import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.nemesis.internal.time.Polling;
@@ -138,7 +139,9 @@ public final class LinkTraffic {
   /** Returns an unconfirmed result if nodes bypass any of these links. */
   Optional<ProbeResult> bypass(Set<Link> disturbed) {
     return traffic
-        .flatMap(observed -> new UnusedLinks(observed, disturbed).past())
+        .flatMap(
+            observed ->
+                new UnusedLinks(observed, disturbed, cluster.capability(Services.class)).past())
         .map(how -> new ProbeResult(false, how));
   }
 
@@ -161,7 +164,8 @@ public final class LinkTraffic {
     } catch (InterruptedException early) {
       Thread.currentThread().interrupt();
     }
-    var unused = new UnusedLinks(traffic.orElseThrow(), disturbed);
+    var unused =
+        new UnusedLinks(traffic.orElseThrow(), disturbed, cluster.capability(Services.class));
     return new ProbeResult(false, unused.silence());
   }
 }

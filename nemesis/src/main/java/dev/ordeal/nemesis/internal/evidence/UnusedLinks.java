@@ -2,6 +2,8 @@ package dev.ordeal.nemesis.internal.evidence;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.Traffic;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,8 +25,10 @@ final class UnusedLinks {
 
   private final Traffic traffic;
   private final Set<Link> disturbed;
+  private final Optional<Services> services;
 
-  UnusedLinks(Traffic traffic, Set<Link> disturbed) {
+  UnusedLinks(Traffic traffic, Set<Link> disturbed, Optional<Services> services) {
+    this.services = services;
     this.traffic = traffic;
     this.disturbed = disturbed;
   }
@@ -46,10 +50,28 @@ final class UnusedLinks {
             + (isSilent ? " never used" : " sometimes bypasses")
             + " its address for "
             + first.to()
-            + HINT
+            + hint(first)
             + others(past)
-            + " They are connected directly; use .packets() on the backend to cut such"
-            + " connections");
+            + " They are connected directly"
+            + (services.isPresent()
+                ? ""
+                : "; use .packets() on the backend to cut such connections"));
+  }
+
+  private String hint(Link link) {
+    return service(link.to())
+        .map(to -> ": does it connect to ${" + to.name() + ".address}?")
+        .orElse(HINT);
+  }
+
+  private Optional<Member> service(String node) {
+    return services.flatMap(all -> all.of(node));
+  }
+
+  private boolean isDeclared(Link link) {
+    return service(link.from())
+        .flatMap(from -> service(link.to()).map(to -> from.dependencies().contains(to.name())))
+        .orElse(false);
   }
 
   private static Link back(Link link) {
@@ -82,7 +104,7 @@ final class UnusedLinks {
     var pairs =
         silent.stream()
             .filter(link -> !isOfClients(link))
-            .map(UnusedLinks::laterFirst)
+            .map(this::callerFirst)
             .distinct()
             .sorted(BY_NAME)
             .toList();
@@ -92,6 +114,11 @@ final class UnusedLinks {
     if (silent.isEmpty() && disturbed.stream().allMatch(UnusedLinks::isOfClients)) {
       return "the clients used these links, but only at startup or long before the fault:"
           + " do they switch from node.address() to an advertised address?"
+          + IF_MEANT;
+    }
+    if (silent.isEmpty() && services.isPresent()) {
+      return "the services used these links, but only at startup or long before the fault: is the"
+          + " dependent down, blocked or idle?"
           + IF_MEANT;
     }
     return silent.isEmpty()
@@ -108,9 +135,11 @@ final class UnusedLinks {
             + IF_MEANT;
   }
 
-  /** Dropping packets does not help with clients, which always connect through the proxies. */
+  /** A stack cannot drop packets, and clients always connect through the proxies. */
   private String fixes() {
-    return traffic.isAvoidable() && !disturbed.stream().allMatch(UnusedLinks::isOfClients)
+    return services.isEmpty()
+            && traffic.isAvoidable()
+            && !disturbed.stream().allMatch(UnusedLinks::isOfClients)
         ? " To cut direct connections, use .packets() on the backend." + IF_MEANT
         : IF_MEANT;
   }
@@ -123,14 +152,17 @@ final class UnusedLinks {
     return ofClients.from().equals(Network.CLIENTS) ? ofClients.to() : ofClients.from();
   }
 
-  /** Puts the later node first, because it is usually the one that should have connected. */
-  private static Link laterFirst(Link link) {
+  /** Puts the dependent first. Among peers, the later node is usually the one that connects. */
+  private Link callerFirst(Link link) {
+    if (isDeclared(link) != isDeclared(back(link))) {
+      return isDeclared(link) ? link : back(link);
+    }
     return link.from().compareTo(link.to()) < 0 ? back(link) : link;
   }
 
   private String neverSpoke(Link pair) {
     return traffic.isAvoidable()
-        ? pair.from() + " never used its address for " + pair.to() + HINT
+        ? pair.from() + " never used its address for " + pair.to() + hint(pair)
         : pair.from() + " and " + pair.to() + " never communicated: do they need to?";
   }
 }

@@ -150,7 +150,7 @@ public final class DiskFaults {
       var disks = Capabilities.disks(cluster, what);
       var chosen = ChosenNodes.of(parameters, cluster, what);
       if (chosen.isEmpty()) {
-        return Effect.noTarget(parameters);
+        return chosen.noTarget();
       }
       var counts = DiskCounts.from(disks, chosen.nodes());
       undo.probeAtHeal(() -> counts.met(count, counted));

@@ -56,7 +56,7 @@ record NodeEnding(
   public Effect inject(Parameters parameters, Cluster cluster, Undo undo) {
     var chosen = ChosenNodes.of(parameters, cluster, verb() + " nodes");
     if (chosen.isEmpty()) {
-      return Effect.noTarget(parameters);
+      return chosen.noTarget();
     }
     var outage = undo.outage(chosen.processes());
     var begun = new Strike(chosen, cluster, undo, outage, new ArrayList<>());

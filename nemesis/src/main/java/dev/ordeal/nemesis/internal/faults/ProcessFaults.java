@@ -114,7 +114,7 @@ public final class ProcessFaults {
     public Effect inject(Parameters parameters, Cluster cluster, Undo undo) {
       var chosen = ChosenNodes.of(parameters, cluster, verb() + " nodes");
       if (chosen.isEmpty()) {
-        return Effect.noTarget(parameters);
+        return chosen.noTarget();
       }
       var results = new ArrayList<ProbeResult>();
       back.accept(chosen, undo);

@@ -13,23 +13,36 @@ import java.util.Map;
  * already down.
  *
  * @param nodes the nodes, in the cluster's order
+ * @param down the names of the targets that are down
  * @param processes controls their processes
  * @param probe probes them
  * @param parameters the parameters of the injection
  */
 public record ChosenNodes(
-    List<Node> nodes, Processes processes, NodeProbe probe, Parameters parameters) {
+    List<Node> nodes,
+    List<String> down,
+    Processes processes,
+    NodeProbe probe,
+    Parameters parameters) {
 
   /** Resolves the targets in these parameters against the current state of the cluster. */
   public static ChosenNodes of(Parameters parameters, Cluster cluster, String what) {
     var processes = Capabilities.require(cluster, Processes.class, what);
-    var alive = parameters.nodes(cluster).stream().filter(processes::alive).toList();
-    return new ChosenNodes(alive, processes, new NodeProbe(cluster, processes, alive), parameters);
+    var targets = parameters.nodes(cluster);
+    var alive = targets.stream().filter(processes::alive).toList();
+    var down = targets.stream().filter(node -> !alive.contains(node)).map(Node::name).toList();
+    return new ChosenNodes(
+        alive, down, processes, new NodeProbe(cluster, processes, alive), parameters);
   }
 
   /** Returns whether no target is alive. */
   public boolean isEmpty() {
     return nodes.isEmpty();
+  }
+
+  /** Returns the outcome of an injection for which no target is alive. */
+  public Effect noTarget() {
+    return Effect.noTarget(parameters, down);
   }
 
   /** Returns the node names and the other parameters, for the history. */

@@ -38,7 +38,7 @@ public record EachNode(String what, BiConsumer<Node, Cluster> support, Hit hit)
   public Effect inject(Parameters parameters, Cluster cluster, Undo undo) throws Exception {
     var chosen = ChosenNodes.of(parameters, cluster, what);
     if (chosen.isEmpty()) {
-      return Effect.noTarget(parameters);
+      return chosen.noTarget();
     }
     var results = new ArrayList<ProbeResult>();
     for (Node node : chosen.nodes()) {

@@ -20,8 +20,17 @@ public record Effect(Map<String, Object> done, ProbeResult probe) {
 
   /** Returns the outcome of an injection that found no target. */
   public static Effect noTarget(Parameters parameters) {
+    return noTarget(parameters, List.of());
+  }
+
+  /** Returns the outcome of an injection whose targets, if there are any, are all down. */
+  public static Effect noTarget(Parameters parameters, List<String> down) {
+    String why =
+        down.isEmpty()
+            ? ""
+            : ": " + String.join(", ", down) + (down.size() == 1 ? " is down" : " are down");
     var done = new LinkedHashMap<String, Object>();
-    done.put("failed", "no node matches '" + parameters.text(Parameters.TARGETS) + "'");
+    done.put("failed", "no node matches '" + parameters.text(Parameters.TARGETS) + "'" + why);
     done.put("nodes", List.of());
     return new Effect(done, new ProbeResult(false, ""));
   }
