@@ -67,7 +67,6 @@ public record DirectConnections(Set<Link> links, boolean isComplete) {
         .toList();
   }
 
-  /** Splits each socket's line into its fields: number, local end, remote end, state, and more. */
   /** Returns the connections of this and of another group of nodes. */
   public DirectConnections and(DirectConnections others) {
     var all = new LinkedHashSet<>(links);
@@ -75,6 +74,7 @@ public record DirectConnections(Set<Link> links, boolean isComplete) {
     return new DirectConnections(all, isComplete && others.isComplete);
   }
 
+  /** Splits each socket's line into its fields: number, local end, remote end, state, and more. */
   private static Stream<String[]> fields(List<String> lines) {
     return lines.stream()
         .map(line -> line.strip().split(" +"))

@@ -321,7 +321,6 @@ public final class Supervisor implements Supervision {
     return failures(all, NodeStart::failure);
   }
 
-  /** Waits a moment for the starts to end, and returns whether they have. */
   /** Returns the longest start timeout among the starts that are still pending. */
   private Duration timeout(List<NodeStart> all) {
     return all.stream()
@@ -331,6 +330,7 @@ public final class Supervisor implements Supervision {
         .orElse(Duration.ZERO);
   }
 
+  /** Waits a moment for the starts to end, and returns whether they have. */
   private static boolean areDone(List<NodeStart> all) {
     var results = all.stream().map(NodeStart::result).toArray(CompletableFuture<?>[]::new);
     try {
