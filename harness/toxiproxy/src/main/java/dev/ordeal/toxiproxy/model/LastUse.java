@@ -19,4 +19,9 @@ public record LastUse(
     String proxy,
     Optional<Instant> upstream,
     Optional<Instant> downstream,
-    List<Instant> unanswered) {}
+    List<Instant> unanswered) {
+  /** Creates an instance for a proxy without silenced connections. */
+  public LastUse(String proxy, Optional<Instant> upstream, Optional<Instant> downstream) {
+    this(proxy, upstream, downstream, List.of());
+  }
+}
