@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.StreamSupport;
 
 /**
  * A value in the output of {@code docker compose config}, which may be absent.
@@ -30,7 +31,9 @@ record Setting(String path, JsonElement value) {
 
   List<Setting> items() {
     return value.isJsonArray()
-        ? value.getAsJsonArray().asList().stream().map(item -> new Setting(path, item)).toList()
+        ? StreamSupport.stream(value.getAsJsonArray().spliterator(), false)
+            .map(item -> new Setting(path, item))
+            .toList()
         : List.of();
   }
 
