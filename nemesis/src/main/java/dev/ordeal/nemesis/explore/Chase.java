@@ -68,7 +68,7 @@ final class Chase {
     if (!profile.layout().isSimulated() || profile.isSparse() || profile.events().isEmpty()) {
       return 0;
     }
-    return profile.events().contains(LEAD) ? 0.55 : 0.25;
+    return profile.events().contains(LEAD) ? 0.5 : 0.25;
   }
 
   /** Returns the steps for a run of this number of seconds. */
@@ -122,17 +122,17 @@ final class Chase {
   /** Returns a way to take the role from the node that has it, as far as the model allows. */
   private Supplier<Fault> way() {
     double choice = style.between(0, 1);
-    if (choice < 0.65 && affectsAll(FaultClass.PARTITION) && nodes.size() > 1) {
+    if (choice < 0.65 && profile.affectsAll(FaultClass.PARTITION) && nodes.size() > 1) {
       var links = linksToMajority();
       return () -> Fault.partition(links.get());
-    } else if (choice < 0.73 && affectsAll(FaultClass.REORDERING) && nodes.size() > 1) {
+    } else if (choice < 0.73 && profile.affectsAll(FaultClass.REORDERING) && nodes.size() > 1) {
       var links = linksToMajority();
       return () -> Fault.holdMessages(links.get(), Messages.ANY);
-    } else if (choice < 0.83 && affectsAll(FaultClass.PAUSE)) {
+    } else if (choice < 0.83 && profile.affectsAll(FaultClass.PAUSE)) {
       return () -> Fault.pause(IT);
-    } else if (choice < 0.93 && affectsAll(FaultClass.POWER_LOSS)) {
+    } else if (choice < 0.93 && profile.affectsAll(FaultClass.POWER_LOSS)) {
       return () -> Fault.powerLoss(IT);
-    } else if (affectsAll(FaultClass.CRASH)) {
+    } else if (profile.affectsAll(FaultClass.CRASH)) {
       return () -> Fault.kill(IT);
     }
     return any(style.one(profile.classes()));
@@ -170,12 +170,7 @@ final class Chase {
   }
 
   private Supplier<Fault> any(FaultClass type) {
-    return new Faults(type, affectsAll(type) && style.chance(0.3), profile, style, draws)
+    return new Faults(type, profile.affectsAll(type) && style.chance(0.3), profile, style, draws)
         .stream(type);
-  }
-
-  /** Returns whether faults of the class may affect whichever node fires the trigger. */
-  private boolean affectsAll(FaultClass type) {
-    return profile.victims(type).equals(nodes);
   }
 }

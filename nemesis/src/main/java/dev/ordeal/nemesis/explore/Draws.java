@@ -70,6 +70,12 @@ final class Draws {
     return kept;
   }
 
+  /** Returns the values in a random order. */
+  <T> List<T> shuffled(List<T> values) {
+    var left = new ArrayList<>(values);
+    return values.stream().map(any -> left.remove(below(left.size()))).toList();
+  }
+
   /** Converts seconds to a duration of whole milliseconds, and of at least one. */
   static Duration millis(double seconds) {
     return Duration.ofMillis(Math.max(1, Math.round(seconds * 1e9 / MILLISECOND)));

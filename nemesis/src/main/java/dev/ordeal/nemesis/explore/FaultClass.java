@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.explore;
 
+import java.util.List;
 import java.util.Locale;
 
 /** A class of faults that a system may claim to tolerate; see {@link FaultModel}. */
@@ -32,6 +33,9 @@ public enum FaultClass {
   MEMBERSHIP,
   /** Old messages that arrive again. Simulation only, and not in the standard model. */
   DUPLICATION;
+
+  /** The classes that end a node's process. */
+  static final List<FaultClass> CRASHES = List.of(CRASH, POWER_LOSS);
 
   /** Returns whether the faults of this class affect links rather than nodes. */
   boolean isOfLinks() {

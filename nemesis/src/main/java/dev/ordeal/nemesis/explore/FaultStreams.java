@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.explore;
 
-import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.Timeline;
 import dev.ordeal.nemesis.Trigger;
@@ -30,9 +29,7 @@ final class FaultStreams {
 
   private static final double REAL_DURATION = 0.1;
 
-  private static final Set<FaultClass> PARTITIONS = EnumSet.of(FaultClass.PARTITION);
-  private static final Set<FaultClass> CRASHES =
-      EnumSet.of(FaultClass.CRASH, FaultClass.POWER_LOSS);
+  private static final List<FaultClass> PARTITIONS = List.of(FaultClass.PARTITION);
 
   private static final Set<FaultClass> DISKS =
       EnumSet.of(FaultClass.SLOW_DISK, FaultClass.DISK_ERROR, FaultClass.CORRUPTION);
@@ -55,8 +52,13 @@ final class FaultStreams {
     boolean isShared = shared.chance(0.5);
     var steps = new ArrayList<Timeline.Step>();
     var seeds = profile.streamSeeds();
-    if (shared.chance(Chase.share(profile))) {
-      steps.addAll(new Chase(profile, new Draws(seeds.get(0)), draws).during(time));
+    double pattern = shared.between(0, 1);
+    if (pattern < Race.share(profile) + Chase.share(profile)) {
+      var style = new Draws(seeds.get(0));
+      steps.addAll(
+          pattern < Race.share(profile)
+              ? new Race(profile, style, draws).during(time)
+              : new Chase(profile, style, draws).during(time));
       // Most other streams would keep the cluster from electing the next node.
       seeds = seeds.stream().skip(1).filter(seed -> new Draws(~seed).chance(0.3)).toList();
     }
@@ -92,7 +94,10 @@ final class FaultStreams {
   private FaultClass anyClass(Draws style) {
     var classes = profile.classes();
     double choice = style.between(0, 1);
-    var usual = classes.stream().filter((choice < 0.3 ? PARTITIONS : CRASHES)::contains).toList();
+    var usual =
+        classes.stream()
+            .filter((choice < 0.3 ? PARTITIONS : FaultClass.CRASHES)::contains)
+            .toList();
     return style.one(choice < 0.55 && !usual.isEmpty() ? usual : classes);
   }
 
@@ -140,7 +145,7 @@ final class FaultStreams {
 
   /** Returns the class of crash that follows each fault of a stream, if the stream has one. */
   private Optional<FaultClass> followingCrash(FaultClass type, Draws style) {
-    var crashes = profile.classes().stream().filter(CRASHES::contains).toList();
+    var crashes = profile.classes().stream().filter(FaultClass.CRASHES::contains).toList();
     return DISKS.contains(type) && !crashes.isEmpty() && style.chance(0.7)
         ? Optional.of(style.one(crashes))
         : Optional.empty();
@@ -159,9 +164,7 @@ final class FaultStreams {
     Duration offset = Draws.millis(Draws.seconds(step.lasting()) * draws.between(0, 1));
     return Optional.of(
         Timeline.Step.of(
-            step.at().plus(offset),
-            crash == FaultClass.CRASH ? Fault.kill(targets) : Fault.powerLoss(targets),
-            Draws.millis(downtime)));
+            step.at().plus(offset), Faults.crash(crash, targets), Draws.millis(downtime)));
   }
 
   /** Chooses an event. The rarer half of the events is three times as likely as the other. */

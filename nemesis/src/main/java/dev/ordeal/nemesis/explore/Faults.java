@@ -78,6 +78,11 @@ final class Faults {
     };
   }
 
+  /** Returns the fault of one of {@link FaultClass#CRASHES}. */
+  static Fault crash(FaultClass type, Targets targets) {
+    return type == FaultClass.CRASH ? Fault.kill(targets) : Fault.powerLoss(targets);
+  }
+
   /** Returns the class of a fault that {@link #stream} returns. */
   static FaultClass classOf(String kind) {
     return switch (kind) {

@@ -108,6 +108,11 @@ final class Profile {
     return victims.getOrDefault(type, List.of());
   }
 
+  /** Returns whether the faults of a class may affect every node that is not exempt. */
+  boolean affectsAll(FaultClass type) {
+    return victims(type).equals(layout().nodes());
+  }
+
   List<Trigger> events() {
     return events;
   }

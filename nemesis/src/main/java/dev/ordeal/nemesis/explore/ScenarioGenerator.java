@@ -159,6 +159,10 @@ final class ScenarioGenerator {
       double share = Draws.rounded(style.magnitude(type.equals(Messages.ANY) ? 0.05 : 0.3, 1));
       faults.add(Fault.repeatMessages(everybody(FaultClass.DUPLICATION), type, share));
     }
+    if (profile.layout().nodes().size() > 3 && has(FaultClass.MEMBERSHIP, 0.3, style)) {
+      // Majorities of an even number of members overlap in other ways than those of an odd one.
+      faults.add(Fault.leave(Targets.named(style.one(profile.victims(FaultClass.MEMBERSHIP)))));
+    }
     return faults.stream()
         .map(fault -> Timeline.Step.of(Duration.ZERO, fault, Draws.millis(time * 2)))
         .toList();

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.explore;
 import static dev.ordeal.nemesis.explore.FaultClass.CRASH;
 import static dev.ordeal.nemesis.explore.FaultClass.MEMBERSHIP;
 import static dev.ordeal.nemesis.explore.FaultClass.PARTITION;
+import static dev.ordeal.nemesis.explore.FaultClass.PAUSE;
 import static dev.ordeal.nemesis.explore.FaultClass.POWER_LOSS;
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.harness.HarnessFailure;
 import dev.ordeal.harness.InconclusiveError;
 import dev.ordeal.harness.Trial;
@@ -29,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +140,26 @@ class ExplorationTest {
     }
     assertThat(kinds).containsExactlyInAnyOrder("partition", "kill", "power-loss", "torn-write");
     assertThat(everCrashed).isEqualTo(Set.of("n1", "n2"));
+  }
+
+  @Test
+  void two_paused_rivals_resume_just_after_the_other_node_has_restarted() {
+    assertThat(histories(FaultModel.of(CRASH, PAUSE), 40)).anyMatch(ExplorationTest::hasRace);
+  }
+
+  private static boolean hasRace(History history) {
+    var faults = FaultTimeline.inferred(history).faults();
+    return faults.stream()
+        .filter(pause -> pause.kind().equals("pause") && pause.targets().nodes().size() == 2)
+        .anyMatch(pause -> faults.stream().anyMatch(kill -> endsJustBefore(kill, pause)));
+  }
+
+  private static boolean endsJustBefore(AppliedFault kill, AppliedFault pause) {
+    long gap = pause.healed().time() - kill.healed().time();
+    return kill.isCrash()
+        && Collections.disjoint(kill.targets().nodes(), pause.targets().nodes())
+        && gap > 0
+        && gap < Duration.ofMillis(5).toNanos();
   }
 
   @Test
