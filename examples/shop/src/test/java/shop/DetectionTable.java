@@ -39,6 +39,16 @@ class DetectionTable {
           Bug.NO_SOCKET_TIMEOUT, "^no-progress|missing from",
           Bug.NO_COMPENSATION, "missing from sales|is in charges");
 
+  /** The lines between which each bug strikes. A sweep must blame one of them. */
+  private static final Map<Bug, String> CULPRITS =
+      Map.of(
+          Bug.DUAL_WRITE, "after Connection.commit at Orders|at Events.java:51",
+          Bug.RETRIED_COMMIT, "after Connection.commit at Orders",
+          Bug.EARLY_ACK, "at Inbox.java:38|at Shipping.java:28",
+          Bug.NO_COMPENSATION, "at (Payments.java:33|Orders.java:(41|47|55)|Stock|Events.java:38)");
+
+  private static final boolean SWEEPS = Boolean.getBoolean("shop.sweep");
+
   private record Result(Bug bug, long seed, boolean expected, String found, String where) {
     @Override
     public String toString() {
@@ -67,18 +77,21 @@ class DetectionTable {
   private static List<Bug> bugs() {
     String names = System.getProperty("shop.bugs", "");
     return names.isEmpty()
-        ? List.of(Bug.values())
+        ? Stream.of(Bug.values())
+            .filter(bug -> !SWEEPS || bug == Bug.NONE || CULPRITS.containsKey(bug))
+            .toList()
         : Stream.of(names.split(",")).map(Bug::valueOf).toList();
   }
 
   private static Result run(Bug bug, long seed) {
     try {
       Trial trial = Trial.named("shop-" + bug).seed(seed).quiet();
-      Run run = Boolean.getBoolean("shop.sweep") ? sweep(trial, bug) : ShopTest.run(trial, bug);
+      Run run = SWEEPS ? sweep(trial, bug) : ShopTest.run(trial, bug);
       boolean expected =
           bug == Bug.NONE
               ? run.outcome() == Outcome.VALID
-              : run.verdict().anomalies().stream().anyMatch(anomaly -> isSymptom(anomaly, bug));
+              : run.verdict().anomalies().stream().anyMatch(anomaly -> isSymptom(anomaly, bug))
+                  && (!SWEEPS || isCulprit(culprit(run), bug));
       String found = run.outcome() + " " + run.verdict().counts().keySet() + culprit(run);
       return new Result(bug, seed, expected, found, "" + run.directory());
     } catch (Exception | AssertionError failure) {
@@ -89,7 +102,8 @@ class DetectionTable {
   private static Run sweep(Trial trial, Bug bug) throws IOException {
     try (var stub = new PaymentStub()) {
       var stack = ShopTrial.stack(Servers.postgres("db"), Servers.redis("redis"), stub, bug);
-      return ShopTrial.of(trial, stack, stub).faults(Plan.sweep()).time(ofMinutes(15)).run();
+      var sweep = ShopTrial.of(trial, stack, stub).faults(Plan.sweep());
+      return sweep.pace(0.3).time(ofMinutes(15)).run();
     }
   }
 
@@ -97,6 +111,10 @@ class DetectionTable {
   private static String culprit(Run run) {
     var line = Pattern.compile("culprit: +([^,]*)").matcher(run.text());
     return line.find() ? " " + line.group(1) : "";
+  }
+
+  private static boolean isCulprit(String culprit, Bug bug) {
+    return Pattern.compile(CULPRITS.getOrDefault(bug, "")).matcher(culprit).find();
   }
 
   private static boolean isSymptom(Anomaly anomaly, Bug bug) {

@@ -220,7 +220,7 @@ final class Driver {
         new IgnoringObservers(trial.faults().schedule(cluster, trial.time())).onNemesisHearingAll();
     var work =
         trial.faults().endsTrial()
-            ? new UntilFaultsEnd(faults, load)
+            ? new UntilFaultsEnd(faults, load, false)
             : Generators.any(load, faults);
     boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
     return isReal && !trial.faults().kinds().isEmpty()

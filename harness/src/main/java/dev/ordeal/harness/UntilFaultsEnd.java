@@ -1,27 +1,32 @@
 package dev.ordeal.harness;
 
+import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
 
-/** Runs the workload beside the faults, and ends as soon as the faults do. */
-record UntilFaultsEnd(Generator faults, Generator workload) implements Generator {
+/**
+ * Runs the workload beside the faults, and ends as soon as the faults do.
+ *
+ * @param isPaused whether the workload waits for a fault that must affect only one operation
+ */
+record UntilFaultsEnd(Generator faults, Generator workload, boolean isPaused) implements Generator {
 
   @Override
   public Next next(Context context) {
     Next fault = faults.next(context);
     if (fault instanceof Exhausted
         || (fault instanceof Emit due && due.op().time() <= context.time())) {
-      return fault.withRest(rest -> new UntilFaultsEnd(rest, workload));
+      return fault.withRest(rest -> new UntilFaultsEnd(rest, workload, isPaused));
     }
     Generator waiting = fault instanceof Pending pending ? pending.rest() : faults;
     long wake = wake(fault);
-    Next work = workload.next(context);
+    Next work = isPaused ? new Pending(Long.MAX_VALUE, workload) : workload.next(context);
     if (work instanceof Emit due && due.op().time() <= context.time()) {
-      return new Emit(due.op(), new UntilFaultsEnd(waiting, due.rest()));
+      return new Emit(due.op(), new UntilFaultsEnd(waiting, due.rest(), false));
     }
     Generator idle = work instanceof Pending pending ? pending.rest() : workload;
-    return new Pending(Math.min(wake, wake(work)), new UntilFaultsEnd(waiting, idle));
+    return new Pending(Math.min(wake, wake(work)), new UntilFaultsEnd(waiting, idle, isPaused));
   }
 
   private static long wake(Next next) {
@@ -32,6 +37,9 @@ record UntilFaultsEnd(Generator faults, Generator workload) implements Generator
 
   @Override
   public Generator update(Context context, Op event) {
-    return new UntilFaultsEnd(faults.update(context, event), workload.update(context, event));
+    boolean pauses =
+        event.isNemesis() && event.type().completes() ? PointTable.isIsolated(event) : isPaused;
+    return new UntilFaultsEnd(
+        faults.update(context, event), workload.update(context, event), pauses);
   }
 }

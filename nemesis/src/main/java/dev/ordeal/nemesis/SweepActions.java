@@ -4,15 +4,21 @@ import dev.ordeal.agent.Call;
 import dev.ordeal.agent.PointName;
 import dev.ordeal.agent.Protocol.Failure;
 import dev.ordeal.nemesis.Sweep.Action;
+import dev.ordeal.nemesis.internal.triggers.PointSweeper.Due;
+import dev.ordeal.nemesis.internal.triggers.PointSweeper.Timing;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
 /** Decides which faults a sweep injects at a point. */
 record SweepActions(Set<Action> actions) {
 
-  /** Returns the kinds of fault for a point, the cheapest first. */
-  List<String> at(String point, Failure failure, boolean isAtStart) {
+  /** How often a call throws after its effect. What a retry then does depends on the data. */
+  private static final int LOST_RESPONSES = 4;
+
+  /** Returns the faults for a point, the cheapest first. */
+  List<Due> at(String point, Failure failure, boolean isAtStart) {
     var name = PointName.parse(point);
     boolean fails =
         !isAtStart
@@ -20,20 +26,33 @@ record SweepActions(Set<Action> actions) {
                 || (failure == Failure.DISK && actions.contains(Action.DISK_ERROR)));
     // A crash before a call leaves the same state as a crash after the thread's previous effect.
     boolean isAfterEffect = name.isAfter() && !name.call().equals(Call.QUERY.words());
-    boolean isDelayed = actions.contains(Action.DELAY) && !name.isAfter() && !isAtStart;
-    var chosen = new ArrayList<Action>();
+    var chosen = new ArrayList<Due>();
     if (fails) {
-      chosen.add(Action.NETWORK_ERROR);
+      var exception = due(Action.NETWORK_ERROR, Timing.IMMEDIATE);
+      chosen.addAll(Collections.nCopies(isAfterEffect ? LOST_RESPONSES : 1, exception));
     }
-    if (isDelayed) {
-      chosen.add(Action.DELAY);
+    if (actions.contains(Action.DELAY) && !name.isAfter() && !isAtStart) {
+      chosen.add(due(Action.DELAY, Timing.IMMEDIATE));
     }
-    if (actions.contains(Action.CRASH) && (isAfterEffect || chosen.isEmpty())) {
-      chosen.add(Action.CRASH);
+    for (Action crash : List.of(Action.CRASH, Action.POWER_LOSS)) {
+      if (actions.contains(crash) && (isAfterEffect || chosen.isEmpty())) {
+        chosen.add(due(crash, isAtStart ? Timing.IMMEDIATE : timingOfCrash(name)));
+      }
     }
-    if (actions.contains(Action.POWER_LOSS) && (isAfterEffect || chosen.isEmpty())) {
-      chosen.add(Action.POWER_LOSS);
-    }
-    return chosen.stream().map(action -> action.fault().inject()).toList();
+    return chosen;
+  }
+
+  /**
+   * An isolated crash interrupts only the thread at the point, so that point is to blame. But a
+   * node may have sent an acknowledgement for work that another thread has yet to do, and only an
+   * immediate crash shows that. Such crashes come last, so that they do not hide a better witness.
+   */
+  private static Timing timingOfCrash(PointName name) {
+    boolean hasSent = name.isAfter() && name.call().equals(Call.SOCKET_WRITE.words());
+    return hasSent ? Timing.LAST : Timing.ISOLATED;
+  }
+
+  private static Due due(Action action, Timing timing) {
+    return new Due(action.fault().inject(), timing);
   }
 }

@@ -6,8 +6,10 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.agent.Protocol.Failure;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
@@ -21,16 +23,21 @@ import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.Sweep.Action;
 import dev.ordeal.nemesis.explore.Counterexample;
+import dev.ordeal.nemesis.internal.triggers.PointSweeper.Due;
+import dev.ordeal.nemesis.internal.triggers.PointSweeper.Timing;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.run.Outcome;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +115,40 @@ class SweepTest {
                 + " after socket read, kill after socket write, kill before file create, kill"
                 + " before file delete, kill before file rename, kill before file write]");
     assertThat(run.assertValid().text()).contains("12 of 12 points exercised");
+    assertThat(isolatedPoints(run))
+        .hasSize(7)
+        .noneMatch(point -> point.matches("after socket write.*|.* file delete.*"));
+  }
+
+  /** Returns the points of the crashes before which the clients paused. */
+  private static List<String> isolatedPoints(Run run) {
+    var points = new ArrayList<String>();
+    boolean isPaused = false;
+    for (Op op : run.history()) {
+      if (op.isNemesis() && op.type().completes()) {
+        if (isPaused) {
+          assertThat(op.f()).isEqualTo("kill");
+          points.add(String.valueOf(((Map<?, ?>) op.value()).get("at")));
+        }
+        isPaused = PointTable.isIsolated(op);
+      } else if (isPaused && !op.isNemesis()) {
+        assertThat(op.type())
+            .as("an event between a hit and its crash")
+            .isNotEqualTo(Op.Type.INVOKE);
+      }
+    }
+    return points;
+  }
+
+  @Test
+  void a_lost_response_to_a_commit_is_repeated_and_a_crash_after_a_send_comes_last() {
+    var actions = new SweepActions(Set.of(Action.CRASH, Action.NETWORK_ERROR));
+    var exception = new Due("fail-call", Timing.IMMEDIATE);
+    assertThat(actions.at("after Connection.commit at A.java:1", Failure.NETWORK, false))
+        .containsExactly(
+            exception, exception, exception, exception, new Due("kill", Timing.ISOLATED));
+    assertThat(actions.at("after socket write at A.java:1", Failure.NONE, false))
+        .containsExactly(new Due("kill", Timing.LAST));
   }
 
   @Test
@@ -119,6 +160,10 @@ class SweepTest {
     assertThat(run.text()).containsPattern("culprit: +crash " + CREATE + ":\\d+, on n1");
     assertThat(Counterexample.shrink(run, Duration.ofNanos(1)).plan().text())
         .containsPattern("when n1 reaches \"" + CREATE + ":\\d+\": kill n1");
+
+    String confirming =
+        run.text().replaceFirst("(?s).*to confirm: +-Dordeal.plan='([^']*)'.*", "$1");
+    trial(true, Plan.parse(confirming)).time(ofSeconds(3)).run().assertAnomaly("duplicate-id");
   }
 
   @Test

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * points of their start-up, and then ends.
  *
  * @param round the number of faults so far
- * @param due when the stage ends, or before a watch, how long that will last
+ * @param due when the stage ends, or before a watch or a fault-free period, how long that will last
  * @param successes the operations that have succeeded in this stage
  * @param running the schedules of single faults that have not ended
  * @param unrestarted the nodes whose start may still reach a point
@@ -40,6 +40,9 @@ public record SweepSchedule(
 
   private static final long FIRST_CALM = Duration.ofSeconds(2).toNanos();
   private static final long CALM = Duration.ofMillis(300).toNanos();
+
+  /** The time that a node gets to finish an operation, including what it does in the background. */
+  private static final long SETTLING = Duration.ofSeconds(1).toNanos();
 
   /** How long to wait for a new point when no known one is left. */
   private static final long LAST_WAIT = Duration.ofSeconds(2).toNanos();
@@ -112,7 +115,7 @@ public record SweepSchedule(
     long now = context.time();
     return switch (stage) {
       case BEGIN -> emit(list(Map.of()), in(Stage.CALM, now + FIRST_CALM), context);
-      case STRIKING -> in(Stage.CALM, now + CALM).advance(context);
+      case STRIKING -> in(Stage.CALM, now + due).advance(context);
       case CALM -> {
         long end = successes < SUCCESSES ? due + settings.patience : due;
         yield now < end
@@ -143,15 +146,16 @@ public record SweepSchedule(
     others.remove(node);
     return in(Stage.RESTARTING, 0)
         .with(others, true)
-        .starting(KILL, node, "restart " + node)
+        .starting(KILL, node, "restart " + node, 0)
         .next(context);
   }
 
-  private SweepSchedule starting(String kind, String node, String part) {
+  private SweepSchedule starting(String kind, String node, String part, long delay) {
     FaultOps fault = Objects.requireNonNull(settings.faults.get(kind), kind).on(node);
     long lasting = (kind.equals("delay-call") ? DELAY : OTHER_FAULT).toNanos();
     var entry =
-        new TimelineSchedule.Entry(0, Optional.empty(), 0, fault, lasting, Optional.empty(), false);
+        new TimelineSchedule.Entry(
+            delay, Optional.empty(), 0, fault, lasting, Optional.empty(), false);
     var all = new ArrayList<>(running);
     all.add(
         OwnOps.of(
@@ -193,7 +197,7 @@ public record SweepSchedule(
     } else if (event.f().equals(PointTable.MARK)) {
       return updated.listed(value);
     } else if (event.f().equals(ProgressMarks.HIT) && watchId().equals(value.get("id"))) {
-      return updated.hit(value);
+      return updated.hit(value, PointTable.isIsolated(event));
     }
     boolean isHeal =
         settings.faults.values().stream().anyMatch(fault -> fault.heal().equals(event.f()));
@@ -210,7 +214,7 @@ public record SweepSchedule(
     return (stage == Stage.LISTING ? in(next, waiting) : this).with(nodes, isAtStarts);
   }
 
-  private SweepSchedule hit(Map<?, ?> value) {
+  private SweepSchedule hit(Map<?, ?> value, boolean isIsolated) {
     if (stage != Stage.WAITING && stage != Stage.RESTARTING) {
       return this;
     }
@@ -219,8 +223,11 @@ public record SweepSchedule(
     if (isAtStarts) {
       nodes.add(node);
     }
-    var struck = starting(String.valueOf(value.get(PointTable.FAULT)), node, "point");
+    String kind = String.valueOf(value.get(PointTable.FAULT));
+    var struck = starting(kind, node, "point", isIsolated ? SETTLING : 0);
+    // The operations that began before this fault must be finished before the next one.
+    long calm = isIsolated || isAtStarts ? CALM : SETTLING;
     return new SweepSchedule(
-        settings, Stage.STRIKING, round + 1, 0, 0, struck.running, nodes, isAtStarts);
+        settings, Stage.STRIKING, round + 1, calm, 0, struck.running, nodes, isAtStarts);
   }
 }

@@ -13,13 +13,16 @@ import dev.ordeal.harness.cluster.internal.shared.JvmPoints.Hit;
 import dev.ordeal.harness.cluster.internal.shared.JvmPoints.Point;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.injection.Holds;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +36,26 @@ public final class PointSweeper implements Condition, Nemesis {
   /** The field with the number of points of running nodes that still need a fault. */
   public static final String PENDING = "pending";
 
-  /** Returns the kinds of fault for a point, in the order in which they are injected. */
+  /** How long no other point must have been reached before the {@link Timing#LAST} faults begin. */
+  private static final Executor LATER =
+      CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Runnable::run);
+
+  /** Returns the faults for a point, in the order in which they are injected. */
   public interface Faults {
-    List<String> at(String point, Failure failure, boolean isAtStart);
+    List<Due> at(String point, Failure failure, boolean isAtStart);
+  }
+
+  /** A kind of fault that a point needs. */
+  public record Due(String kind, Timing timing) {}
+
+  /** When a fault is injected. */
+  public enum Timing {
+    /** As soon as a thread is at the point. */
+    IMMEDIATE,
+    /** When the clients have paused, and the other threads have had time to finish their work. */
+    ISOLATED,
+    /** Immediately too, but only after the faults at other points. */
+    LAST
   }
 
   private final Function<Cluster, List<Node>> targets;
@@ -47,10 +67,11 @@ public final class PointSweeper implements Condition, Nemesis {
   private final Set<State> unrecorded = new LinkedHashSet<>();
   private List<Node> nodes = List.of();
   private JvmPoints.@Nullable Armed armed;
+  private boolean isInLastPart;
 
   private static final class State {
     Point point;
-    final Set<String> injected = new HashSet<>();
+    final List<String> injected = new ArrayList<>();
 
     State(Point point) {
       this.point = point;
@@ -105,7 +126,7 @@ public final class PointSweeper implements Condition, Nemesis {
       processes.startTogether(down);
     }
     value.put(PointTable.FOUND, found());
-    value.put(PENDING, pending());
+    value.put(PENDING, (long) pending().size());
     return value;
   }
 
@@ -127,10 +148,12 @@ public final class PointSweeper implements Condition, Nemesis {
     return nodes;
   }
 
-  private synchronized long pending() {
+  /** Returns the next fault of each point that a running node reaches. */
+  private synchronized List<Due> pending() {
     return points.values().stream()
-        .filter(state -> !state.point.isAtStart() && next(state, state.point.failure()).isPresent())
-        .count();
+        .filter(state -> !state.point.isAtStart())
+        .flatMap(state -> next(state, state.point.failure()).stream())
+        .toList();
   }
 
   private synchronized List<Map<String, Object>> found() {
@@ -177,15 +200,24 @@ public final class PointSweeper implements Condition, Nemesis {
     State state = points.computeIfAbsent(point.name(), any -> new State(merged));
     state.point = merged;
     unrecorded.add(state);
-    if (armed != null && next(state, merged.failure()).isPresent()) {
-      armed.add(point.name(), true);
+    arm(state);
+  }
+
+  private void arm(State state) {
+    var due = next(state, state.point.failure());
+    if (armed != null && due.isPresent() && (isInLastPart || due.get().timing != Timing.LAST)) {
+      armed.add(state.point.name(), true);
     }
   }
 
-  private Optional<String> next(State state, Failure failure) {
-    return faults.at(state.point.name(), failure, state.point.isAtStart()).stream()
-        .filter(kind -> !state.injected.contains(kind))
-        .findFirst();
+  private Optional<Due> next(State state, Failure failure) {
+    var done = new ArrayList<>(state.injected);
+    for (Due due : faults.at(state.point.name(), failure, state.point.isAtStart())) {
+      if (!done.remove(due.kind)) {
+        return Optional.of(due);
+      }
+    }
+    return Optional.empty();
   }
 
   @Override
@@ -199,24 +231,38 @@ public final class PointSweeper implements Condition, Nemesis {
             .orElseThrow()
             .arm(nodes, hit -> reached(hit, cluster, watch));
     armed = all;
-    points.values().stream()
-        .filter(state -> next(state, state.point.failure()).isPresent())
-        .forEach(state -> all.add(state.point.name(), true));
+    isInLastPart |= pending().stream().allMatch(due -> due.timing == Timing.LAST);
+    points.values().forEach(this::arm);
     watch.closes(all::close);
+    if (!isInLastPart) {
+      LATER.execute(() -> beginLastPart(watch));
+    }
+  }
+
+  private synchronized void beginLastPart(Watch watch) {
+    if (!isInLastPart && !watch.isClosed()) {
+      isInLastPart = true;
+      points.values().forEach(this::arm);
+    }
   }
 
   private synchronized void reached(Hit hit, Cluster cluster, Watch watch) {
     State state = points.get(hit.point());
-    var kind = state == null ? Optional.<String>empty() : next(state, hit.failure());
-    if (state == null || kind.isEmpty()) {
+    var due = state == null ? Optional.<Due>empty() : next(state, hit.failure());
+    if (state == null || due.isEmpty()) {
       // This call cannot throw, although an earlier one at the point could.
       hit.end(Ending.CONTINUE);
       watch(cluster, watch);
       return;
     }
     holds.calls().add(hit);
-    if (watch.saw(hit.node(), hit.point(), Map.of(PointTable.FAULT, kind.get()))) {
-      state.injected.add(kind.get());
+    var details = new LinkedHashMap<>(Map.of(PointTable.FAULT, due.get().kind));
+    if (due.get().timing == Timing.ISOLATED) {
+      details.put(PointTable.TIMING, PointTable.ISOLATED);
+      hit.end(Ending.KEEP_WAITING);
+    }
+    if (watch.saw(hit.node(), hit.point(), details)) {
+      state.injected.add(due.get().kind);
     } else {
       holds.calls().releaseAll();
     }

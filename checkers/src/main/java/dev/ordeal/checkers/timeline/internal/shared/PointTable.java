@@ -31,6 +31,13 @@ public record PointTable(
   public static final String FAULT = "fault";
 
   /**
+   * The field of a sweep's hit with the way in which that fault is timed, and one of its values.
+   */
+  public static final String TIMING = "timing";
+
+  public static final String ISOLATED = "isolated";
+
+  /**
    * A discovered point.
    *
    * @param node a node that reached it
@@ -68,6 +75,11 @@ public record PointTable(
 
   /** A point, and the confirmed faults at it. */
   public record Row(Found found, List<AppliedFault> faults) {}
+
+  /** Returns whether the event is a hit whose fault waits until the other threads are idle. */
+  public static boolean isIsolated(Op event) {
+    return event.value() instanceof Map<?, ?> hit && ISOLATED.equals(hit.get(TIMING));
+  }
 
   /** Returns the table, unless the run had no sweep. */
   public static Optional<PointTable> of(FaultTimeline timeline) {
