@@ -204,7 +204,7 @@ public final class Outcomes {
   private boolean isFail(Throwable thrown, Set<Throwable> seen) {
     for (var next = thrown; next != null && seen.add(next); next = next.getCause()) {
       // Suppressed exceptions stand for other attempts of the same operation.
-      if (!Arrays.stream(next.getSuppressed()).allMatch(other -> isFail(other, seen))) {
+      if (!ThrownCause.otherAttempts(next).allMatch(other -> isFail(other, seen))) {
         return false;
       }
       var rule = rule(next.getClass());

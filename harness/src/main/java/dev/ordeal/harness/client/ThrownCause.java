@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apiguardian.api.API;
@@ -103,8 +104,21 @@ public final class ThrownCause {
   /** Libraries that retry attach the failures of earlier attempts as suppressed exceptions. */
   private static boolean wasSentEarlier(List<Throwable> chain) {
     return chain.stream()
-        .flatMap(link -> Arrays.stream(link.getSuppressed()))
+        .flatMap(ThrownCause::otherAttempts)
         .anyMatch(earlier -> chain(earlier).stream().noneMatch(ThrownCause::isConnectFailure));
+  }
+
+  /** Returns the suppressed exceptions, except those with which Netty and Reactor add a trace. */
+  static Stream<Throwable> otherAttempts(Throwable thrown) {
+    return Arrays.stream(thrown.getSuppressed())
+        .filter(other -> other.getCause() != null || !isTrace(other));
+  }
+
+  private static boolean isTrace(Throwable suppressed) {
+    String message = String.valueOf(suppressed.getMessage());
+    return message.equals("Rethrowing promise failure cause")
+        || message.equals("#block terminated with an error")
+        || suppressed.getClass().getName().endsWith("FluxOnAssembly$OnAssemblyException");
   }
 
   private static boolean isOneOf(List<Class<?>> kinds, Throwable thrown) {

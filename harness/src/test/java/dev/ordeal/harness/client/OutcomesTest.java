@@ -107,6 +107,13 @@ class OutcomesTest {
   }
 
   @Test
+  void the_stack_trace_that_netty_attaches_is_no_attempt() {
+    var refused = new ConnectException("Connection refused");
+    refused.addSuppressed(new CompletionException("Rethrowing promise failure cause", null));
+    assertThat(Outcomes.standard().isFail(refused)).isTrue();
+  }
+
+  @Test
   void exceptions_that_cause_each_other_come_to_an_end() {
     var one = new IOException();
     one.initCause(new IOException(one));
