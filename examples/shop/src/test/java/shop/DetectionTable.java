@@ -103,7 +103,7 @@ class DetectionTable {
     try (var stub = new PaymentStub()) {
       var stack = ShopTrial.stack(Servers.postgres("db"), Servers.redis("redis"), stub, bug);
       var sweep = ShopTrial.of(trial, stack, stub).faults(Plan.sweep());
-      return sweep.pace(0.3).time(ofMinutes(15)).run();
+      return sweep.pace(0.3).time(ofMinutes(12)).run();
     }
   }
 

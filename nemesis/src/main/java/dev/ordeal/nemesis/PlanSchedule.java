@@ -50,7 +50,7 @@ record PlanSchedule(
   static final Duration USUAL_TIME = Duration.ofMinutes(1);
 
   /** The least time for which a sweep waits for its next point. */
-  private static final Duration SWEEP_PATIENCE = Duration.ofSeconds(3);
+  private static final Duration SWEEP_PATIENCE = Duration.ofSeconds(5);
 
   PlanSchedule(List<String> nodes, Optional<Cluster> cluster, Duration time) {
     this(nodes, cluster, time, time);
@@ -148,7 +148,7 @@ record PlanSchedule(
     } else if (plan instanceof Sweep sweep) {
       var faults =
           sweep.faults().stream().collect(Collectors.toMap(Fault::inject, PlanSchedule::ops));
-      long patience = Math.max(SWEEP_PATIENCE.toNanos(), time.toNanos() / 20);
+      long patience = Math.max(SWEEP_PATIENCE.toNanos(), time.toNanos() / 10);
       return SweepSchedule.of(new SweepSchedule.Settings(sweep.text(), faults, patience, place));
     } else if (plan instanceof Script script) {
       return Timetable.of((n, seed) -> step(script, n));

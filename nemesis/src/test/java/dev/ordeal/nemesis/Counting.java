@@ -23,7 +23,8 @@ public final class Counting {
   public static void main(String[] arguments) throws IOException {
     String stored = Files.exists(FILE) ? Files.readString(FILE) : "";
     long count = stored.isEmpty() ? 0 : Long.parseLong(stored);
-    Files.deleteIfExists(Path.of("draft"));
+    remove("draft");
+    remove("lock");
     try (var server =
         new ServerSocket(Integer.parseInt(arguments[0]), 50, InetAddress.getLoopbackAddress())) {
       while (true) {
@@ -37,6 +38,10 @@ public final class Counting {
         }
       }
     }
+  }
+
+  private static void remove(String name) throws IOException {
+    Files.deleteIfExists(Path.of(name));
   }
 
   private static void store(long count, boolean isBuggy) throws IOException {

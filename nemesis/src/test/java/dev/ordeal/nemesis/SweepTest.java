@@ -1,7 +1,6 @@
 package dev.ordeal.nemesis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -99,7 +98,7 @@ class SweepTest {
         .filter(
             op -> op.isNemesis() && op.value() instanceof Map<?, ?> done && done.containsKey("at"))
         .map(op -> op.f() + " " + ((Map<?, ?>) op.value()).get("at"))
-        .map(fault -> fault.replaceFirst(" at Counting.java:\\d+", ""))
+        .map(fault -> fault.replaceAll("( at)? Counting.java:\\d+", ""))
         .sorted()
         .toList()
         .toString();
@@ -107,14 +106,15 @@ class SweepTest {
 
   @Test
   void a_sweep_injects_each_fault_once_also_during_a_start_and_then_ends() {
-    Run run = trial(false, Plan.sweep()).time(ofMinutes(10)).run();
+    Run run = trial(false, Plan.sweep()).time(ofSeconds(150)).run();
     assertThat(faultsAtPoints(run))
         .isEqualTo(
             "[fail-call before socket read, fail-call before socket write, kill after file create,"
-                + " kill after file delete, kill after file rename, kill after file write, kill"
-                + " after socket read, kill after socket write, kill before file create, kill"
-                + " before file delete, kill before file rename, kill before file write]");
-    assertThat(run.assertValid().text()).contains("12 of 12 points exercised");
+                + " kill after file delete, kill after file delete via, kill after file rename,"
+                + " kill after file write, kill after socket read, kill after socket write, kill"
+                + " before file create, kill before file delete, kill before file delete via, kill"
+                + " before file rename, kill before file write]");
+    assertThat(run.assertValid().text()).contains("14 of 14 points exercised");
     assertThat(isolatedPoints(run))
         .hasSize(7)
         .noneMatch(point -> point.matches("after socket write.*|.* file delete.*"));

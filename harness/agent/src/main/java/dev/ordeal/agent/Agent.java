@@ -91,7 +91,8 @@ public final class Agent extends Thread {
         if (point.isOfMethod()) {
           transformer.addMethod(point.call());
         }
-        gate.arm(command[1], point, Boolean.parseBoolean(command[3]));
+        var others = List.of(Arrays.copyOfRange(command, 4, command.length));
+        gate.arm(new Gate.Arm(command[1], point, Boolean.parseBoolean(command[3]), others));
       }
       case Protocol.DISARM -> gate.disarm(command[1]);
       case Protocol.END ->

@@ -1,6 +1,7 @@
 package dev.ordeal.agent;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The stack of a thread at a point, from which the call site is read. */
@@ -10,6 +11,9 @@ final class CallStack {
   private static final String FULL_BUFFER = "BufferedOutputStream.java";
 
   private static final int MOST_REPORTED = 40;
+
+  /** Lines that are further out mostly dispatch requests. */
+  private static final int MOST_CALLERS = 8;
 
   /**
    * The I/O of these packages is not the application's: it loads classes, writes logs, or maintains
@@ -27,6 +31,7 @@ final class CallStack {
           "org.slf4j.");
 
   private final List<StackTraceElement> frames = new ArrayList<>();
+  private final List<String> callers = new ArrayList<>();
   private final String site;
   private final boolean isReported;
 
@@ -55,6 +60,12 @@ final class CallStack {
         } else if (library == null && frame.getLineNumber() > 0 && !Application.isOfJdk(frame)) {
           library = place(frame);
         }
+      } else if (callers.size() < MOST_CALLERS
+          && !isOfFullBuffer
+          && !isOfMethod
+          && frame.getLineNumber() > 0
+          && application.has(type)) {
+        callers.add(place(frame));
       }
     }
     // An event loop has no frame of the application.
@@ -74,6 +85,11 @@ final class CallStack {
     return site;
   }
 
+  /** Returns the lines of the application that lead to the site, innermost first. */
+  List<String> callers() {
+    return callers;
+  }
+
   /** Returns the innermost line at the site of a point that matches this stack. */
   String site(PointName point) {
     if (!point.site().isEmpty() && !point.isAt(site)) {
@@ -91,11 +107,25 @@ final class CallStack {
     return isReported;
   }
 
-  boolean matches(PointName point, boolean isExact) {
-    if (point.site().isEmpty()) {
-      return isReported;
+  boolean matches(Gate.Arm arm) {
+    PointName point = arm.point();
+    if (arm.isExact()) {
+      return isReported
+          && point.site().equals(site)
+          && (point.caller().isEmpty() || callers.contains(point.caller()))
+          && Collections.disjoint(callers, arm.otherCallers());
     }
-    return isExact ? isReported && point.site().equals(site) : point.isAt(site(point));
+    return (point.site().isEmpty() ? isReported : point.isAt(site(point)))
+        && (point.caller().isEmpty() || passes(point.caller()));
+  }
+
+  private boolean passes(String caller) {
+    for (StackTraceElement frame : frames) {
+      if (PointName.isIn(caller, place(frame))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the innermost frames, and always the one of the site. */

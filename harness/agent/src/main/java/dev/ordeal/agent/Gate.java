@@ -26,16 +26,17 @@ final class Gate {
    * A point that the harness waits for.
    *
    * @param isExact whether the point's site must be the call site, rather than any frame
+   * @param otherCallers the lines whose calls do not count, because they have points of their own
    */
-  record Arm(String id, PointName point, boolean isExact) {}
+  record Arm(String id, PointName point, boolean isExact, List<String> otherCallers) {}
 
   Gate(Link link) {
     this.link = link;
   }
 
-  synchronized void arm(String id, PointName point, boolean isExact) {
+  synchronized void arm(Arm arm) {
     var more = new ArrayList<>(arms);
-    more.add(new Arm(id, point, isExact));
+    more.add(arm);
     arms = more;
   }
 
@@ -89,7 +90,12 @@ final class Gate {
     disarm(arm.id);
     held.put(hit, Ending.KEEP_WAITING);
     String site = arm.point.site().contains(":") ? arm.point.site() : stack.site(arm.point);
-    link.send(Protocol.HIT, arm.id, hit, new PointName(isAfter, call, site).text(), failure);
+    link.send(
+        Protocol.HIT,
+        arm.id,
+        hit,
+        new PointName(isAfter, call, site, arm.point.caller()).text(),
+        failure);
     boolean isInterrupted = false;
     while (held.get(hit) == Ending.KEEP_WAITING) {
       isInterrupted |= pause();
@@ -100,9 +106,7 @@ final class Gate {
 
   private @Nullable Arm armed(boolean isAfter, String call, CallStack stack) {
     for (Arm arm : arms) {
-      if (arm.point.isAfter() == isAfter
-          && arm.point.call().equals(call)
-          && stack.matches(arm.point, arm.isExact)) {
+      if (arm.point.isAfter() == isAfter && arm.point.call().equals(call) && stack.matches(arm)) {
         return arm;
       }
     }

@@ -9,14 +9,21 @@ import java.util.StringJoiner;
  *
  * @param call the words of a {@link Call}, or a method with its class and package
  * @param site a file with or without a line, or empty for any place
+ * @param caller a further line that must be on the stack, or empty
  */
-public record PointName(boolean isAfter, String call, String site) {
+public record PointName(boolean isAfter, String call, String site, String caller) {
   private static final String BEFORE = "before ";
   private static final String AFTER = "after ";
   private static final String AT = " at ";
+  private static final String VIA = " via ";
 
   /** The hooks use the JDK, so a hook in one of its methods could call itself without end. */
   private static final List<String> JDK = List.of("java.", "jdk.", "sun.");
+
+  /** Creates a name without a caller. */
+  public PointName(boolean isAfter, String call, String site) {
+    this(isAfter, call, site, "");
+  }
 
   /**
    * Parses the name of a point.
@@ -28,11 +35,15 @@ public record PointName(boolean isAfter, String call, String site) {
     String rest =
         text.substring(
             isAfter ? AFTER.length() : text.startsWith(BEFORE) ? BEFORE.length() : text.length());
+    int via = rest.indexOf(VIA);
+    String caller = via < 0 ? "" : rest.substring(via + VIA.length());
+    rest = via < 0 ? rest : rest.substring(0, via);
     int at = rest.indexOf(AT);
     var name =
         at < 0
-            ? new PointName(isAfter, rest, "")
-            : new PointName(isAfter, rest.substring(0, at), rest.substring(at + AT.length()));
+            ? new PointName(isAfter, rest, "", caller)
+            : new PointName(
+                isAfter, rest.substring(0, at), rest.substring(at + AT.length()), caller);
     if (name.isOfMethod() && !isMethod(name.call)) {
       var calls = new StringJoiner(", ");
       for (Call call : Call.values()) {
@@ -77,12 +88,25 @@ public record PointName(boolean isAfter, String call, String site) {
 
   /** Returns whether a frame at this file and line is at the site. */
   boolean isAt(String fileAndLine) {
-    return fileAndLine.startsWith(site)
-        && (fileAndLine.length() == site.length() || fileAndLine.charAt(site.length()) == ':');
+    return isIn(site, fileAndLine);
+  }
+
+  /** Returns whether a frame is in a place, which is a file with or without a line. */
+  static boolean isIn(String place, String fileAndLine) {
+    return fileAndLine.startsWith(place)
+        && (fileAndLine.length() == place.length() || fileAndLine.charAt(place.length()) == ':');
+  }
+
+  /** Returns a copy for the calls that come through this line. */
+  public PointName via(String line) {
+    return new PointName(isAfter, call, site, line);
   }
 
   /** Returns the name as text. */
   public String text() {
-    return (isAfter ? AFTER : BEFORE) + call + (site.isEmpty() ? "" : AT + site);
+    return (isAfter ? AFTER : BEFORE)
+        + call
+        + (site.isEmpty() ? "" : AT + site)
+        + (caller.isEmpty() ? "" : VIA + caller);
   }
 }

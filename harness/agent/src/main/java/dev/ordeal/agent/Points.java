@@ -162,9 +162,15 @@ final class Points implements Function<Integer, BiConsumer<@Nullable Object, @Nu
 
   private void report(String point, CallStack stack, Failure failure, ThreadState thread) {
     // A JDBC point can fail only once its database is known to be remote.
-    if (reported.add(point + failure)) {
+    boolean isNew = reported.add(point + failure);
+    for (String caller : stack.callers()) {
+      isNew |= reported.add(point + failure + caller);
+    }
+    if (isNew) {
       thread.quota.refill();
       var fields = new ArrayList<Object>(List.of(Protocol.POINT, point, failure));
+      fields.add(stack.callers().size());
+      fields.addAll(stack.callers());
       fields.addAll(stack.lines());
       link.send(fields.toArray());
     }

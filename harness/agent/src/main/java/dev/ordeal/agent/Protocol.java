@@ -24,13 +24,19 @@ public final class Protocol {
   /** To the agent: the node's main method may run. */
   public static final String GO = "go";
 
-  /** To the agent: report each point once. The fields are the application's packages, if known. */
+  /**
+   * To the agent: report each point once for each new caller. The fields are the application's
+   * packages, if known.
+   */
   public static final String DISCOVER = "discover";
 
   /** To the agent: a method, whose entry and exit become points. */
   public static final String METHOD = "method";
 
-  /** To the agent: an id, a point, and whether only the point's own call site matches. */
+  /**
+   * To the agent: an id, a point, whether only the point's own call site matches, and then the
+   * callers that do not match.
+   */
   public static final String ARM = "arm";
 
   /** To the agent: an id whose points are no longer wanted. */
@@ -42,7 +48,10 @@ public final class Protocol {
   /** To the agent: a number. From it: that number, and its wall-clock time in nanoseconds. */
   public static final String TIME = "time";
 
-  /** From the agent: a point, its {@link Failure}, and the frames of its stack. */
+  /**
+   * From the agent: a point, its {@link Failure}, the number of callers, the callers, and the
+   * frames of its stack.
+   */
   public static final String POINT = "point";
 
   /** From the agent: the id that was armed, the number of the hit, its point and its failure. */

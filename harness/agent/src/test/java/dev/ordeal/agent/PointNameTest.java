@@ -48,6 +48,15 @@ class PointNameTest {
   }
 
   @Test
+  void a_name_may_have_a_caller() {
+    String text = "after file create at Io.java:1 via Job.java:2";
+    var name = new PointName(true, "file create", "Io.java:1").via("Job.java:2");
+
+    assertThat(PointName.parse(text)).isEqualTo(name);
+    assertThat(name.text()).isEqualTo(text);
+  }
+
+  @Test
   void a_site_matches_only_a_whole_file_or_line() {
     var file = PointName.parse("before file write at Log.java");
     var line = PointName.parse("before file write at Log.java:5");

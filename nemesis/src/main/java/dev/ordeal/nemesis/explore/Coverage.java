@@ -268,7 +268,15 @@ final class Coverage {
     long templates = events().stream().filter(Trigger.OnLog.class::isInstance).count();
     var types =
         surveys.stream().flatMap(one -> one.messageTypes().stream()).distinct().sorted().toList();
-    return templates + " log templates" + (types.isEmpty() ? "" : "; messages " + listed(types));
+    long calls =
+        events().stream()
+            .filter(
+                one -> one instanceof Trigger.OnPoint at && at.point().matches("(before|after) .*"))
+            .count();
+    return templates
+        + " log templates"
+        + (calls == 0 ? "" : "; " + calls + " JVM points")
+        + (types.isEmpty() ? "" : "; messages " + listed(types));
   }
 
   private static String listed(List<String> words) {

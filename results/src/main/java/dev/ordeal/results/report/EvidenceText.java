@@ -45,6 +45,10 @@ final class EvidenceText {
   static String triggers(History history) {
     var texts = new ArrayList<String>();
     for (var trigger : TriggersOf.history(history)) {
+      if (trigger.when().startsWith("sweep ")) {
+        // A sweep always ends with a wait in vain, and has a line of its own.
+        continue;
+      }
       int hits = trigger.hits().size();
       var came =
           hits == 0

@@ -22,7 +22,10 @@ final class PagePoints {
   /** Returns the points, with the culprit of the first anomaly first; empty without a sweep. */
   static Optional<Map<String, Object>> of(FaultTimeline timeline, List<Anomaly> anomalies) {
     Optional<AppliedFault> culprit =
-        anomalies.stream().findFirst().flatMap(first -> PointText.culprit(timeline, first));
+        anomalies.stream()
+            .findFirst()
+            .flatMap(first -> Culprit.of(timeline, first))
+            .map(Culprit::fault);
     return PointTable.of(timeline)
         .map(
             table ->
@@ -71,7 +74,7 @@ final class PagePoints {
 
   /** Returns the position of the frame that the point's name refers to, or -1. */
   private static int site(Found found) {
-    String point = found.point();
+    String point = found.point().replaceFirst(" via .*", "");
     int at = point.indexOf(AT);
     String place = at < 0 ? "" : "(" + point.substring(at + AT.length());
     String method = point.substring(point.indexOf(' ') + 1) + "(";

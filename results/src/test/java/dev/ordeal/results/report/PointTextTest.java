@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what the console shows of the points of JVM nodes. */
 class PointTextTest {
-  private static final String SYNC = "crash after file sync at Log.java:9, on n2 at 4.000s";
+  private static final String SYNC =
+      "crash after file sync at Log.java:9, on n2 at 4.000s (the likeliest of 2 possible faults)";
   private static final String CLOSE = "crash before a.Log.close, on n1 at 5.000s";
 
   private static FaultTimeline timeline(History history) {
@@ -65,7 +66,9 @@ class PointTextTest {
   void otherwise_the_culprit_is_the_first_fault_after_the_witness_began() {
     assertThat(culprit(3000L, 6000L)).isEqualTo(SYNC);
     assertThat(culprit(1000L, 7100L))
-        .isEqualTo("exception before file write at Log.java:3, on n1 at 2.000s");
+        .isEqualTo(
+            "exception before file write at Log.java:3, on n1 at 2.000s"
+                + " (the likeliest of 3 possible faults)");
   }
 
   @Test
@@ -97,6 +100,33 @@ class PointTextTest {
   }
 
   @Test
+  void a_run_of_lost_elements_is_blamed_on_the_fault_that_ends_it() {
+    var history =
+        History.parse(
+            """
+            1s p0      invoke add 1
+            1s p0      ok     add 1
+            2s nemesis invoke kill
+            2s nemesis info   kill {nodes [n1], bit true, at "after a.Log.harmless"}
+            3s p0      invoke add 2
+            3s p0      ok     add 2
+            4s nemesis invoke kill
+            4s nemesis info   kill {nodes [n1], bit true, at "after a.Log.truncate"}
+            5s p0      invoke add 3
+            5s p0      ok     add 3
+            6s p0      invoke add 4
+            6s p0      ok     add 4
+            7s nemesis invoke kill
+            7s nemesis info   kill {nodes [n1], bit true, at "after a.Log.other"}
+            8s p0      invoke read
+            8s p0      ok     read [3]
+            """);
+    var lost = Anomaly.of("lost-element", "1 is lost", history.get(1), history.get(15));
+    assertThat(PointText.culpritLine(timeline(history), lost))
+        .startsWith("crash after a.Log.truncate");
+  }
+
+  @Test
   void a_fault_after_the_witness_is_no_culprit() {
     assertThat(culprit(500L, 1000L)).isEmpty();
   }
@@ -106,7 +136,7 @@ class PointTextTest {
     History history = History.parse(Samples.VIOLATION);
     var timeline = FaultTimeline.of(history, Samples.info("lock").faults().kinds());
 
-    assertThat(PointText.culprit(timeline, SweepSample.anomaly(history, 7229L))).isEmpty();
+    assertThat(Culprit.of(timeline, SweepSample.anomaly(history, 7229L))).isEmpty();
   }
 
   @Test

@@ -69,7 +69,7 @@ class ZooKeeperSweepTrial {
         .on(ProcessBackend.of(1, server).file("zoo.cfg", SERVER))
         .workload(Sets.durable(CLIENT))
         .faults(Plan.sweep())
-        .time(ofMinutes(4));
+        .time(ofMinutes(5));
   }
 
   @Test
@@ -87,6 +87,6 @@ class ZooKeeperSweepTrial {
     String jars =
         fixed.resolve("zookeeper.jar") + File.pathSeparator + fixed.resolve("zookeeper-jute.jar");
     var server = ZOOKEEPER.classPath(jars + File.pathSeparator + ZOOKEEPER.classPath());
-    Seeds.configured(1).assertValid(sweep(trial, server));
+    Seeds.configured(1).assertValid(sweep(trial, server).time(ofMinutes(10)));
   }
 }

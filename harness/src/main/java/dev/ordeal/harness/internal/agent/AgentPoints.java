@@ -57,19 +57,21 @@ final class AgentPoints implements JvmPoints {
     each(
         nodes,
         (node, agent) -> {
-          discovering.put(
-              node.name(),
-              fields ->
-                  listener.accept(
-                      new Point(
-                          fields.get(0),
-                          node,
-                          Failure.valueOf(fields.get(1)),
-                          starting.contains(node.name()),
-                          fields.subList(2, fields.size()))));
+          discovering.put(node.name(), fields -> listener.accept(point(node, fields)));
           agent.replace(Protocol.DISCOVER, discover);
           methods.forEach(method -> agent.add(Protocol.DISCOVER, Protocol.METHOD, method));
         });
+  }
+
+  private Point point(Node node, List<String> fields) {
+    int stack = 3 + Integer.parseInt(fields.get(2));
+    return new Point(
+        fields.get(0),
+        node,
+        Failure.valueOf(fields.get(1)),
+        starting.contains(node.name()),
+        fields.subList(3, stack),
+        fields.subList(stack, fields.size()));
   }
 
   private void each(List<Node> nodes, BiConsumer<Node, NodeAgent> action) {
@@ -135,9 +137,21 @@ final class AgentPoints implements JvmPoints {
     }
 
     @Override
-    public synchronized void add(String point, boolean isExact) {
+    public void add(String point) {
+      arm(point, false, List.of());
+    }
+
+    @Override
+    public void addExact(String point, List<String> otherCallers) {
+      arm(point, true, otherCallers);
+    }
+
+    private synchronized void arm(String point, boolean isExact, List<String> otherCallers) {
       if (!isClosed) {
-        each(nodes, (node, agent) -> agent.add(this, Protocol.ARM, id, point, isExact));
+        Object[] command =
+            Stream.concat(Stream.of(Protocol.ARM, id, point, "" + isExact), otherCallers.stream())
+                .toArray();
+        each(nodes, (node, agent) -> agent.add(this, command));
       }
     }
 

@@ -126,7 +126,11 @@ final class AgentCluster implements AutoCloseable {
               first.complete(hit);
               ending.ifPresent(hit::end);
             });
-    armed.add(point, isExact);
+    if (isExact) {
+      armed.addExact(point, List.of());
+    } else {
+      armed.add(point);
+    }
     sync();
     return first;
   }

@@ -97,7 +97,7 @@ class AgentLaunchTest {
     var held = new CompletableFuture<Hit>();
     agents.add(node.name(), true, true);
     agents.clocks().bump(node, Duration.ofDays(1));
-    agents.points().arm(List.of(node), held::complete).add("before file create", false);
+    agents.points().arm(List.of(node), held::complete).add("before file create");
     var program = new AgentProcess(agents.folder(node.name()), folder);
     try (program) {
       await(held).end(Ending.KEEP_WAITING);

@@ -4,7 +4,6 @@ import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
-import dev.ordeal.nemesis.internal.triggers.PointSweeper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,20 +43,19 @@ public record SweepSchedule(
   /** The time that a node gets to finish an operation, including what it does in the background. */
   private static final long SETTLING = Duration.ofSeconds(1).toNanos();
 
-  /** How long to wait for a new point when no known one is left. */
-  private static final long LAST_WAIT = Duration.ofSeconds(2).toNanos();
+  /** How long to wait for the points of a start after the node is ready. */
+  private static final long RECOVERY = Duration.ofSeconds(2).toNanos();
 
   private static final int SUCCESSES = 10;
-  private static final String KILL = "kill";
+  private static final List<String> CRASHES = List.of("kill", "power-loss");
 
-  private static final Duration DELAY = Duration.ofSeconds(3);
   private static final Duration OTHER_FAULT = Duration.ofMillis(100);
 
   /**
    * What does not change during a sweep.
    *
    * @param faults the faults by their kind, with the target {@code it}
-   * @param patience how long to wait for a point, or for the clients, in nanoseconds
+   * @param patience how long to wait for a point, in nanoseconds; the clients get half of it
    */
   public record Settings(String text, Map<String, FaultOps> faults, long patience, Place place) {}
 
@@ -117,7 +115,7 @@ public record SweepSchedule(
       case BEGIN -> emit(list(Map.of()), in(Stage.CALM, now + FIRST_CALM), context);
       case STRIKING -> in(Stage.CALM, now + due).advance(context);
       case CALM -> {
-        long end = successes < SUCCESSES ? due + settings.patience : due;
+        long end = successes < SUCCESSES ? due + settings.patience / 2 : due;
         yield now < end
             ? new Pending(end, this)
             : emit(list(Map.of()), in(Stage.LISTING, 0), context);
@@ -125,7 +123,7 @@ public record SweepSchedule(
       case LISTING -> new Pending(Long.MAX_VALUE, this);
       case WATCH -> emit(watch(), in(Stage.WAITING, now + due), context);
       // A node may be ready before it has recovered.
-      case RESTARTING -> in(Stage.WAITING, now + LAST_WAIT).advance(context);
+      case RESTARTING -> in(Stage.WAITING, now + RECOVERY).advance(context);
       case WAITING -> now < due ? new Pending(due, this) : restartOrEnd(context);
       case UNWATCH ->
           emit(
@@ -138,7 +136,8 @@ public record SweepSchedule(
   }
 
   private Next restartOrEnd(Context context) {
-    if (unrestarted.isEmpty() || !settings.faults.containsKey(KILL)) {
+    var crash = CRASHES.stream().filter(settings.faults::containsKey).findFirst();
+    if (unrestarted.isEmpty() || crash.isEmpty()) {
       return in(Stage.UNWATCH, 0).advance(context);
     }
     var others = new TreeSet<>(unrestarted);
@@ -146,13 +145,13 @@ public record SweepSchedule(
     others.remove(node);
     return in(Stage.RESTARTING, 0)
         .with(others, true)
-        .starting(KILL, node, "restart " + node, 0)
+        .starting(crash.get(), node, "restart " + node, 0)
         .next(context);
   }
 
   private SweepSchedule starting(String kind, String node, String part, long delay) {
     FaultOps fault = Objects.requireNonNull(settings.faults.get(kind), kind).on(node);
-    long lasting = (kind.equals("delay-call") ? DELAY : OTHER_FAULT).toNanos();
+    long lasting = (kind.equals("delay-call") ? PointTable.DELAY : OTHER_FAULT).toNanos();
     var entry =
         new TimelineSchedule.Entry(
             delay, Optional.empty(), 0, fault, lasting, Optional.empty(), false);
@@ -209,8 +208,8 @@ public record SweepSchedule(
     var nodes = new TreeSet<>(unrestarted);
     PointTable.Found.in(value).forEach(found -> nodes.add(found.node()));
     Stage next = value.containsKey("failed") ? Stage.LAST_LIST : Stage.WATCH;
-    boolean isDone = Long.valueOf(0).equals(value.get(PointSweeper.PENDING));
-    long waiting = isAtStarts ? 0 : isDone ? LAST_WAIT : settings.patience;
+    // Even if no known point is left, the crashes may have kept periodic work from running.
+    long waiting = isAtStarts ? 0 : settings.patience;
     return (stage == Stage.LISTING ? in(next, waiting) : this).with(nodes, isAtStarts);
   }
 

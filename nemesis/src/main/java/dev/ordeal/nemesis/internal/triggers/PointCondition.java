@@ -67,7 +67,7 @@ public record PointCondition(
               .capability(JvmPoints.class)
               .orElseThrow()
               .arm(watched, hit -> reached(hit, watch));
-      armed.add(point, false);
+      armed.add(point);
       watch.closes(armed::close);
       return;
     }

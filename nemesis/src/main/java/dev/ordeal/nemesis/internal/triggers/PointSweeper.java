@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.internal.triggers;
 
+import static java.util.Comparator.naturalOrder;
+
 import dev.ordeal.agent.PointName;
 import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.agent.Protocol.Failure;
@@ -14,6 +16,7 @@ import dev.ordeal.harness.cluster.internal.shared.JvmPoints.Point;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.injection.Holds;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,10 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PointSweeper implements Condition, Nemesis {
 
-  /** The field with the number of points of running nodes that still need a fault. */
-  public static final String PENDING = "pending";
-
-  /** How long no other point must have been reached before the {@link Timing#LAST} faults begin. */
+  /** How long no armed point must have been reached before those of the next part are armed. */
   private static final Executor LATER =
       CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Runnable::run);
 
@@ -64,16 +64,29 @@ public final class PointSweeper implements Condition, Nemesis {
   private final Faults faults;
   private final Holds holds;
   private final Map<String, State> points = new LinkedHashMap<>();
+  private final Map<String, CallPaths> sites = new HashMap<>();
   private final Set<State> unrecorded = new LinkedHashSet<>();
   private List<Node> nodes = List.of();
   private JvmPoints.@Nullable Armed armed;
-  private boolean isInLastPart;
+  private Runnable rearm = () -> {};
+  private Part part = Part.FIRST_PATHS;
+
+  /** The order of the faults. The points of earlier parts stay armed. */
+  private enum Part {
+    FIRST_PATHS,
+    OTHER_PATHS,
+    LAST
+  }
 
   private static final class State {
+    final PointName name;
+    final CallPaths paths;
     Point point;
     final List<String> injected = new ArrayList<>();
 
-    State(Point point) {
+    State(PointName name, CallPaths paths, Point point) {
+      this.name = name;
+      this.paths = paths;
       this.point = point;
     }
   }
@@ -126,7 +139,6 @@ public final class PointSweeper implements Condition, Nemesis {
       processes.startTogether(down);
     }
     value.put(PointTable.FOUND, found());
-    value.put(PENDING, (long) pending().size());
     return value;
   }
 
@@ -141,6 +153,7 @@ public final class PointSweeper implements Condition, Nemesis {
                 nodes.get(0),
                 Failure.NONE,
                 false,
+                List.of(),
                 List.of()));
       }
       agents.discover(nodes, packages, methods, this::add);
@@ -148,11 +161,10 @@ public final class PointSweeper implements Condition, Nemesis {
     return nodes;
   }
 
-  /** Returns the next fault of each point that a running node reaches. */
-  private synchronized List<Due> pending() {
+  /** Returns the points that a running node reaches, and that still need a fault. */
+  private synchronized List<State> pending() {
     return points.values().stream()
-        .filter(state -> !state.point.isAtStart())
-        .flatMap(state -> next(state, state.point.failure()).stream())
+        .filter(state -> !state.point.isAtStart() && next(state).isPresent())
         .toList();
   }
 
@@ -183,31 +195,51 @@ public final class PointSweeper implements Condition, Nemesis {
   }
 
   private synchronized void add(Point point) {
-    State known = points.get(point.name());
+    var paths =
+        sites.computeIfAbsent(
+            point.name(), site -> new CallPaths(PointName.parse(site), point.callers()));
+    PointName name = paths.pointOf(point.callers());
+    State known = points.get(name.text());
     Point before = known == null ? point : known.point;
     // A point may turn out to be reached by a running node too, or to have a remote database.
     var merged =
         new Point(
-            point.name(),
+            name.text(),
             before.node(),
             point.failure() == Failure.NONE ? before.failure() : point.failure(),
             point.isAtStart() && before.isAtStart(),
+            before.callers(),
             before.stack().isEmpty() ? point.stack() : before.stack());
     if ((known != null && merged.equals(before))
         || faults.at(merged.name(), merged.failure(), merged.isAtStart()).isEmpty()) {
       return;
     }
-    State state = points.computeIfAbsent(point.name(), any -> new State(merged));
+    State state = points.computeIfAbsent(name.text(), any -> new State(name, paths, merged));
     state.point = merged;
     unrecorded.add(state);
-    arm(state);
+    if (known == null && !name.caller().isEmpty()) {
+      // The calls of the new path must no longer count for the earlier ones.
+      rearm.run();
+    } else {
+      arm(state);
+    }
   }
 
   private void arm(State state) {
-    var due = next(state, state.point.failure());
-    if (armed != null && due.isPresent() && (isInLastPart || due.get().timing != Timing.LAST)) {
-      armed.add(state.point.name(), true);
+    if (armed != null && next(state).isPresent() && partOf(state).compareTo(part) <= 0) {
+      armed.addExact(state.name.text(), state.paths.linesAfter(state.name));
     }
+  }
+
+  private Part partOf(State state) {
+    if (next(state).filter(due -> due.timing == Timing.LAST).isPresent()) {
+      return Part.LAST;
+    }
+    return state.name.caller().isEmpty() ? Part.FIRST_PATHS : Part.OTHER_PATHS;
+  }
+
+  private Optional<Due> next(State state) {
+    return next(state, state.point.failure());
   }
 
   private Optional<Due> next(State state, Failure failure) {
@@ -222,37 +254,41 @@ public final class PointSweeper implements Condition, Nemesis {
 
   @Override
   public synchronized void watch(Cluster cluster, Watch watch) {
+    Part needed = pending().stream().map(this::partOf).min(naturalOrder()).orElse(Part.LAST);
+    part = needed.compareTo(part) > 0 ? needed : part;
+    rearm = () -> armAll(cluster, watch);
+    rearm.run();
+    LATER.execute(() -> advance(watch));
+  }
+
+  private void armAll(Cluster cluster, Watch watch) {
     if (watch.isClosed()) {
       return;
+    } else if (armed != null) {
+      armed.close();
     }
     var all =
-        cluster
-            .capability(JvmPoints.class)
-            .orElseThrow()
-            .arm(nodes, hit -> reached(hit, cluster, watch));
+        cluster.capability(JvmPoints.class).orElseThrow().arm(nodes, hit -> reached(hit, watch));
     armed = all;
-    isInLastPart |= pending().stream().allMatch(due -> due.timing == Timing.LAST);
     points.values().forEach(this::arm);
     watch.closes(all::close);
-    if (!isInLastPart) {
-      LATER.execute(() -> beginLastPart(watch));
+  }
+
+  private synchronized void advance(Watch watch) {
+    if (part != Part.LAST && !watch.isClosed()) {
+      part = part == Part.FIRST_PATHS ? Part.OTHER_PATHS : Part.LAST;
+      rearm.run();
+      LATER.execute(() -> advance(watch));
     }
   }
 
-  private synchronized void beginLastPart(Watch watch) {
-    if (!isInLastPart && !watch.isClosed()) {
-      isInLastPart = true;
-      points.values().forEach(this::arm);
-    }
-  }
-
-  private synchronized void reached(Hit hit, Cluster cluster, Watch watch) {
+  private synchronized void reached(Hit hit, Watch watch) {
     State state = points.get(hit.point());
     var due = state == null ? Optional.<Due>empty() : next(state, hit.failure());
-    if (state == null || due.isEmpty()) {
-      // This call cannot throw, although an earlier one at the point could.
+    if (state == null || due.isEmpty() || watch.isClosed()) {
+      // Another hit was first, or this call cannot throw, although an earlier one here could.
       hit.end(Ending.CONTINUE);
-      watch(cluster, watch);
+      rearm.run();
       return;
     }
     holds.calls().add(hit);

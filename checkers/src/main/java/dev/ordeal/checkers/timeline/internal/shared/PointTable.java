@@ -2,6 +2,7 @@ package dev.ordeal.checkers.timeline.internal.shared;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,9 @@ public record PointTable(
   public static final String TIMING = "timing";
 
   public static final String ISOLATED = "isolated";
+
+  /** How long a sweep delays a call. */
+  public static final Duration DELAY = Duration.ofSeconds(3);
 
   /**
    * A discovered point.

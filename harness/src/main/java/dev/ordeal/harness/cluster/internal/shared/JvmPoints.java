@@ -17,9 +17,16 @@ public interface JvmPoints {
    * A point that a node has reached.
    *
    * @param isAtStart whether the node was not yet ready
+   * @param callers the lines of the application that led to the point's site, innermost first
    * @param stack the frames, innermost first
    */
-  record Point(String name, Node node, Failure failure, boolean isAtStart, List<String> stack) {}
+  record Point(
+      String name,
+      Node node,
+      Failure failure,
+      boolean isAtStart,
+      List<String> callers,
+      List<String> stack) {}
 
   /**
    * A thread that is held at a point. The other threads of its node wait at their next point. All
@@ -41,12 +48,11 @@ public interface JvmPoints {
   /** Points of which the first that any node reaches is reported, even after a restart. */
   interface Armed {
 
-    /**
-     * Adds a point.
-     *
-     * @param isExact whether its site must be the call site that discovery reports, or any frame
-     */
-    void add(String point, boolean isExact);
+    /** Adds a point whose site may be any frame. */
+    void add(String point);
+
+    /** Adds a point as discovery reports it, without the calls that come through these lines. */
+    void addExact(String point, List<String> otherCallers);
 
     void close();
   }
