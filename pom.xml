@@ -30,6 +30,7 @@
     <module>bom</module>
     <module>systems</module>
     <module>systems/findings</module>
+    <module>systems/libraries</module>
     <module>testing/summary</module>
   </modules>
 
