@@ -183,7 +183,10 @@ final class Disk {
       if (whole != null && rot != null) {
         rotten.put(key, rot);
         durable.put(key, rot.damaged());
-        visible.replace(key, whole, rot.damaged());
+        // A newer write hides the damage, even if it has the same content.
+        if (!unsaved.contains(key) && unsynced.stream().noneMatch(one -> one.key().equals(key))) {
+          visible.put(key, rot.damaged());
+        }
         flipped++;
       }
     }

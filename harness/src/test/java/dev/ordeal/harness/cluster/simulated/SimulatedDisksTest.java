@@ -62,6 +62,23 @@ class SimulatedDisksTest extends DisksConformance {
   }
 
   @Test
+  void the_heal_repairs_a_record_that_was_corrupted_before_and_after_a_sync() {
+    var disk = new Disk(SeededRandom.of(1));
+    var record = PlainMap.copy(Map.of("value", 7L));
+    disk.write("key", record);
+    disk.commit(disk.written());
+    disk.write("key", record);
+    assertThat(disk.flip("*", 1, 1)).isOne();
+    disk.commit(disk.written());
+    assertThat(disk.flip("*", 1, 2)).isOne();
+    assertThat(disk.read("key")).isNotEqualTo(record);
+
+    disk.mend();
+
+    assertThat(disk.read("key")).isEqualTo(record);
+  }
+
+  @Test
   void the_same_seed_tears_and_flips_the_same_and_another_seed_does_not() throws Exception {
     var outcomes = new HashSet<String>();
     for (long seed = 1; seed <= 5; seed++) {
