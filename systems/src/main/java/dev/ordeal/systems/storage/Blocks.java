@@ -61,7 +61,15 @@ final class Blocks {
    * which has missed nothing.
    */
   void format() {
-    regions.stream().filter(region -> region.isNew).forEach(region -> region.whole = true);
+    for (Region region : regions) {
+      if (region.isNew) {
+        region.whole = true;
+        // Blocks that arrived while the array was forming are not yet listed on the disk.
+        if (!region.keys.isEmpty()) {
+          save(region);
+        }
+      }
+    }
   }
 
   /** Returns whether all regions are complete. */
