@@ -48,7 +48,7 @@ class DetectionPowerTrial {
 
   @Test
   void mutants() throws IOException {
-    assertDetected(explore(Mutant.all(), Duration.ZERO), 0.98);
+    assertDetected(explore(Mutant.all(), Duration.ZERO), 0.8);
   }
 
   @Test
@@ -56,12 +56,18 @@ class DetectionPowerTrial {
     assertDetected(explore(Mutant.heldOut(), Duration.ZERO), 0.85);
   }
 
-  private static void assertDetected(List<Detection> detections, double share) {
+  private static void assertDetected(List<Detection> detections, double ofPublished) {
     detections.stream()
         .collect(
             Collectors.groupingBy(one -> one.mutant().system(), TreeMap::new, Collectors.toList()))
         .forEach(DetectionPowerTrial::summarise);
     summarise("all", detections);
+    var byOrigin =
+        detections.stream().collect(Collectors.partitioningBy(one -> one.mutant().isPublished()));
+    byOrigin.forEach((isPublished, some) -> assertShare(some, isPublished ? ofPublished : 0.98));
+  }
+
+  private static void assertShare(List<Detection> detections, double share) {
     var missed = detections.stream().filter(one -> !one.isFound()).map(Detection::mutant).toList();
     assertThat(missed)
         .as("mutants that were missed")

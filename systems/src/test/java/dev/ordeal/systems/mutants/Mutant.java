@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the patch file, without its suffix
  * @param system the name of the correct system
  * @param promise the guarantee that the bug violates
+ * @param isPublished whether the patch names a published bug as its source
  */
-record Mutant(String name, String system, String promise, Patch patch) {
+record Mutant(String name, String system, String promise, boolean isPublished, Patch patch) {
   private static final Path PATCHES = Path.of("src/test/mutants");
   private static final Path HELD_OUT = PATCHES.resolve("held-out");
   private static final String SUFFIX = ".patch";
@@ -79,7 +80,8 @@ record Mutant(String name, String system, String promise, Patch patch) {
           file + " must begin with 'SYSTEM: PROMISE', and not with " + lines.get(0));
     }
     String name = file.substring(0, file.length() - SUFFIX.length());
-    return new Mutant(name, head[0], head[1], Patch.parse(lines));
+    boolean isPublished = lines.get(1).startsWith("Source: ");
+    return new Mutant(name, head[0], head[1], isPublished, Patch.parse(lines));
   }
 
   /**
