@@ -39,7 +39,7 @@ class DetectionTable {
           Bug.NO_SOCKET_TIMEOUT, "^no-progress|missing from",
           Bug.NO_COMPENSATION, "missing from sales|is in charges");
 
-  /** The lines between which each bug strikes. A sweep must blame one of them. */
+  /** The lines at which a fault exposes each bug. A sweep must name one of them. */
   private static final Map<Bug, String> CULPRITS =
       Map.of(
           Bug.DUAL_WRITE, "after Connection.commit at Orders|at Events.java:51",

@@ -68,8 +68,8 @@ record Culprit(AppliedFault fault, int later) {
   }
 
   /**
-   * Returns when the last element was added in the run of mostly lost elements that begins with the
-   * first. A fault that destroys a file loses what was acknowledged long before it, too.
+   * Returns the time of the last add in the sequence of mostly lost adds that begins with the given
+   * one. A fault that destroys a file also loses elements that were acknowledged long before it.
    */
   private static long endOfLoss(History history, Op first, Collection<?> read) {
     var kept = new HashSet<Object>(read);

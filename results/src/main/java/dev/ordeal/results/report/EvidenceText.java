@@ -46,7 +46,7 @@ final class EvidenceText {
     var texts = new ArrayList<String>();
     for (var trigger : TriggersOf.history(history)) {
       if (trigger.when().startsWith("sweep ")) {
-        // A sweep always ends with a wait in vain, and has a line of its own.
+        // The last wait of a sweep never fires, and the "points:" line reports its coverage.
         continue;
       }
       int hits = trigger.hits().size();
