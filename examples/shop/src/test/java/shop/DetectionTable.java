@@ -103,7 +103,8 @@ class DetectionTable {
     try (var stub = new PaymentStub()) {
       var stack = ShopTrial.stack(Servers.postgres("db"), Servers.redis("redis"), stub, bug);
       var sweep = ShopTrial.of(trial, stack, stub).faults(Plan.sweep());
-      return sweep.pace(0.3).time(ofMinutes(12)).run();
+      // A violation needs no complete sweep, but a valid verdict does.
+      return sweep.pace(0.3).time(ofMinutes(bug == Bug.NONE ? 20 : 3)).run();
     }
   }
 

@@ -28,11 +28,11 @@ record SweepActions(Set<Action> actions) {
     boolean isAfterEffect = name.isAfter() && !name.call().equals(Call.QUERY.words());
     var chosen = new ArrayList<Due>();
     if (fails) {
-      var exception = due(Action.NETWORK_ERROR, Timing.IMMEDIATE);
+      var exception = due(Action.NETWORK_ERROR, Timing.FIRST);
       chosen.addAll(Collections.nCopies(isAfterEffect ? LOST_RESPONSES : 1, exception));
     }
     if (actions.contains(Action.DELAY) && !name.isAfter() && !isAtStart) {
-      chosen.add(due(Action.DELAY, Timing.IMMEDIATE));
+      chosen.add(due(Action.DELAY, Timing.FIRST));
     }
     for (Action crash : List.of(Action.CRASH, Action.POWER_LOSS)) {
       if (actions.contains(crash) && (isAfterEffect || chosen.isEmpty())) {

@@ -143,7 +143,7 @@ class SweepTest {
   @Test
   void a_lost_response_to_a_commit_is_repeated_and_a_crash_after_a_send_comes_last() {
     var actions = new SweepActions(Set.of(Action.CRASH, Action.NETWORK_ERROR));
-    var exception = new Due("fail-call", Timing.IMMEDIATE);
+    var exception = new Due("fail-call", Timing.FIRST);
     assertThat(actions.at("after Connection.commit at A.java:1", Failure.NETWORK, false))
         .containsExactly(
             exception, exception, exception, exception, new Due("kill", Timing.ISOLATED));

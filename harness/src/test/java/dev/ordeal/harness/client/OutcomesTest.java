@@ -107,9 +107,10 @@ class OutcomesTest {
   }
 
   @Test
-  void the_stack_trace_that_netty_attaches_is_no_attempt() {
+  void the_stack_traces_that_netty_and_reactor_attach_are_no_attempts() {
     var refused = new ConnectException("Connection refused");
     refused.addSuppressed(new CompletionException("Rethrowing promise failure cause", null));
+    refused.addSuppressed(new Exception("#block terminated with an error"));
     assertThat(Outcomes.standard().isFail(refused)).isTrue();
   }
 

@@ -112,7 +112,7 @@ final class Race {
   }
 
   private static Targets targets(List<String> nodes) {
-    return Targets.of(String.join(",", nodes));
+    return Targets.named(nodes.toArray(String[]::new));
   }
 
   private static Step step(double at, Fault fault, double lasting) {

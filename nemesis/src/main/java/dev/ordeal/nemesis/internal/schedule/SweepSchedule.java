@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * points of their start-up, and then ends.
  *
  * @param round the number of faults so far
- * @param due when the stage ends, or before a watch or a fault-free period, how long that will last
+ * @param due when the stage ends; while a fault is injected, the length of the period after it
  * @param successes the operations that have succeeded in this stage
  * @param running the schedules of single faults that have not ended
  * @param unrestarted the nodes whose start may still reach a point
@@ -121,7 +121,9 @@ public record SweepSchedule(
             : emit(list(Map.of()), in(Stage.LISTING, 0), context);
       }
       case LISTING -> new Pending(Long.MAX_VALUE, this);
-      case WATCH -> emit(watch(), in(Stage.WAITING, now + due), context);
+      // Even if no known point is left, the crashes may have kept periodic work from running.
+      case WATCH ->
+          emit(watch(), in(Stage.WAITING, isAtStarts ? now : now + settings.patience), context);
       // A node may be ready before it has recovered.
       case RESTARTING -> in(Stage.WAITING, now + RECOVERY).advance(context);
       case WAITING -> now < due ? new Pending(due, this) : restartOrEnd(context);
@@ -208,9 +210,7 @@ public record SweepSchedule(
     var nodes = new TreeSet<>(unrestarted);
     PointTable.Found.in(value).forEach(found -> nodes.add(found.node()));
     Stage next = value.containsKey("failed") ? Stage.LAST_LIST : Stage.WATCH;
-    // Even if no known point is left, the crashes may have kept periodic work from running.
-    long waiting = isAtStarts ? 0 : settings.patience;
-    return (stage == Stage.LISTING ? in(next, waiting) : this).with(nodes, isAtStarts);
+    return (stage == Stage.LISTING ? in(next, 0) : this).with(nodes, isAtStarts);
   }
 
   private SweepSchedule hit(Map<?, ?> value, boolean isIsolated) {

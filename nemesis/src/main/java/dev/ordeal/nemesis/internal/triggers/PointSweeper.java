@@ -15,6 +15,7 @@ import dev.ordeal.harness.cluster.internal.shared.JvmPoints.Hit;
 import dev.ordeal.harness.cluster.internal.shared.JvmPoints.Point;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.injection.Holds;
+import dev.ordeal.nemesis.internal.triggers.SweepOrder.Part;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -50,6 +51,8 @@ public final class PointSweeper implements Condition, Nemesis {
 
   /** When a fault is injected. */
   public enum Timing {
+    /** As soon as a thread is at the point, and before any crash. */
+    FIRST,
     /** As soon as a thread is at the point. */
     IMMEDIATE,
     /** When the clients have paused, and the other threads have had time to finish their work. */
@@ -66,17 +69,11 @@ public final class PointSweeper implements Condition, Nemesis {
   private final Map<String, State> points = new LinkedHashMap<>();
   private final Map<String, CallPaths> sites = new HashMap<>();
   private final Set<State> unrecorded = new LinkedHashSet<>();
+  private final SweepOrder order = new SweepOrder();
+  private final List<Part> discovered = new ArrayList<>();
   private List<Node> nodes = List.of();
   private JvmPoints.@Nullable Armed armed;
   private Runnable rearm = () -> {};
-  private Part part = Part.FIRST_PATHS;
-
-  /** The order of the faults. The points of earlier parts stay armed. */
-  private enum Part {
-    FIRST_PATHS,
-    OTHER_PATHS,
-    LAST
-  }
 
   private static final class State {
     final PointName name;
@@ -161,13 +158,6 @@ public final class PointSweeper implements Condition, Nemesis {
     return nodes;
   }
 
-  /** Returns the points that a running node reaches, and that still need a fault. */
-  private synchronized List<State> pending() {
-    return points.values().stream()
-        .filter(state -> !state.point.isAtStart() && next(state).isPresent())
-        .toList();
-  }
-
   private synchronized List<Map<String, Object>> found() {
     var rows =
         unrecorded.stream()
@@ -217,6 +207,9 @@ public final class PointSweeper implements Condition, Nemesis {
     State state = points.computeIfAbsent(name.text(), any -> new State(name, paths, merged));
     state.point = merged;
     unrecorded.add(state);
+    if (!merged.isAtStart()) {
+      partOf(state).ifPresent(discovered::add);
+    }
     if (known == null && !name.caller().isEmpty()) {
       // The calls of the new path must no longer count for the earlier ones.
       rearm.run();
@@ -226,16 +219,13 @@ public final class PointSweeper implements Condition, Nemesis {
   }
 
   private void arm(State state) {
-    if (armed != null && next(state).isPresent() && partOf(state).compareTo(part) <= 0) {
+    if (armed != null && partOf(state).filter(order::arms).isPresent()) {
       armed.addExact(state.name.text(), state.paths.linesAfter(state.name));
     }
   }
 
-  private Part partOf(State state) {
-    if (next(state).filter(due -> due.timing == Timing.LAST).isPresent()) {
-      return Part.LAST;
-    }
-    return state.name.caller().isEmpty() ? Part.FIRST_PATHS : Part.OTHER_PATHS;
+  private Optional<Part> partOf(State state) {
+    return next(state).map(due -> Part.of(state.name, due.timing));
   }
 
   private Optional<Due> next(State state) {
@@ -254,8 +244,14 @@ public final class PointSweeper implements Condition, Nemesis {
 
   @Override
   public synchronized void watch(Cluster cluster, Watch watch) {
-    Part needed = pending().stream().map(this::partOf).min(naturalOrder()).orElse(Part.LAST);
-    part = needed.compareTo(part) > 0 ? needed : part;
+    discovered.forEach(order::returnTo);
+    discovered.clear();
+    order.skipTo(
+        points.values().stream()
+            .filter(state -> !state.point.isAtStart())
+            .flatMap(state -> partOf(state).stream())
+            .min(naturalOrder())
+            .orElse(Part.LAST));
     rearm = () -> armAll(cluster, watch);
     rearm.run();
     LATER.execute(() -> advance(watch));
@@ -275,8 +271,7 @@ public final class PointSweeper implements Condition, Nemesis {
   }
 
   private synchronized void advance(Watch watch) {
-    if (part != Part.LAST && !watch.isClosed()) {
-      part = part == Part.FIRST_PATHS ? Part.OTHER_PATHS : Part.LAST;
+    if (!watch.isClosed() && order.advance()) {
       rearm.run();
       LATER.execute(() -> advance(watch));
     }
