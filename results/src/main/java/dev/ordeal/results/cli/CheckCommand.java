@@ -1,26 +1,15 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Checker;
-import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.EvidenceOf;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.linearizable.Linearizable;
-import dev.ordeal.checkers.models.Models;
-import dev.ordeal.checkers.transactions.Isolation;
-import dev.ordeal.checkers.transactions.IsolationCheckers;
 import dev.ordeal.history.History;
-import dev.ordeal.history.MalformedHistoryException;
-import dev.ordeal.history.formats.JepsenEdn;
 import dev.ordeal.results.report.ReportPage;
 import dev.ordeal.results.report.VerdictText;
 import dev.ordeal.results.run.Conclusion;
-import dev.ordeal.results.run.Wording;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,46 +25,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class CheckCommand extends FileArgument implements Callable<Integer> {
 
-  @Option(
-      names = "--model",
-      paramLabel = "NAME",
-      description = "Check linearizability against this model, such as cas-register.")
-  private @Nullable String modelName;
-
-  @Option(
-      names = "--initial",
-      paramLabel = "VALUE",
-      description = "The initial value of a register, in EDN (default: nil).")
-  private @Nullable String initial;
-
-  @Option(
-      names = "--checker",
-      paramLabel = "NAME",
-      description = "Use this checker instead of a model.")
-  private @Nullable String checkerName;
-
-  @Option(
-      names = "--isolation",
-      paramLabel = "LEVEL",
-      description =
-          "Check that transactions satisfy this isolation level, such as snapshot-isolation or"
-              + " \"PostgreSQL repeatable read\".")
-  private @Nullable String isolation;
-
-  @Option(
-      names = "--rename",
-      paramLabel = "FROM=TO",
-      description =
-          "Rename the function (operation name) FROM in the history to TO, the name that the model"
-              + " expects. May be repeated.")
-  private Map<String, String> renamed = Map.of();
-
-  @Option(
-      names = "--ignore",
-      paramLabel = "FUNCTION",
-      split = ",",
-      description = "Ignore the operations of this function. May be repeated.")
-  private List<String> ignored = List.of();
+  @Mixin private CheckerChoice choice = new CheckerChoice();
 
   @Option(
       names = "--report",
@@ -87,7 +37,7 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Checker checker = Wording.of(renamed, ignored).on(checker());
+    Checker checker = choice.checker();
     History history = history();
     Verdict verdict = runner.by(checker, history).withEvidence(EvidenceOf.recorded(history));
     Conclusion conclusion = Conclusion.of(verdict, Instant.now());
@@ -99,61 +49,5 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
       out().println("  report:      " + page);
     }
     return ExitCode.of(Optional.of(conclusion));
-  }
-
-  private Checker checker() {
-    String model = modelName;
-    String checker = checkerName;
-    String level = isolation;
-    if (level != null && model == null && checker == null && initial == null) {
-      return Isolation.named(level)
-          .map(IsolationCheckers::any)
-          .orElseThrow(
-              () ->
-                  wrong(
-                      "unknown isolation level \""
-                          + level
-                          + "\": choose one of "
-                          + Isolation.words()));
-    }
-    if (checker != null && model == null && initial == null) {
-      return Checkers.named(checker)
-          .orElseThrow(() -> unknown("checker", checker, Checkers.names()));
-    }
-    if (model == null || checker != null || level != null) {
-      throw wrong(
-          "specify exactly one of --model ("
-              + join(Models.names())
-              + "), --checker ("
-              + join(Checkers.names())
-              + ") or --isolation ("
-              + Isolation.words()
-              + ")");
-    }
-    if (initial == null) {
-      return Models.named(model)
-          .<Checker>map(Linearizable::of)
-          .orElseThrow(() -> unknown("model", model, Models.names()));
-    }
-    return Models.holding(model, value(initial))
-        .<Checker>map(Linearizable::of)
-        .orElseThrow(
-            () -> wrong("model \"" + model + "\" is unknown or does not accept --initial"));
-  }
-
-  private @Nullable Object value(String text) {
-    try {
-      return JepsenEdn.value(text);
-    } catch (MalformedHistoryException e) {
-      throw wrong("--initial is not a valid EDN value: " + e.getMessage());
-    }
-  }
-
-  private RuntimeException unknown(String what, String name, Set<String> known) {
-    return wrong("unknown " + what + " \"" + name + "\": choose one of " + join(known));
-  }
-
-  private static String join(Set<String> names) {
-    return String.join(", ", names);
   }
 }
