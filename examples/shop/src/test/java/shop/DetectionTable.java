@@ -44,7 +44,7 @@ class DetectionTable {
       Map.of(
           Bug.DUAL_WRITE, "after Connection.commit at Orders|at Events.java:51",
           Bug.RETRIED_COMMIT, "after Connection.commit at Orders",
-          Bug.EARLY_ACK, "at Inbox.java:38|at Shipping.java:28",
+          Bug.EARLY_ACK, "at (Inbox.java:38|Shipping.java:28|StatusCache.java:37)",
           Bug.NO_COMPENSATION, "at (Payments.java:33|Orders.java:(41|47|55)|Stock|Events.java:38)");
 
   private static final boolean SWEEPS = Boolean.getBoolean("shop.sweep");
@@ -90,8 +90,9 @@ class DetectionTable {
       boolean expected =
           bug == Bug.NONE
               ? run.outcome() == Outcome.VALID
-              : run.verdict().anomalies().stream().anyMatch(anomaly -> isSymptom(anomaly, bug))
-                  && (!SWEEPS || isCulprit(culprit(run), bug));
+              : SWEEPS
+                  ? run.outcome() == Outcome.INVALID && isCulprit(culprit(run), bug)
+                  : run.verdict().anomalies().stream().anyMatch(one -> isSymptom(one, bug));
       String found = run.outcome() + " " + run.verdict().counts().keySet() + culprit(run);
       return new Result(bug, seed, expected, found, "" + run.directory());
     } catch (Exception | AssertionError failure) {
@@ -102,9 +103,12 @@ class DetectionTable {
   private static Run sweep(Trial trial, Bug bug) throws IOException {
     try (var stub = new PaymentStub()) {
       var stack = ShopTrial.stack(Servers.postgres("db"), Servers.redis("redis"), stub, bug);
-      var sweep = ShopTrial.of(trial, stack, stub).faults(Plan.sweep());
+      // Two replicas relay most messages twice, which often hides the loss of one.
+      var single = stack.with("app", app -> app.replicas(1));
+      var sweep = ShopTrial.of(trial, single, stub).faults(Plan.sweep());
       // A violation needs no complete sweep, but a valid verdict does.
-      return sweep.pace(0.3).time(ofMinutes(bug == Bug.NONE ? 20 : 3)).run();
+      int minutes = bug == Bug.NONE ? 25 : bug == Bug.NO_COMPENSATION ? 5 : 3;
+      return sweep.pace(0.3).time(ofMinutes(minutes)).run();
     }
   }
 

@@ -12,6 +12,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /**
  * The fault at a point that most likely caused an anomaly.
@@ -22,7 +24,8 @@ record Culprit(AppliedFault fault, int later) {
 
   /**
    * Returns the fault in the anomaly's witness, else the first after the witness began, else the
-   * last before that. A fault that had no effect is never the culprit.
+   * first after an operation that the witness's result lists, else the last of all. A fault that
+   * had no effect is never the culprit.
    */
   static Optional<Culprit> of(FaultTimeline timeline, Anomaly anomaly) {
     List<Op> witness = anomaly.witness();
@@ -41,7 +44,9 @@ record Culprit(AppliedFault fault, int later) {
         return Optional.of(new Culprit(firstOfOutage(timeline.history(), faults, fault), 0));
       }
     }
-    long from = earliestCause(timeline.history(), anomaly);
+    long began = earliestCause(timeline.history(), anomaly);
+    boolean isAfterAll = faults.stream().allMatch(fault -> fault.applied().time() < began);
+    long from = isAfterAll ? firstListed(timeline.history(), anomaly).orElse(began) : began;
     var possible = faults.stream().filter(fault -> fault.applied().time() >= from).toList();
     return Optional.of(
         possible.isEmpty()
@@ -60,6 +65,19 @@ record Culprit(AppliedFault fault, int later) {
                     ? endOfLoss(history, first, read)
                     : first.time())
         .orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns when the first operation began whose id the violating result lists. */
+  private static OptionalLong firstListed(History history, Anomaly anomaly) {
+    if (anomaly.witness().isEmpty() || !(anomaly.breaks().value() instanceof Collection<?> ids)) {
+      return OptionalLong.empty();
+    }
+    var listed = ids.stream().map(String::valueOf).collect(Collectors.toSet());
+    return history
+        .invocations()
+        .filter(at -> history.value(at) != null && listed.contains("" + history.value(at)))
+        .mapToLong(history::time)
+        .findFirst();
   }
 
   private static Op invocation(History history, Op op) {

@@ -127,6 +127,25 @@ class PointTextTest {
   }
 
   @Test
+  void an_invariant_that_lists_an_id_is_blamed_on_the_fault_after_that_operation() {
+    var history =
+        History.parse(
+            """
+            1s p0      invoke order 7
+            1s p0      ok     order 7
+            2s nemesis invoke kill
+            2s nemesis info   kill {nodes [n1], bit true, at "after a.Cache.put"}
+            3s nemesis invoke kill
+            3s nemesis info   kill {nodes [n1], bit true, at "after a.Log.harmless"}
+            4s p0      invoke observe:stale
+            4s p0      ok     observe:stale ["7"]
+            """);
+    var stale = Anomaly.of("invariant-not-restored", "7 is stale", history.get(7));
+    assertThat(PointText.culpritLine(timeline(history), stale))
+        .startsWith("crash after a.Cache.put");
+  }
+
+  @Test
   void a_fault_after_the_witness_is_no_culprit() {
     assertThat(culprit(500L, 1000L)).isEmpty();
   }
