@@ -1,60 +1,85 @@
 package dev.ordeal.results;
 
+import dev.ordeal.results.report.ReportPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 
 /**
- * Copies the directory of a stored run to another {@code RunStore}. Only regular files are copied.
- * The nodes' data directories are skipped because they are not part of the results, and symbolic
- * links are skipped because they may point anywhere.
+ * Compares and copies the directories of stored runs. Only regular files are copied. The nodes'
+ * data directories are skipped because they are not part of the results, and symbolic links are
+ * skipped because they may point anywhere.
  */
 final class RunCopy {
+  /** The files that make up a run, in the order in which they are copied, after all others. */
+  static final List<String> ESSENTIAL =
+      List.of(RunFolder.HISTORY, RunFolder.VERDICT, RunFolder.INFO);
 
   private RunCopy() {}
 
   /**
-   * Returns whether the run is already there, under its own timestamp or a consecutive later one.
+   * Returns whether {@code run} holds everything that {@code part} holds. That is so if they are
+   * equal, or if {@code part} is a copy that was taken before the run ended or was cut short.
    */
-  static boolean isIn(Path trialFolder, Path run, Instant began) throws IOException {
-    Instant at = began;
-    Path target = trialFolder.resolve(FolderNames.time(at));
-    while (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-      if (isSame(run, target)) {
-        return true;
-      }
-      at = at.plusMillis(1);
-      target = trialFolder.resolve(FolderNames.time(at));
+  static boolean covers(Path run, Path part) throws IOException {
+    return covers(run, part, RunFolder.INFO, false)
+        && covers(run, part, RunFolder.VERDICT, false)
+        && covers(run, part, RunFolder.HISTORY, true);
+  }
+
+  private static boolean covers(Path run, Path part, String name, boolean mayGrow)
+      throws IOException {
+    Path whole = run.resolve(name);
+    Path piece = part.resolve(name);
+    if (!Files.isRegularFile(piece)) {
+      return true;
     }
-    return false;
+    if (!Files.isRegularFile(whole)) {
+      return false;
+    }
+    long mismatch = Files.mismatch(whole, piece);
+    return mismatch < 0 || mayGrow && mismatch == Files.size(piece);
   }
 
-  /** Compares run.json, whose seed and plan distinguish two runs with the same timestamp. */
-  private static boolean isSame(Path run, Path target) throws IOException {
-    Path info = run.resolve(RunFolder.INFO);
-    Path other = target.resolve(RunFolder.INFO);
-    boolean isThere = Files.isRegularFile(info);
-    return Files.isDirectory(target)
-        && Files.isRegularFile(other) == isThere
-        && (!isThere || Files.mismatch(info, other) < 0);
+  /** Returns whether two directories have the same run.json, with its start time, seed and plan. */
+  static boolean hasSameInfo(Path run, Path other) throws IOException {
+    return Files.isRegularFile(run.resolve(RunFolder.INFO))
+        && covers(other, run, RunFolder.INFO, false);
   }
 
-  /** Copies run.json last, because it marks the run as present: an interrupted copy is repeated. */
+  /**
+   * Copies a run into a directory that is empty, or that the run {@linkplain #covers covers}. The
+   * run covers the directory after every step, so the next merge completes an interrupted copy.
+   */
   static void copy(Path run, Path target) throws IOException {
     List<Path> files;
     try (var all = Files.list(run)) {
       files =
           all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
               .filter(file -> !file.endsWith(RunFolder.ROOM))
-              .sorted(Comparator.comparing(file -> file.endsWith(RunFolder.INFO)))
+              .sorted(Comparator.comparing(file -> ESSENTIAL.indexOf(name(file))))
               .toList();
     }
-    for (Path file : files) {
-      Files.copy(file, target.resolve(file.getFileName().toString()));
+    // These were rendered from the earlier state of the run.
+    Files.deleteIfExists(target.resolve(ReportPage.FILE));
+    Files.deleteIfExists(target.resolve(RunFolder.VERDICT_TEXT));
+    Path fresh = target.resolve("." + UUID.randomUUID());
+    try {
+      for (Path file : files) {
+        Files.copy(file, fresh);
+        Files.move(fresh, target.resolve(name(file)), StandardCopyOption.ATOMIC_MOVE);
+      }
+    } finally {
+      Files.deleteIfExists(fresh);
     }
+  }
+
+  static String name(Path path) {
+    return String.valueOf(path.getFileName());
   }
 }

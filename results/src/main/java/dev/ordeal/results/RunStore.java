@@ -101,7 +101,7 @@ public final class RunStore {
     }
   }
 
-  private static Path createFresh(Path trialFolder, Instant started) throws IOException {
+  static Path createFresh(Path trialFolder, Instant started) throws IOException {
     for (Instant at = started; ; at = at.plusMillis(1)) {
       try {
         return Files.createDirectory(trialFolder.resolve(FolderNames.time(at)));
@@ -131,42 +131,45 @@ public final class RunStore {
 
   /**
    * Copies all runs of another store into this one, for example to combine the results of several
-   * machines that each ran a trial with different seeds. Runs that are already present are skipped.
+   * machines that each ran a trial with different seeds. Runs are found at any depth below the
+   * other store's root. A run that is already present is skipped, an unfinished copy is replaced by
+   * a more complete one, and two copies that contradict each other are both kept.
    *
    * @return the number of runs copied
-   * @throws UncheckedIOException if a run cannot be copied; the runs copied before it remain
+   * @throws UncheckedIOException if a run cannot be copied; all other runs are copied first
    */
   public int merge(RunStore other) {
-    int fresh = 0;
-    for (Path run : other.runs()) {
-      try {
-        fresh += isCopied(run) ? 1 : 0;
-      } catch (IOException e) {
-        throw new UncheckedIOException(run + " cannot be copied to " + root + ": " + e, e);
+    if (!Files.isDirectory(other.root)) {
+      return 0;
+    }
+    List<RunMerge.Entry> entries = RunMerge.into(this, other.root);
+    for (RunMerge.Entry entry : entries) {
+      if (entry.result() == RunMerge.Result.LEFT_OUT) {
+        String message = entry.source() + " was not merged: " + entry.detail();
+        throw new UncheckedIOException(message, new IOException(entry.detail()));
       }
     }
-    if (fresh > 0) {
-      var newest = new LinkedHashMap<Path, Path>();
-      for (Path run : runs()) {
-        newest.remove(run.getParent());
-        newest.put(run.getParent(), run);
-      }
-      newest.values().forEach(this::pointAtLatest);
-    }
-    return fresh;
+    return (int) entries.stream().filter(RunMerge.Entry::isCopied).count();
   }
 
-  /** Copies a run unless it is already present, and returns whether it was copied. */
-  private boolean isCopied(Path run) throws IOException {
-    Path trialFolder = root.resolve(run.getName(run.getNameCount() - 2));
+  /** Points every {@code latest} link at the newest run. */
+  void pointAtLatest() {
+    var newest = new LinkedHashMap<Path, Path>();
+    for (Path run : runs()) {
+      newest.remove(run.getParent());
+      newest.put(run.getParent(), run);
+    }
+    newest.values().forEach(this::pointAtLatest);
+  }
+
+  /**
+   * Returns the directory with the given name for the runs of a trial, and creates it if needed.
+   */
+  Path trialFolder(String name) throws IOException {
+    Path trialFolder = root.resolve(name);
     Files.createDirectories(root);
     makeUnlessThere(trialFolder);
-    Instant began = FolderNames.instant(run.getFileName().toString());
-    if (RunCopy.isIn(trialFolder, run, began)) {
-      return false;
-    }
-    RunCopy.copy(run, createFresh(trialFolder, began));
-    return true;
+    return trialFolder;
   }
 
   /** Returns the directories of all runs, oldest first. */

@@ -1,6 +1,10 @@
 package dev.ordeal.results.cli;
 
+import dev.ordeal.results.RunMerge;
+import dev.ordeal.results.RunMerge.Entry;
+import dev.ordeal.results.RunMerge.Result;
 import dev.ordeal.results.RunStore;
+import dev.ordeal.results.report.ValueText;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -26,25 +31,73 @@ import picocli.CommandLine.Spec;
             + " sweep.",
     mixinStandardHelpOptions = true)
 final class MergeCommand implements Callable<Integer> {
+  private static final int WIDTH = 2_000;
+
   @ParentCommand private @Nullable Main main;
   @Spec private @Nullable CommandSpec spec;
 
-  @Parameters(paramLabel = "STORE", arity = "1..*", description = "The stores to copy runs from.")
+  @Parameters(
+      paramLabel = "STORE",
+      arity = "1..*",
+      description = "The stores, or any directories that contain runs.")
   private List<Path> others = List.of();
 
   @Override
   public Integer call() {
-    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-    RunStore store = Objects.requireNonNull(main).store();
+    CommandLine command = Objects.requireNonNull(spec).commandLine();
     for (Path other : others) {
       if (!Files.isDirectory(other)) {
-        throw new ParameterException(spec.commandLine(), "no such directory: " + other);
+        throw new ParameterException(command, "no such directory: " + other);
       }
-      RunStore from = RunStore.at(other);
-      int all = from.runs().size();
-      int fresh = store.merge(from);
-      out.println(other + ": " + all + " runs, " + fresh + " of them new in " + store.root());
     }
-    return ExitCode.VALID;
+    RunStore store = Objects.requireNonNull(main).store();
+    int code = ExitCode.VALID;
+    for (Path other : others) {
+      code = Math.max(code, merge(other, store, command.getOut(), command.getErr()));
+    }
+    return code;
+  }
+
+  private static int merge(Path other, RunStore store, PrintWriter out, PrintWriter err) {
+    List<Entry> entries = RunMerge.into(store, other);
+    if (entries.isEmpty()) {
+      err.println(
+          other
+              + " contains no runs to merge: unpack it if it holds an archive, or leave it out if"
+              + " its shard had no seeds");
+      return ExitCode.USAGE;
+    }
+    long leftOut = count(entries, Result.LEFT_OUT);
+    long runs = entries.size() - leftOut;
+    long fresh = count(entries, Result.NEW) + count(entries, Result.DIFFERENT);
+    out.println(
+        other
+            + ": "
+            + runs
+            + (runs == 1 ? " run, " : " runs, ")
+            + fresh
+            + " of them new in "
+            + store.root());
+    for (Entry entry : entries) {
+      switch (entry.result()) {
+        case NEW, PRESENT -> {}
+        case COMPLETED -> print(out, entry, "replaces the incomplete copy in");
+        case DIFFERENT ->
+            print(
+                out,
+                entry,
+                "differs in its history or verdict from the stored copy, and is kept as");
+        case LEFT_OUT -> print(err, entry, "was not merged:");
+      }
+    }
+    return leftOut > 0 ? ExitCode.CORRUPT : ExitCode.VALID;
+  }
+
+  private static long count(List<Entry> entries, Result result) {
+    return entries.stream().filter(entry -> entry.result() == result).count();
+  }
+
+  private static void print(PrintWriter to, Entry entry, String what) {
+    to.println("  " + ValueText.escape(entry.source() + " " + what + " " + entry.detail(), WIDTH));
   }
 }
