@@ -1,10 +1,14 @@
 package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.vocabulary.Misunderstanding;
 import dev.ordeal.checkers.vocabulary.Reading;
+import dev.ordeal.checkers.vocabulary.Rejections;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -23,13 +27,39 @@ record ReadingChecker(Vocabulary vocabulary, Function<Reading, Verdict> judge) i
     }
     Verdict verdict = judge.apply(reading);
     if (verdict.validity() == Validity.INVALID) {
-      var witnesses = verdict.anomalies().stream().flatMap(one -> one.witness().stream()).toList();
-      var unparsed = reading.unparsed(witnesses);
+      var unparsed = reading.unparsed(witnesses(verdict));
       if (unparsed.isPresent()) {
         return Verdict.unknown(unparsed.get().text());
       }
+      var rejections = Rejections.in(reading);
+      if (!rejections.isEmpty()) {
+        return confirmed(verdict, reading, rejections);
+      }
     }
     return reading.plain() == reading.recorded() ? verdict : recorded(verdict, reading);
+  }
+
+  /** Keeps an invalid verdict only if it does not depend on what suspected rejections mean. */
+  private Verdict confirmed(Verdict verdict, Reading reading, Rejections rejections) {
+    Reading failed = rejections.asFailed();
+    Verdict other = judge.apply(failed);
+    boolean isInWitness = rejections.areIn(witnesses(verdict));
+    Misunderstanding doubt = rejections.description();
+    if (other.validity() == Validity.VALID || other.validity() == Validity.UNKNOWN && isInWitness) {
+      return Verdict.unknown(doubt.text());
+    }
+    if (!isInWitness) {
+      return recorded(verdict, reading);
+    }
+    var note =
+        Evidence.noting(
+            doubt.because() + ". The history is invalid whether such operations failed or not.");
+    return (rejections.includeAcquire() ? recorded(other, failed) : recorded(verdict, reading))
+        .withEvidence(note);
+  }
+
+  private static List<Op> witnesses(Verdict verdict) {
+    return verdict.anomalies().stream().flatMap(one -> one.witness().stream()).toList();
   }
 
   private static Verdict recorded(Verdict verdict, Reading reading) {

@@ -27,7 +27,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class RunMerge {
 
-  /** What happened to a run. */
+  /**
+   * What happened to a run.
+   *
+   * @hidden
+   */
   public enum Result {
     /** The store did not have the run. */
     NEW,
@@ -45,6 +49,7 @@ public final class RunMerge {
    * The result for one directory.
    *
    * @param detail the run's directory in the store, or the reason why it was left out
+   * @hidden
    */
   public record Entry(Path source, Result result, String detail) {
     /** Returns whether files were copied to the store. */

@@ -3,43 +3,85 @@ package dev.ordeal.checkers.linearizable;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adds a note to a counter's valid verdict if some results of updates went unchecked.
  *
  * <p>The linearizability checker checks only what reads of a counter return. It ignores the number
- * that an update returns, because that may be the new count, the old count or a status. The note is
- * added if updates returned numbers and no successful read followed them.
+ * that an update returns, because that may be the new count, the old count or a status. A note is
+ * added if no successful read followed such updates, or if the numbers cannot be counts.
  */
 final class CounterResults {
+  private final LongStream.Builder numbers = LongStream.builder();
+  private int lastRead = -1;
+  private int unread;
+  private boolean isGrowing = true;
+
   private CounterResults() {}
 
-  /** Returns a note if updates returned numbers and no read succeeded after the last of them. */
   static Evidence note(History history) {
-    int unchecked = 0;
-    int lastRead = -1;
-    for (int at = history.size() - 1; at > lastRead; at--) {
-      if (history.type(at) != Op.Type.OK || history.process(at) == Op.NEMESIS) {
+    Map<@Nullable Object, CounterResults> counters = new LinkedHashMap<>();
+    for (int at = history.size() - 1; at >= 0; at--) {
+      if (history.process(at) == Op.NEMESIS) {
         continue;
       }
-      if (history.f(at).equals("read")) {
-        lastRead = Math.max(lastRead, history.partner(at));
-        continue;
-      }
-      Object number = unkeyed(history.value(at));
-      if (number instanceof Long && !number.equals(unkeyed(history.value(history.partner(at))))) {
-        unchecked++;
+      Op.Type type = history.type(at);
+      boolean isRead = history.f(at).equals("read");
+      if (type == Op.Type.OK
+          || type == Op.Type.INVOKE && !isRead && history.outcome(at) != Op.Type.FAIL) {
+        Object value = history.value(at);
+        Object key = value instanceof List<?> pair && pair.size() == 2 ? pair.get(0) : null;
+        counters.computeIfAbsent(key, any -> new CounterResults()).add(history, at, unkeyed(value));
       }
     }
-    return unchecked == 0
-        ? Evidence.none()
-        : Evidence.noting(
-            "The counter values that updates returned are not checked, and no read follows the last"
-                + " "
-                + unchecked
-                + " of these updates: end the history with a read.");
+    int unread = counters.values().stream().mapToInt(counter -> counter.unread).sum();
+    if (unread > 0) {
+      return Evidence.noting(
+          "The counter values that updates returned are not checked, and no read follows the last "
+              + unread
+              + " of these updates: end the history with a read.");
+    }
+    return counters.values().stream()
+        .flatMapToLong(CounterResults::repeated)
+        .mapToObj(
+            number ->
+                Evidence.noting(
+                    "The numbers that updates returned are not checked. If they are counter values,"
+                        + " they are wrong: the counter only grows, but two updates returned "
+                        + number
+                        + "."))
+        .findFirst()
+        .orElse(Evidence.none());
+  }
+
+  /** Adds an op. Ops are added in reverse order. */
+  private void add(History history, int at, @Nullable Object value) {
+    if (history.type(at) == Op.Type.INVOKE) {
+      isGrowing &=
+          !history.f(at).equals("decrement") && !(value instanceof Long amount && amount <= 0);
+    } else if (history.f(at).equals("read")) {
+      lastRead = Math.max(lastRead, history.partner(at));
+    } else if (value instanceof Long number
+        && !number.equals(unkeyed(history.value(history.partner(at))))) {
+      numbers.add(number);
+      unread += at > lastRead ? 1 : 0;
+    }
+  }
+
+  /** Returns the numbers that several updates returned, unless all did, as with a status. */
+  private LongStream repeated() {
+    long[] sorted = isGrowing ? numbers.build().sorted().toArray() : new long[0];
+    return sorted.length == 0 || sorted[0] == sorted[sorted.length - 1]
+        ? LongStream.empty()
+        : IntStream.range(1, sorted.length)
+            .filter(i -> sorted[i] == sorted[i - 1])
+            .mapToLong(i -> sorted[i]);
   }
 
   private static @Nullable Object unkeyed(@Nullable Object value) {

@@ -34,7 +34,7 @@ record CacheStaleness(long most) {
     for (var one : keys.entrySet()) {
       Versions versions = one.getValue();
       for (ClientOperation read : versions.reads()) {
-        check(one.getKey(), versions, read).ifPresent(bad -> findings.add(one.getKey(), bad));
+        check(one.getKey(), versions, read).ifPresent(bad -> findings.add(read, bad));
         tried += versions.isWrittenBefore(read.begin() - most) ? 1 : 0;
       }
     }

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.Operation;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -94,6 +95,11 @@ record ClientOperation(
   /** Returns the elements that a read of a collection returned. */
   List<?> items() {
     return output instanceof List<?> items ? items : List.of();
+  }
+
+  /** Returns an object that identifies a value in the collection that this operation addresses. */
+  Object element(@Nullable Object value) {
+    return Arrays.asList(key, value);
   }
 
   /** Returns a description for messages, such as {@code p3's read}. */

@@ -14,6 +14,7 @@ import dev.ordeal.checkers.vocabulary.Reading;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +52,12 @@ record Counting(boolean isOfTheEnd) {
     }
     Verdict order =
         isOfTheEnd ? Verdict.valid() : Linearizable.of(MODEL).budget(BUDGET_STEPS).judge(reading);
+    if (order.validity() == Validity.UNKNOWN) {
+      tallies.forEach((key, tally) -> checkPairsOfReads(key, tally, findings));
+      if (!findings.isEmpty()) {
+        return Verdict.of(findings.verdict().anomalies());
+      }
+    }
     return order.validity() == Validity.INVALID ? order : withinBounds(tallies, finals, order);
   }
 
@@ -78,9 +85,9 @@ record Counting(boolean isOfTheEnd) {
         (isOfTheEnd ? "every deciding read" : "every read") + " is a possible sum of the updates";
     var evidence =
         order.validity() == Validity.VALID
-            ? Evidence.none()
+            ? order.evidence()
             : Evidence.noting(
-                "Each read was checked separately; whether the reads are linearizable is"
+                "The reads were checked singly and in pairs; whether the reads are linearizable is"
                     + " undecided.");
     return new Verdict(Validity.VALID, List.of(), reason, evidence, Map.of(), Map.of())
         .withStats(Map.of("counters", (long) tallies.size()));
@@ -145,6 +152,29 @@ record Counting(boolean isOfTheEnd) {
                   tally.isLow(read) || tally.isEverTaken() ? "stale-read" : "repeated-increment";
               findings.add(key, name, () -> outOfBounds(name, key, tally, read));
             });
+  }
+
+  /** Checks that the updates between any two reads can explain the difference of their counts. */
+  private static void checkPairsOfReads(Object key, Tally tally, Findings findings) {
+    for (boolean isLow : List.of(true, false)) {
+      String name = isLow || tally.isEverTaken() ? "stale-read" : "repeated-increment";
+      tally.contradiction(isLow).ifPresent(gap -> findings.add(key, jump(name, key, gap, isLow)));
+    }
+  }
+
+  private static Anomaly jump(String name, Object key, Tally.Gap gap, boolean isLow) {
+    ClientOperation before = Objects.requireNonNull(gap.before());
+    String because =
+        "%s%s returns %d after %s returned %d, which is too %s for the updates in between"
+            .formatted(
+                counter(key),
+                gap.after().who(),
+                Tally.count(gap.after()),
+                before.who(),
+                Tally.count(before),
+                isLow ? "low" : "high");
+    var witness = ClientOperation.witness(gap.shown());
+    return new Anomaly(name, because, witness, List.of(), gap.after().response());
   }
 
   private static Anomaly divergent(

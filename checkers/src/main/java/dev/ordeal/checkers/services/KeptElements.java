@@ -5,8 +5,10 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.shared.FinalReads;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.Notation;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,49 +37,78 @@ record KeptElements(
   }
 
   Verdict judge(Reading reading) {
-    var adds = ClientOperation.in(reading, add);
-    var reads = ClientOperation.in(reading, read).stream().filter(ClientOperation::isOk).toList();
-    var sources = new Sources(adds);
+    var operations = ClientOperation.in(reading, add, read);
+    var adds = operations.stream().filter(one -> one.f().equals(add)).toList();
     var finals = FinalState.phase(reading.plain(), adds);
-    var finalState = new LostElements(lost, finals, adds, reads);
+    var byKey = new LinkedHashMap<Object, List<ClientOperation>>();
+    for (ClientOperation one : operations) {
+      byKey.computeIfAbsent(one.key(), any -> new ArrayList<>()).add(one);
+    }
+    var collections = byKey.values().stream().map(all -> collection(all, finals)).toList();
     var findings = new Findings();
-    finalState.check(findings);
-    reads.forEach(one -> strange(one, sources, findings));
+    for (OneCollection one : collections) {
+      one.finalState.check(findings);
+      one.reads.forEach(each -> strange(each, one.sources, findings));
+    }
     if (isFresh && findings.isEmpty()) {
-      reads.forEach(one -> behind(one, adds, findings));
+      collections.forEach(one -> one.reads.forEach(each -> behind(each, one.adds, findings)));
     }
     if (isOrdered) {
-      disordered(reads, sources, findings);
+      collections.forEach(one -> disordered(one.reads, one.sources, findings));
     }
+    var unread = collections.stream().filter(OneCollection::isUnread).findFirst();
     if (!findings.isEmpty()) {
-      return findings.verdict();
+      boolean isPartial = unread.isPresent() && collections.size() > 1;
+      return isPartial ? Findings.asLowerBounds(findings.verdict()) : findings.verdict();
     }
     if (adds.stream().noneMatch(ClientOperation::isOk)) {
       return Verdict.unknown("no " + add + " was ever acknowledged");
     }
-    if (finalState.deciding().reads().isEmpty()) {
-      return finalState.deciding().undecided("whether anything is lost", read + " succeeded");
+    if (unread.isPresent()) {
+      var deciding = unread.get().finalState.deciding();
+      return deciding.undecided("whether anything is lost", read + " succeeded");
     }
     String reason = "every acknowledged element is present exactly once";
     var stats = new LinkedHashMap<String, Long>();
-    stats.put("elements", (long) sources.all().size());
+    stats.put("elements", collections.stream().mapToLong(one -> one.sources.all().size()).sum());
     stats.put("acknowledged", adds.stream().filter(ClientOperation::isOk).count());
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), Map.of(), Map.of())
         .withStats(stats);
+  }
+
+  /** The additions and successful reads of one key. */
+  private record OneCollection(
+      List<ClientOperation> adds,
+      List<ClientOperation> reads,
+      Sources sources,
+      LostElements finalState) {
+
+    /** Returns whether no read shows what became of the acknowledged elements. */
+    boolean isUnread() {
+      return finalState.deciding().reads().isEmpty()
+          && adds.stream().anyMatch(ClientOperation::isOk);
+    }
+  }
+
+  private OneCollection collection(List<ClientOperation> all, FinalReads finals) {
+    var adds = all.stream().filter(one -> one.f().equals(add)).toList();
+    var reads = all.stream().filter(one -> one.f().equals(read) && one.isOk()).toList();
+    return new OneCollection(
+        adds, reads, new Sources(adds), new LostElements(lost, finals, adds, reads));
   }
 
   /** Reports elements in one read that have no source or are duplicated. */
   private void strange(ClientOperation read, Sources sources, Findings findings) {
     var counts = new HashMap<Object, Integer>();
     for (Object value : read.items()) {
-      sources.missing(value, read).ifPresent(anomaly -> findings.add(value, anomaly));
+      sources.missing(value, read).ifPresent(anomaly -> findings.add(read.element(value), anomaly));
       int count = counts.merge(value, 1, Integer::sum);
       if (count > 1 && isTooOften(count, sources.of(value))) {
         String because =
             "%s contains %s %d times".formatted(read.who(), Notation.value(value), count);
         var witness =
             ClientOperation.witness(Stream.concat(sources.of(value).stream(), Stream.of(read)));
-        findings.add(value, new Anomaly(repeated, because, witness));
+        findings.add(read.element(value), new Anomaly(repeated, because, witness));
       }
     }
   }

@@ -41,6 +41,16 @@ final class LeastCount {
     return sign * (added.before(read.begin()) + taken.until(read.end()));
   }
 
+  /** Returns the count of a read without the subtractions that it definitely includes. */
+  long gross(ClientOperation read) {
+    return sign * Tally.count(read) - takenForCertain.before(read.begin());
+  }
+
+  /** Returns by how much {@link #gross} exceeds the acknowledged additions that it may include. */
+  long surplus(ClientOperation read) {
+    return gross(read) - addedByBegin.until(read.end());
+  }
+
   boolean isMissedBy(ClientOperation read, long count) {
     return sign * count < sign * of(read);
   }

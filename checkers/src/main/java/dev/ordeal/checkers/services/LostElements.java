@@ -70,7 +70,7 @@ final class LostElements {
       ClientOperation missing,
       @Nullable ClientOperation holding,
       Findings findings) {
-    Object element = Notation.value(add.input());
+    Object element = add.element(add.input());
     if (holding == null) {
       findings.add(element, lost, () -> lost(add, missing));
     } else {
@@ -95,7 +95,7 @@ final class LostElements {
                   state.reader(missing),
                   state.when(missing));
       findings.add(
-          Notation.value(element),
+          holding.element(element),
           DIVERGENT,
           () ->
               new Anomaly(

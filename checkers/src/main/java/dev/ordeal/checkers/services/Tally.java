@@ -99,6 +99,12 @@ final class Tally {
     return new Gap(before.orElse(null), after, between(before.orElse(null), after));
   }
 
+  /** Returns two reads of which the second is too low, or too high, given the first. */
+  Optional<Gap> contradiction(boolean isLow) {
+    return Regressions.in(reads, isLow ? least : most)
+        .map(two -> new Gap(two.first(), two.second(), between(two.first(), two.second())));
+  }
+
   private static boolean isGap(LeastCount bound, ClientOperation from, ClientOperation to) {
     return from.isBefore(to) && bound.isMissedBetween(from, count(from), to, count(to));
   }

@@ -22,7 +22,15 @@ final class KeyedShapes {
   }
 
   static Shape answer(Shape inner) {
-    return shape(inner, (value, said) -> answer(inner, value, said));
+    return shape(inner, new Answer(inner));
+  }
+
+  /** The rule for a result under a key. */
+  record Answer(Shape inner) implements Shape.Rule {
+    @Override
+    public Form read(@Nullable Object value, Utterance said) {
+      return answer(inner, value, said);
+    }
   }
 
   private static Shape shape(Shape inner, Shape.Rule rule) {

@@ -61,13 +61,13 @@ public record Reading(
 
   /**
    * Checks whether an anomaly's witness points to a bug in the test client rather than in the
-   * system. The client may have left a response unparsed, or recorded a rejection as a success.
+   * system. The client may have left a response unparsed, or not recorded the value that it wrote.
    * Returns a description of that mistake, or empty if there is no sign of one.
    */
   public Optional<Misunderstanding> unparsed(List<Op> witness) {
     return new UnparsedAnswers(vocabulary, plain)
         .in(witness)
-        .or(() -> new AmbiguousResults(vocabulary, plain).in(witness));
+        .or(() -> new ChosenValues(vocabulary, plain).in(witness));
   }
 
   /**

@@ -90,6 +90,17 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
         && (!isRead || said.seen() && !Objects.equals(said.input(), said.output()));
   }
 
+  /** Returns whether the result only acknowledges the operation, so that checkers ignore it. */
+  boolean isAcknowledged() {
+    Shape plain = answer.rule() instanceof KeyedShapes.Answer keyed ? keyed.inner() : answer;
+    return plain == Shapes.DONE || plain == Shapes.ANYTHING;
+  }
+
+  /** Returns an input or a result in canonical form without its key. */
+  @Nullable Object inner(@Nullable Object value) {
+    return isKeyed ? value instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : null : value;
+  }
+
   /** Returns the values that an operation writes. */
   List<?> written(Utterance said) {
     return held(input, said.input());
@@ -101,8 +112,7 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
   }
 
   private List<?> held(Shape shape, @Nullable Object value) {
-    Object inner =
-        isKeyed ? value instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : null : value;
+    Object inner = inner(value);
     return switch (shape.holds()) {
       case NOTHING -> List.of();
       case VALUE -> inner == null ? List.of() : List.of(inner);

@@ -7,10 +7,13 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Counter;
+import dev.ordeal.checkers.vocabulary.Reading;
+import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.Operation;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +66,57 @@ class CountingDifferentialTest {
       invalid += isExplained ? 0 : 1;
     }
     assertThat(invalid).isBetween(HISTORIES / 20, HISTORIES * 19 / 20);
+  }
+
+  @Test
+  void two_reads_contradict_each_other_only_if_no_order_explains_the_history() {
+    int found = 0;
+    for (long seed = 1; seed <= HISTORIES; seed++) {
+      var history = SmallHistory.of(seed, 4 + (int) (seed % 6), new Flawed());
+      var least = new LeastCount(1);
+      var most = new LeastCount(-1);
+      var reading = Reading.ofPlain(history);
+      for (var update : ClientOperation.in(reading, "increment", "decrement")) {
+        least.add(update, update.f().equals("increment") ? 1 : -1);
+        most.add(update, update.f().equals("increment") ? 1 : -1);
+      }
+      var reads = ClientOperation.in(reading, "read").stream().filter(one -> one.isOk()).toList();
+      for (var bound : List.of(least, most)) {
+        boolean hasPair = reads.stream().anyMatch(one -> isContradicted(one, reads, bound));
+        assertThat(Regressions.in(reads, bound).isPresent()).as("seed %s", seed).isEqualTo(hasPair);
+        if (hasPair) {
+          found++;
+          var effective = history.operations().filter(one -> one.outcome() != Type.FAIL).toList();
+          assertThat(hasOrder(effective, 0)).as("seed %s:\n%s", seed, history).isFalse();
+        }
+      }
+    }
+    assertThat(found).isGreaterThan(HISTORIES / 100);
+  }
+
+  private static boolean isContradicted(
+      ClientOperation first, List<ClientOperation> reads, LeastCount bound) {
+    return reads.stream()
+        .filter(first::isBefore)
+        .anyMatch(
+            read -> bound.isMissedBetween(first, Tally.count(first), read, Tally.count(read)));
+  }
+
+  @Test
+  void a_count_that_goes_back_is_found_although_the_search_is_undecided() {
+    var random = new SplittableRandom(7);
+    var text = new StringBuilder("p0 invoke add 1\np0 ok add 1\n");
+    long count = 1;
+    for (int p = 1; p <= 80; p++) {
+      long amount = random.nextLong(1, 1L << 40);
+      count += random.nextBoolean() ? amount : 0;
+      text.append("p%d invoke add %d\n".formatted(p, amount));
+    }
+    text.append("p0 invoke read\np0 ok read %d\np0 invoke read\np0 ok read 1\n".formatted(count));
+    Verdict verdict = ServiceCheckers.exactCounter().check(History.parse(text.toString()));
+    assertThat(verdict.anomalies())
+        .singleElement()
+        .satisfies(found -> assertThat(found.because()).contains("returns 1 after", "too low"));
   }
 
   /** Tries every order; an indeterminate operation may be left out. */
