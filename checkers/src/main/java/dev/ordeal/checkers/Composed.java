@@ -38,7 +38,7 @@ final class Composed implements Checker {
   @Override
   public Verdict judge(Reading reading) {
     var verdicts = new LinkedHashMap<String, Verdict>();
-    parts.forEach((name, part) -> verdicts.put(name, judge(part, reading)));
+    parts.forEach((name, part) -> verdicts.put(name, Budget.verdict(() -> judge(part, reading))));
     return Verdict.compose(verdicts);
   }
 

@@ -17,7 +17,8 @@ import java.util.function.BooleanSupplier;
  *
  * <p>During that call the deadline applies to every checker on the thread, including the parts of a
  * composed checker. A checker that may take long calls {@link #current} when it begins. Without a
- * deadline, searches are limited by a number of steps, so that the verdict is deterministic.
+ * deadline, searches are limited by a number of steps and to 160 MiB, so that the verdict is
+ * deterministic. With a deadline, they may use a quarter of the maximum heap.
  */
 public final class Deadline {
   /** The deadline that never expires. */
@@ -53,7 +54,7 @@ public final class Deadline {
     Deadline before = CURRENT.get();
     CURRENT.set(this);
     try {
-      return checker.check(history);
+      return Budget.verdict(() -> checker.check(history));
     } finally {
       CURRENT.set(before);
     }

@@ -130,8 +130,11 @@ public final class Progress implements Checker {
     if (!EndPhase.isCalm(history)) {
       return EndPhase.untold("whether every client gets " + what);
     }
+    if (kind == Kind.REFUSABLE) {
+      return EndPhase.skipped();
+    }
     return attempts(history, -1).entrySet().stream()
-        .filter(one -> one.getValue().unsatisfied() && kind != Kind.REFUSABLE)
+        .filter(one -> one.getValue().unsatisfied())
         .findFirst()
         .map(
             one ->

@@ -2,6 +2,7 @@ package dev.ordeal.results;
 
 import dev.ordeal.checkers.Deadline;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Creates the deadlines that limit how long a checker may run, measured by this machine's clock.
@@ -16,7 +17,7 @@ public final class Deadlines {
   /** Returns a deadline that expires the given duration from now. */
   public static Deadline in(Duration length) {
     long begin = System.nanoTime();
-    long nanos = length.toNanos();
+    long nanos = TimeUnit.NANOSECONDS.convert(length);
     return Deadline.of(length, () -> System.nanoTime() - begin >= nanos);
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.linearizable;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
@@ -51,7 +52,8 @@ public final class Linearizable<S> implements Checker {
   /**
    * The default number of search steps after which the verdict is unknown. If there is a {@link
    * Deadline}, the deadline applies instead of this default. Regardless of the remaining budget,
-   * the search also gives up once its stored configurations occupy 160 MiB.
+   * the search also gives up once its stored configurations occupy 160 MiB, or, with a deadline, a
+   * quarter of the maximum heap.
    */
   public static final long STANDARD_BUDGET_STEPS = 100_000_000;
 
@@ -237,12 +239,34 @@ public final class Linearizable<S> implements Checker {
     if (isDecided || first == budgetSteps) {
       return parts;
     }
-    return each(
-        keys,
-        i ->
-            parts.get(i).decision() instanceof Undecided
-                ? search(parts.get(i).key(), parts.get(i).problem(), budgetSteps)
-                : parts.get(i));
+    long memory = Budget.memory(deadline);
+    int undecided =
+        (int) parts.stream().filter(part -> part.decision() instanceof Undecided).count();
+    // Without a deadline, the verdict must not depend on the number of processors.
+    int sharing =
+        deadline == Deadline.NONE ? 1 : Math.max(1, Parallel.threads(undecided, keys.operations()));
+    List<ObjectDecision> searched =
+        each(
+            keys,
+            i ->
+                parts.get(i).decision() instanceof Undecided
+                    ? search(
+                        parts.get(i).key(), parts.get(i).problem(), budgetSteps, memory / sharing)
+                    : parts.get(i));
+    if (sharing == 1 || searched.stream().anyMatch(part -> part.decision() instanceof Refuted)) {
+      return searched;
+    }
+    return searched.stream()
+        .map(part -> isOutOfMemory(part) ? search(part.key(), part.problem(), budgetSteps) : part)
+        .toList();
+  }
+
+  /** Returns whether a search gave up although it had time and steps left. */
+  private boolean isOutOfMemory(ObjectDecision part) {
+    return part.decision() instanceof Undecided
+        && part.algorithm().equals(GeneralSearch.NAME)
+        && part.decision().steps() <= budgetSteps
+        && !deadline.isOver();
   }
 
   private static List<ObjectDecision> each(Keys keys, IntFunction<ObjectDecision> decided) {
@@ -262,8 +286,13 @@ public final class Linearizable<S> implements Checker {
   }
 
   private ObjectDecision search(@Nullable Object key, Supplier<Problem> source, long steps) {
+    return search(key, source, steps, Budget.memory(deadline));
+  }
+
+  private ObjectDecision search(
+      @Nullable Object key, Supplier<Problem> source, long steps, long bytes) {
     Problem problem = source.get();
-    Decision decision = new GeneralSearch(steps, deadline).decide(problem, model);
+    Decision decision = new GeneralSearch(steps, deadline, bytes).decide(problem, model);
     return ObjectDecision.of(key, source, problem, GeneralSearch.NAME, decision);
   }
 
@@ -295,8 +324,13 @@ public final class Linearizable<S> implements Checker {
             : "of %d keys, %d are undecided; the first is %s: "
                 .formatted(parts, undecided.size(), first.key());
     String why = ((Undecided) first.decision()).reason();
-    String cure = deadline.isOver() ? "allow more time" : "raise the budget";
-    return Verdict.unknown(where + why + ": check a shorter history, or " + cure).withStats(stats);
+    String fix = "check a shorter history, or raise the budget";
+    if (deadline.isOver()) {
+      fix = Budget.Limit.TIME.fix(deadline);
+    } else if (isOutOfMemory(first)) {
+      fix = Budget.Limit.MEMORY.fix(deadline);
+    }
+    return Verdict.unknown(where + why + ": " + fix).withStats(stats);
   }
 
   private Verdict invalid(
@@ -346,7 +380,9 @@ public final class Linearizable<S> implements Checker {
 
   private Explained explained(ObjectDecision part) {
     Problem problem = part.problem().get();
-    return new Explained(part, problem, witness(part, problem));
+    Decision small =
+        Budget.search(Budget.UNLIMITED, () -> witness(part, problem), limit -> part.decision());
+    return new Explained(part, problem, small);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.sessions;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.internal.Digraph;
 import java.util.Arrays;
@@ -27,7 +28,8 @@ final class OrderSearch {
     SPENT
   }
 
-  private static final int REMEMBERED_CELLS = 1 << 24;
+  /** The memory of a remembered position, without its places. */
+  private static final long BYTES_PER_POSITION = 80;
 
   /** The number of steps between checks of the deadline. */
   private static final int STEPS_A_LOOK = 1 << 12;
@@ -125,7 +127,8 @@ final class OrderSearch {
   }
 
   private void remember() {
-    if ((long) (hopeless.size() + 1) * places.length <= REMEMBERED_CELLS) {
+    long bytes = (hopeless.size() + 1) * (BYTES_PER_POSITION + 4L * places.length);
+    if (bytes <= Budget.memory(deadline) / 2) {
       hopeless.add(new Position(places.clone()));
     }
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.sessions;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.internal.Digraph;
 import java.util.Arrays;
@@ -33,7 +34,10 @@ final class Saturation {
     SPENT
   }
 
-  private static final int CLOCKS_MAX = 1 << 25;
+  /** The memory of an edge, with its reason. */
+  private static final long BYTES_PER_EDGE = 20;
+
+  private static final int STEPS_PER_POLL = 1 << 16;
 
   private final Program program;
   private final RegisterObservations observed;
@@ -45,7 +49,9 @@ final class Saturation {
   private int[] reason = new int[16];
   private int[] order = new int[0];
   private final Deadline deadline = Deadline.current();
+  private final long memory = Budget.memory(deadline);
   private long steps;
+  private long nextPoll = STEPS_PER_POLL;
   private final Digraph graph;
 
   Saturation(Program program) {
@@ -87,7 +93,8 @@ final class Saturation {
   /** Derives constraints until it reaches a fixpoint, a cycle or the step budget. */
   Outcome run(long budgetSteps) {
     long cells = (long) observed.operations() * sessions;
-    clock = new int[cells > CLOCKS_MAX ? 0 : (int) cells];
+    boolean isTooLarge = cells > Math.min(memory / 5, Integer.MAX_VALUE / 2);
+    clock = new int[isTooLarge ? 0 : (int) cells];
     int known;
     do {
       order = program.sorted(graph);
@@ -98,8 +105,13 @@ final class Saturation {
         return Outcome.SPENT;
       }
       known = graph.edges();
-      tell();
+      if (!tell()) {
+        return Outcome.SPENT;
+      }
       for (int operation : order) {
+        if (isSpent()) {
+          return Outcome.SPENT;
+        }
         if (observed.isWrite()[operation]) {
           putReadsBefore(operation);
         } else {
@@ -110,19 +122,32 @@ final class Saturation {
     return Outcome.SATURATED;
   }
 
+  /** Returns whether the time or the memory is used up. */
+  private boolean isSpent() {
+    if (steps < nextPoll) {
+      return false;
+    }
+    nextPoll = steps + STEPS_PER_POLL;
+    return BYTES_PER_EDGE * graph.edges() > memory || deadline.isOver();
+  }
+
   /** Propagates the vector clocks along all edges. */
-  private void tell() {
-    steps += (long) graph.edges() * sessions;
+  private boolean tell() {
     for (int from : order) {
+      if (isSpent()) {
+        return false;
+      }
       int own = from * sessions + observed.session()[from];
       clock[own] = Math.max(clock[own], program.place[from]);
       for (int edge = graph.first(from); edge >= 0; edge = graph.next(edge)) {
         int to = graph.to(edge);
+        steps += sessions;
         for (int i = from * sessions, j = to * sessions; i < (from + 1) * sessions; i++, j++) {
           clock[j] = Math.max(clock[j], clock[i]);
         }
       }
     }
+    return true;
   }
 
   private boolean isBefore(int first, int second) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.sessions;
 
+import dev.ordeal.checkers.Deadline;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -47,15 +48,19 @@ final class SmallerWitness {
       before = smaller.witness.operations();
       smaller.leaveOut(true);
       smaller.leaveOut(false);
-    } while (smaller.witness.operations() < before && smaller.work < WORK_MAX);
+    } while (smaller.witness.operations() < before && smaller.hasBudget());
     return smaller.witness;
+  }
+
+  private boolean hasBudget() {
+    return work < WORK_MAX && !Deadline.current().isOver();
   }
 
   private void leaveOut(boolean byVersion) {
     int chunk = Math.max(1, units(byVersion).size() / 2);
-    while (work < WORK_MAX) {
+    while (hasBudget()) {
       // Each successful removal renumbers the operations, so remove units from the end.
-      for (int end = units(byVersion).size(); end > 0 && work < WORK_MAX; end -= chunk) {
+      for (int end = units(byVersion).size(); end > 0 && hasBudget(); end -= chunk) {
         var units = units(byVersion);
         attempt(units.subList(Math.max(0, end - chunk), end));
       }

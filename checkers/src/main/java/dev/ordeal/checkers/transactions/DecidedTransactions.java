@@ -46,7 +46,7 @@ final class DecidedTransactions implements Checker {
 
   @Override
   public Verdict check(History history) {
-    if (history.clientOps().noneMatch(op -> op.f().equals(DOUBTS))) {
+    if (history.invocations().noneMatch(at -> history.f(at).equals(DOUBTS))) {
       String skipped = "no client queried the nodes for in-doubt transactions";
       return Verdict.valid().withStats(Map.of("skipped", skipped));
     }

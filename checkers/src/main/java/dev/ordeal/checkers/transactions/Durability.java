@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.transactions;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
@@ -12,6 +13,7 @@ import dev.ordeal.history.History;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
@@ -29,7 +31,9 @@ final class Durability {
         isolation,
         (history, verdict) ->
             EndPhase.begin(history).isPresent()
-                ? joined(new KeyDurability(history, level.rule()).verdict(), verdict)
+                ? joined(
+                    Budget.verdict(() -> new KeyDurability(history, level.rule()).verdict()),
+                    verdict)
                 : noted(verdict, history, level));
   }
 
@@ -39,7 +43,7 @@ final class Durability {
         isolation,
         (history, verdict) ->
             EndPhase.begin(history).isPresent()
-                ? joined(new BankDurability(history).verdict(), verdict)
+                ? joined(Budget.verdict(() -> new BankDurability(history).verdict()), verdict)
                 : verdict);
   }
 
@@ -60,8 +64,10 @@ final class Durability {
             || KeptLevels.in(verdict).filter(kept -> kept.strongest().equals(strict)).isPresent();
     return isImplied
         ? verdict
-        : new KeyDurability(history, level.rule())
-            .note()
+        : Budget.search(
+                Budget.UNLIMITED,
+                () -> new KeyDurability(history, level.rule()).note(),
+                limit -> Optional.of("The last reads were not searched for lost writes."))
             .map(note -> verdict.withEvidence(Evidence.noting(note)))
             .orElse(verdict);
   }

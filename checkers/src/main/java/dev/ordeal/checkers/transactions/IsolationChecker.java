@@ -1,12 +1,15 @@
 package dev.ordeal.checkers.transactions;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget.Limit;
 import dev.ordeal.checkers.Cycle;
+import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.models.TransactionStore;
 import dev.ordeal.checkers.transactions.internal.isolation.IsolationJudge;
+import dev.ordeal.checkers.transactions.internal.isolation.IsolationJudge.Priority;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,17 +36,20 @@ final class IsolationChecker {
   private final IsolationJudge judge;
   private final Map<Isolation, Optional<Boolean>> known = new EnumMap<>(Isolation.class);
 
+  /** The first level found to be violated that the requested one implies. */
+  private @Nullable Isolation violated;
+
   private IsolationChecker(Isolation promised, IsolationJudge judge) {
     this.promised = promised;
     this.judge = judge;
   }
 
   static Verdict judge(History history, Isolation promised) {
-    var judge = new IsolationJudge(history);
-    Optional<String> ambiguity = judge.ambiguity();
-    if (ambiguity.isPresent()) {
-      return Verdict.unknown(ambiguity.get());
-    }
+    return AmbiguousReads.judge(history, (unique, judge) -> judge(judge, promised));
+  }
+
+  /** Returns the verdict for a history with unique writes. */
+  static Verdict judge(IsolationJudge judge, Isolation promised) {
     if (judge.transactions() == 0) {
       return Verdict.unknown("no operation succeeded, so there is nothing to check");
     }
@@ -72,12 +78,8 @@ final class IsolationChecker {
    * serializability. It adds the levels that the history satisfies, and any other kinds of anomaly
    * that violate plain serializability.
    */
-  static Verdict besides(List<Anomaly> told, History history) {
-    if (history.invocations().limit(MOST_FOR_ALL_LEVELS + 1L).count() > MOST_FOR_ALL_LEVELS) {
-      return Verdict.of(told);
-    }
-    var judge = new IsolationJudge(history);
-    if (judge.ambiguity().isPresent()) {
+  static Verdict besides(List<Anomaly> told, IsolationJudge judge) {
+    if (judge.transactions() > MOST_FOR_ALL_LEVELS) {
       return Verdict.of(told);
     }
     var checker = new IsolationChecker(Isolation.STRICT_SERIALIZABLE, judge);
@@ -88,6 +90,7 @@ final class IsolationChecker {
         .filter(anomaly -> !names.contains(anomaly.name()))
         .filter(anomaly -> Collections.disjoint(names, toldAs(anomaly.name())))
         .forEach(all::add);
+    checker.decideOthers();
     return Verdict.of(all).withStats(checker.levels());
   }
 
@@ -101,17 +104,45 @@ final class IsolationChecker {
   }
 
   private Verdict verdict() {
-    // Most databases exceed their guarantee, and strict serializability implies every other level.
-    boolean isWorthIt =
-        judge.transactions() <= MOST_FOR_ALL_LEVELS || !promised.rule().isSoonDecided();
-    boolean isStrict = isWorthIt && keeps(Isolation.STRICT_SERIALIZABLE).orElse(false);
-    Optional<Boolean> isKept = isStrict ? Optional.of(true) : keeps(promised);
+    Optional<Boolean> isKept = decidePromised();
+    Limit limit = judge.limit();
     List<Anomaly> anomalies =
-        isKept.orElse(true) ? List.of() : judge.anomalies(promised.rule(), promised.order());
+        violated == null ? List.of() : judge.anomalies(violated.rule(), violated.order());
     Validity validity =
         isKept.map(kept -> kept ? Validity.VALID : Validity.INVALID).orElse(Validity.UNKNOWN);
-    judge.hurry();
-    return new Verdict(validity, anomalies, reason(validity), Evidence.none(), levels(), Map.of());
+    if (isKept.isPresent()) {
+      decideOthers();
+    }
+    return new Verdict(
+        validity, anomalies, reason(validity, limit), Evidence.none(), levels(), Map.of());
+  }
+
+  private Optional<Boolean> decidePromised() {
+    boolean isSearched = !promised.rule().isSoonDecided();
+    // Most databases exceed their guarantee, so one replay usually saves the search.
+    if (isSearched && judge.isGuessRight()) {
+      known.put(Isolation.STRICT_SERIALIZABLE, Optional.of(true));
+    }
+    if (decide(promised, Priority.FIRST).isPresent() || !isSearched) {
+      return keeps(promised);
+    }
+    // A stronger level has fewer orders to search, and a weaker one may be violated.
+    if (promised != Isolation.STRICT_SERIALIZABLE) {
+      decide(Isolation.STRICT_SERIALIZABLE, Priority.FIRST);
+    }
+    decideOthers();
+    return decide(promised, Priority.LAST);
+  }
+
+  /** Decides the levels that were not requested, as far as a small budget allows. */
+  private void decideOthers() {
+    if (judge.transactions() <= MOST_FOR_ALL_LEVELS) {
+      judge.briefly(
+          () ->
+              Stream.concat(Stream.of(Isolation.STRICT_SERIALIZABLE), Stream.of(Isolation.values()))
+                  .filter(level -> !known.containsKey(level))
+                  .forEach(level -> decide(level, Priority.LOW)));
+    }
   }
 
   /**
@@ -133,17 +164,20 @@ final class IsolationChecker {
     return stats;
   }
 
-  private Optional<Boolean> keeps(Isolation level) {
-    Optional<Boolean> answer = known.get(level);
-    if (answer == null) {
-      answer = implied(level).or(() -> judge.keeps(level.rule(), level.order()));
-      known.put(level, answer);
+  private Optional<Boolean> decide(Isolation level, Priority priority) {
+    Optional<Boolean> result = keeps(level);
+    if (result.isEmpty()) {
+      result = judge.keeps(level.rule(), level.order(), priority);
+      if (violated == null && promised.includes(level) && !result.orElse(true)) {
+        violated = level;
+      }
     }
-    return answer;
+    known.put(level, result);
+    return result;
   }
 
-  /** Returns whether a level is satisfied, if the results for other levels already imply it. */
-  private Optional<Boolean> implied(Isolation level) {
+  /** Returns whether a level is satisfied, if that follows from the results so far. */
+  private Optional<Boolean> keeps(Isolation level) {
     if (isKnown(other -> other.includes(level), true)) {
       return Optional.of(true);
     }
@@ -185,15 +219,21 @@ final class IsolationChecker {
         .toList();
   }
 
-  private String reason(Validity validity) {
+  private String reason(Validity validity, Limit limit) {
     return switch (validity) {
       case VALID ->
           "%d transactions satisfy %s%s".formatted(judge.transactions(), promised.word(), more());
       case INVALID -> "";
       case UNKNOWN ->
-          ("the search budget ran out before deciding whether %d transactions satisfy %s; they"
-                  + " satisfy %s")
-              .formatted(judge.transactions(), promised.word(), String.join(" and ", strongest()));
+          "the check whether %d transactions satisfy %s gave up after %s: %s%s"
+              .formatted(
+                  judge.transactions(),
+                  promised.word(),
+                  limit.cause(Deadline.current()),
+                  limit.fix(Deadline.current()),
+                  strongest().isEmpty()
+                      ? ""
+                      : "; they satisfy " + String.join(" and ", strongest()));
     };
   }
 
@@ -202,7 +242,7 @@ final class IsolationChecker {
         Arrays.stream(Isolation.values())
             .filter(level -> level != promised && level.includes(promised))
             .filter(level -> !promised.includes(level))
-            .filter(level -> known.getOrDefault(level, Optional.empty()).orElse(false))
+            .filter(level -> keeps(level).orElse(false))
             .map(Isolation::word)
             .reduce((weaker, stronger) -> stronger)
             .orElse("");

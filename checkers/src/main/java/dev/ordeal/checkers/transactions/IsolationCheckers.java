@@ -3,10 +3,13 @@ package dev.ordeal.checkers.transactions;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.models.Bank;
 import dev.ordeal.checkers.models.TransactionShapes;
+import dev.ordeal.checkers.transactions.internal.InitialValue;
 import dev.ordeal.checkers.transactions.internal.isolation.Order;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.history.PlainData;
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checkers for a given isolation level. They report only anomalies that the level forbids, and show
@@ -93,6 +96,19 @@ public final class IsolationCheckers {
     return Durability.noting(
         TransactionCheckers.judging(words, history -> IsolationChecker.judge(history, level)),
         level);
+  }
+
+  /**
+   * Returns a checker like the given one, for registers that start with the given value instead of
+   * nil. Lists always start empty; the verdict is inconclusive if the value could only be meant for
+   * them.
+   *
+   * @param checker a checker of {@link #any} or {@link #registers}
+   * @throws IllegalArgumentException if {@code initial} is not plain data
+   */
+  public static Checker withInitial(Checker checker, @Nullable Object initial) {
+    Object plain = PlainData.of(initial);
+    return plain == null ? checker : InitialValue.of(checker, plain);
   }
 
   private static Vocabulary words(String... kinds) {

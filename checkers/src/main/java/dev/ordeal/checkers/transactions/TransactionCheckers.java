@@ -14,11 +14,11 @@ import dev.ordeal.checkers.models.TransactionShapes;
 import dev.ordeal.checkers.models.TransactionStore;
 import dev.ordeal.checkers.transactions.internal.Certainty;
 import dev.ordeal.checkers.transactions.internal.Txn;
-import dev.ordeal.checkers.transactions.internal.Txn.Version;
 import dev.ordeal.checkers.transactions.internal.Witness;
 import dev.ordeal.checkers.transactions.internal.bank.BankLaws;
 import dev.ordeal.checkers.transactions.internal.bank.Ledger;
 import dev.ordeal.checkers.transactions.internal.bank.Snapshots;
+import dev.ordeal.checkers.transactions.internal.isolation.IsolationJudge;
 import dev.ordeal.checkers.transactions.internal.lists.AppendLaws;
 import dev.ordeal.checkers.transactions.internal.lists.ListTransactions;
 import dev.ordeal.checkers.transactions.internal.registers.RegisterLaws;
@@ -66,9 +66,9 @@ public final class TransactionCheckers {
 
   /**
    * Returns {@code multi-register}, which checks {@code txn} operations that read and write several
-   * registers ({@link TransactionStore}). No value may be written to the same register twice.
-   * Single {@code read} and {@code write} operations must use other registers, and are checked
-   * separately for linearizability ({@link RegisterStore}).
+   * registers ({@link TransactionStore}). A value that is written to the same register twice may
+   * make the verdict inconclusive. Single {@code read} and {@code write} operations must use other
+   * registers, and are checked separately for linearizability ({@link RegisterStore}).
    */
   public static Checker registers() {
     return Durability.ofKeys(strictRegisters(), Isolation.STRICT_SERIALIZABLE);
@@ -90,7 +90,8 @@ public final class TransactionCheckers {
 
   /**
    * Returns {@code list-append}, which checks {@code txn} operations that append to and read lists
-   * ({@link TransactionStore}). No element may be appended to the same list twice.
+   * ({@link TransactionStore}). An element that is appended to the same list twice may make the
+   * verdict inconclusive.
    */
   public static Checker appends() {
     return Durability.ofKeys(strictAppends(), Isolation.STRICT_SERIALIZABLE);
@@ -202,52 +203,52 @@ public final class TransactionCheckers {
   /** Checks the operations on single registers, or skips the check if there are none. */
   private static Verdict singleVerdict(History history) {
     var model = new RegisterStore();
-    return history.clientOps().anyMatch(op -> model.knows(op.f()))
+    return history.invocations().mapToObj(history::f).distinct().anyMatch(model::knows)
         ? Linearizable.of(model).judge(Reading.ofPlain(history))
         : Verdict.valid().withStats(Map.of("skipped", "no operation on a single register"));
   }
 
   private static Verdict registerVerdict(History history) {
-    List<Txn> txns = Txn.of(history);
-    var registers = new RegisterTransactions(txns);
-    Laws laws = () -> RegisterLaws.broken(history, registers);
-    return txnVerdict(history, txns, registers.twice(), laws);
+    return txnVerdict(
+        history, (unique, txns) -> RegisterLaws.broken(unique, new RegisterTransactions(txns)));
   }
 
   private static Verdict appendVerdict(History history) {
-    List<Txn> txns = Txn.of(history);
-    var lists = new ListTransactions(txns);
-    Laws laws = () -> AppendLaws.broken(history, lists);
-    return txnVerdict(history, txns, lists.twice(), laws);
+    return txnVerdict(
+        history, (unique, txns) -> AppendLaws.broken(unique, new ListTransactions(txns)));
   }
 
-  /** A check of simple invariants. */
+  /** A check of simple invariants, for a history with unique writes. */
   private interface Laws {
-    List<Anomaly> broken();
+    List<Anomaly> broken(History history, List<Txn> txns);
   }
 
-  /** Checks the simple invariants first, and then searches for a serial order. */
-  private static Verdict txnVerdict(
-      History history, List<Txn> txns, Optional<Version> twice, Laws laws) {
+  private static Verdict txnVerdict(History history, Laws laws) {
+    return AmbiguousReads.judge(history, (unique, judge) -> txnVerdict(unique, judge, laws));
+  }
+
+  /**
+   * Replays the likely serial order. If that fails, checks the simple invariants, and then searches
+   * for a serial order.
+   */
+  private static Verdict txnVerdict(History history, IsolationJudge judge, Laws laws) {
+    if (judge.isGuessRight()) {
+      return IsolationChecker.judge(judge, Isolation.STRICT_SERIALIZABLE);
+    }
+    List<Txn> txns = Txn.of(history);
     Optional<Txn> malformed = txns.stream().filter(Txn::isOk).filter(Txn::isMalformed).findFirst();
     if (malformed.isPresent()) {
       String because = "the steps in a transaction's response differ from the steps in its request";
       return Verdict.of(List.of(Witness.of(history, "malformed-answer", because, malformed.get())));
     }
-    if (twice.isPresent()) {
-      return Verdict.unknown(
-          ("%s was written to %s twice, so the writer of a read is ambiguous: write each value only"
-                  + " once")
-              .formatted(twice.get().value(), twice.get().key()));
-    }
-    // The laws take nil for the initial value; the isolation checker reports if that is ambiguous.
+    // The laws take nil for the initial value.
     boolean writesNil =
         txns.stream()
             .flatMap(txn -> txn.steps().stream())
             .anyMatch(step -> step.f().equals("w") && step.value() == null);
-    List<Anomaly> broken = writesNil ? List.of() : laws.broken();
+    List<Anomaly> broken = writesNil ? List.of() : laws.broken(history, txns);
     return broken.isEmpty()
-        ? IsolationChecker.judge(history, Isolation.STRICT_SERIALIZABLE)
-        : IsolationChecker.besides(broken, history);
+        ? IsolationChecker.judge(judge, Isolation.STRICT_SERIALIZABLE)
+        : IsolationChecker.besides(broken, judge);
   }
 }

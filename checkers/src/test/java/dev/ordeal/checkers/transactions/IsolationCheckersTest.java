@@ -152,10 +152,9 @@ class IsolationCheckersTest {
   }
 
   @Test
-  void a_value_that_was_written_twice_leaves_open_who_was_read() {
-    Verdict verdict = judge(Isolation.SNAPSHOT, LOST_UPDATE.replace("w x 2", "w x 1"));
-    assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict.reason()).contains("written twice to key x");
+  void two_updates_with_the_same_value_lose_one() {
+    assertThat(names(Isolation.SNAPSHOT, LOST_UPDATE.replace("w x 2", "w x 1")))
+        .containsExactly("lost-update");
   }
 
   @Test

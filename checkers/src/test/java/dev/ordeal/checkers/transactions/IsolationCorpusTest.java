@@ -36,7 +36,7 @@ class IsolationCorpusTest {
     for (int at = FIRST_LEVEL; at < FIRST_LEVEL + LEVELS; at++) {
       Isolation level = Isolation.named(columns.get(at)).orElseThrow();
       if (!row.get(at).equals("?")) {
-        assertThat(judge.keeps(level.rule(), level.order()))
+        assertThat(judge.keeps(level.rule(), level.order(), IsolationJudge.Priority.LAST))
             .as("%s: %s", row.get(0), level.word())
             .isEqualTo(Optional.of(row.get(at).equals("kept")));
       }

@@ -182,7 +182,7 @@ class TransactionCheckersTest {
   }
 
   @Test
-  void what_is_written_twice_cannot_be_judged() {
+  void a_value_that_is_written_twice_but_never_read_is_harmless() {
     Verdict verdict =
         registers(
             """
@@ -191,7 +191,7 @@ class TransactionCheckersTest {
             1.2s p1 invoke txn [[w x 1]]
             1.3s p1 ok txn [[w x 1]]
             """);
-    assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(verdict.validity()).isEqualTo(Validity.VALID);
   }
 
   @Test

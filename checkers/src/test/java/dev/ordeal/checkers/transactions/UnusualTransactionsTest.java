@@ -44,13 +44,69 @@ class UnusualTransactionsTest {
   }
 
   @Test
-  void a_read_of_a_deleted_register_is_inconclusive() {
+  void a_read_of_a_deleted_register_may_show_the_delete() {
     var script = new Script().ok(0, w("x", 1L), w("y", 1L)).ok(0, w("x", null), w("y", 2L));
     History history = script.ok(1, r("y", 2L), r("x", null)).history();
 
-    assertThat(check(Isolation.READ_COMMITTED, history).reason()).contains("nil was written to x");
-    assertThat(TransactionCheckers.registers().check(history).validity())
-        .isEqualTo(Validity.UNKNOWN);
+    assertThat(check(Isolation.READ_COMMITTED, history).validity()).isEqualTo(Validity.VALID);
+    assertThat(TransactionCheckers.registers().check(history).validity()).isEqualTo(Validity.VALID);
+  }
+
+  @Test
+  void a_repeated_value_limits_the_verdict_only_for_its_reads() {
+    var script =
+        new Script().ok(0, w("x", 1L)).ok(0, w("x", 1L)).ok(0, w("x", 2L)).ok(0, r("x", 1L));
+    Verdict undecided = check(Isolation.STRICT_SERIALIZABLE, script.history());
+    assertThat(undecided.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(undecided.reason()).contains("1 was written twice to key x", "only once");
+    assertThat(check(Isolation.SERIALIZABLE, script.history()).validity())
+        .isEqualTo(Validity.VALID);
+
+    History history =
+        new Script()
+            .ok(0, w("x", 1L))
+            .ok(0, w("x", 1L), w("y", 1L))
+            .ok(1, r("x", 1L), r("y", null))
+            .history();
+    Verdict verdict = check(Isolation.STRICT_SERIALIZABLE, history);
+    assertThat(names(verdict)).containsExactly("stale-read");
+    assertThat(verdict.anomalies().get(0).witness()).contains(history.get(5));
+    assertThat(KeptLevels.in(verdict).orElseThrow().strongest()).isEmpty();
+  }
+
+  @Test
+  void a_failed_transaction_may_be_retried_with_its_values() {
+    History history =
+        new Script()
+            .ended(Type.FAIL, append("x", 1))
+            .ok(0, append("x", 1))
+            .ended(Type.FAIL, append("x", 1))
+            .ok(1, r("x", List.of(1L)))
+            .history();
+    for (Isolation level : Isolation.values()) {
+      assertThat(IsolationCheckers.appends(level).check(history).validity())
+          .isEqualTo(Validity.VALID);
+    }
+  }
+
+  @Test
+  void a_repeated_element_does_not_prove_that_its_indeterminate_writer_committed() {
+    var script =
+        new Script()
+            .ended(Type.INFO, append("x", 1), append("y", 1))
+            .ok(0, append("x", 1))
+            .ok(0, r("x", List.of(1L)));
+    History history = script.heal().ok(0, r("x", List.of(1L)), r("y", null)).history();
+    assertThat(names(IsolationCheckers.appends(Isolation.SERIALIZABLE).check(history))).isEmpty();
+  }
+
+  @Test
+  void a_list_has_all_appends_of_a_transaction_in_their_order() {
+    for (List<Long> list : List.of(List.of(1L, 3L), List.of(2L, 3L), List.of(2L, 1L, 3L))) {
+      var script = new Script().ok(0, append("x", 1), append("x", 2)).ok(0, append("x", 3));
+      assertThat(names(check(Isolation.READ_COMMITTED, script.ok(1, r("x", list)).history())))
+          .containsExactly("intermediate-read");
+    }
   }
 
   @Test

@@ -2,13 +2,19 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Models;
 import dev.ordeal.checkers.transactions.Isolation;
 import dev.ordeal.checkers.transactions.IsolationCheckers;
+import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.JepsenEdn;
 import dev.ordeal.results.run.Wording;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +27,10 @@ import picocli.CommandLine.Spec;
 
 /** The options of the {@code check} command that select and configure the checker. */
 final class CheckerChoice {
+  private static final String LISTS = "list-append";
+  private static final String REGISTERS = "multi-register";
+  private static final String LINEARIZABLE = "linearizable-";
+
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec spec;
 
@@ -33,7 +43,8 @@ final class CheckerChoice {
   @Option(
       names = "--initial",
       paramLabel = "VALUE",
-      description = "The initial value of a register, in EDN (default: nil).")
+      description =
+          "The initial value of each register, also in transactions, in EDN (default: nil).")
   private @Nullable String initial;
 
   @Option(
@@ -47,7 +58,8 @@ final class CheckerChoice {
       paramLabel = "LEVEL",
       description =
           "Check that transactions satisfy this isolation level, such as snapshot-isolation or"
-              + " \"PostgreSQL repeatable read\".")
+              + " \"PostgreSQL repeatable read\". May be combined with --checker list-append,"
+              + " multi-register or bank.")
   private @Nullable String isolation;
 
   @Option(
@@ -56,7 +68,7 @@ final class CheckerChoice {
       description =
           "Rename the function (operation name) FROM in the history to TO, the name that the model"
               + " expects. May be repeated.")
-  private Map<String, String> renamed = Map.of();
+  private List<String> renamings = List.of();
 
   @Option(
       names = "--ignore",
@@ -71,7 +83,61 @@ final class CheckerChoice {
    * @throws ParameterException if the options select none, or contradict each other
    */
   Checker checker() {
-    return Wording.of(renamed, ignored).on(selected());
+    Map<String, String> renamed = renamed();
+    Checker checker = Wording.of(renamed, ignored).on(selected());
+    return new Checker() {
+      @Override
+      public Verdict check(History history) {
+        Verdict verdict = CheckerRunner.returned(checker.check(history));
+        List<String> notes = notes(renamed, history, verdict);
+        return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
+      }
+
+      @Override
+      public Vocabulary vocabulary() {
+        return checker.vocabulary();
+      }
+    };
+  }
+
+  private Map<String, String> renamed() {
+    var renamed = new LinkedHashMap<String, String>();
+    for (String renaming : renamings) {
+      String[] names = renaming.split("=", 2);
+      if (names.length < 2 || names[0].isEmpty() || names[1].isEmpty()) {
+        throw wrong("--rename must have the form FROM=TO, but was \"" + renaming + "\"");
+      }
+      String earlier = renamed.put(names[0], names[1]);
+      if (earlier != null && !earlier.equals(names[1])) {
+        throw wrong("\"" + names[0] + "\" is renamed twice: keep one --rename for it");
+      }
+      if (ignored.contains(names[0])) {
+        throw wrong("\"" + names[0] + "\" is both renamed and ignored: keep one of the options");
+      }
+    }
+    return renamed;
+  }
+
+  /** Returns notes on the options that had no effect, and on one that may be missing. */
+  private List<String> notes(Map<String, String> renamed, History history, Verdict verdict) {
+    var unused = new LinkedHashMap<String, String>();
+    renamed.forEach((from, to) -> unused.put(from, "--rename " + from + "=" + to));
+    ignored.forEach(f -> unused.put(f, "--ignore " + f));
+    if (!unused.isEmpty()) {
+      history.invocations().forEach(at -> unused.remove(history.f(at)));
+    }
+    var notes = new ArrayList<String>();
+    unused.forEach(
+        (f, option) ->
+            notes.add(
+                "%s had no effect: the history has no function \"%s\".".formatted(option, f)));
+    if (initial == null
+        && modelName == null
+        && hasRegisterTransactions()
+        && verdict.counts().containsKey("thin-air-read")) {
+      notes.add("If registers start with a value other than nil, specify it with --initial.");
+    }
+    return notes;
   }
 
   private ParameterException wrong(String what) {
@@ -80,33 +146,33 @@ final class CheckerChoice {
 
   private Checker selected() {
     String model = modelName;
-    String checker = checkerName;
-    String level = isolation;
-    if (level != null && model == null && checker == null && initial == null) {
-      return Isolation.named(level)
-          .map(IsolationCheckers::any)
-          .orElseThrow(
-              () ->
-                  wrong(
-                      "unknown isolation level \""
-                          + level
-                          + "\": choose one of "
-                          + Isolation.words()));
-    }
-    if (checker != null && model == null && initial == null) {
-      return Checkers.named(checker)
-          .orElseThrow(() -> unknown("checker", checker, Checkers.names()));
-    }
-    if (model == null || checker != null || level != null) {
+    String name = checkerName;
+    if (model != null && (name != null || isolation != null)) {
       throw wrong(
-          "specify exactly one of --model ("
-              + join(Models.names())
-              + "), --checker ("
-              + join(Checkers.names())
-              + ") or --isolation ("
-              + Isolation.words()
-              + ")");
+          "--model checks linearizability, and cannot be combined with "
+              + (name == null ? "--isolation" : "--checker")
+              + ": specify exactly one of them");
     }
+    if (model != null) {
+      return linearizable(model);
+    }
+    if (name != null) {
+      return withInitial(isolation == null ? named(name) : named(name, level(isolation)), name);
+    }
+    if (isolation != null) {
+      return withInitial(IsolationCheckers.any(level(isolation)), "");
+    }
+    throw wrong(
+        "specify exactly one of --model ("
+            + join(Models.names())
+            + "), --checker ("
+            + join(Checkers.names())
+            + ") or --isolation ("
+            + Isolation.words()
+            + ")");
+  }
+
+  private Checker linearizable(String model) {
     if (initial == null) {
       return Models.named(model)
           .<Checker>map(Linearizable::of)
@@ -116,6 +182,81 @@ final class CheckerChoice {
         .<Checker>map(Linearizable::of)
         .orElseThrow(
             () -> wrong("model \"" + model + "\" is unknown or does not accept --initial"));
+  }
+
+  private Isolation level(String name) {
+    return Isolation.named(name)
+        .orElseThrow(
+            () ->
+                wrong(
+                    "unknown isolation level \""
+                        + name
+                        + "\": choose one of "
+                        + Isolation.words()));
+  }
+
+  private Checker named(String name) {
+    try {
+      return Checkers.named(name).orElseThrow(() -> unknown("checker", name, Checkers.names()));
+    } catch (IllegalArgumentException e) {
+      throw wrong("checker \"" + name + "\" has an invalid parameter: " + e.getMessage());
+    }
+  }
+
+  private Checker named(String name, Isolation level) {
+    try {
+      return switch (name) {
+        case LISTS -> IsolationCheckers.appends(level);
+        case REGISTERS -> IsolationCheckers.registers(level);
+        case "bank" -> IsolationCheckers.bank(level);
+        default ->
+            throw wrong(
+                "--isolation can be combined only with --checker list-append, multi-register or"
+                    + " bank, but the checker was \""
+                    + name
+                    + "\": omit one of the options");
+      };
+    } catch (IllegalArgumentException e) {
+      throw wrong(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Returns whether the selected checker, unless it is a model, accepts transactions on registers.
+   */
+  private boolean hasRegisterTransactions() {
+    String name = checkerName;
+    return name == null
+        || (name.equals(REGISTERS)
+            || IsolationCheckers.named(name).isPresent()
+                && !name.startsWith(LISTS)
+                && !name.startsWith("bank"));
+  }
+
+  private Checker withInitial(Checker checker, String name) {
+    if (initial == null) {
+      return checker;
+    }
+    Object value = value(initial);
+    if (hasRegisterTransactions()) {
+      return IsolationCheckers.withInitial(checker, value);
+    }
+    if (name.startsWith(LINEARIZABLE)) {
+      return linearizable(name.substring(LINEARIZABLE.length()));
+    }
+    if (!name.startsWith(LISTS)) {
+      throw wrong(
+          "checker \""
+              + name
+              + "\" does not accept --initial: omit it, and record the initial state as the first"
+              + " operations of the history");
+    }
+    if (value != null && !value.equals(List.of())) {
+      throw wrong(
+          "--initial applies only to registers, and lists always start empty: omit it, and record"
+              + " the first elements of each list as a transaction of appends");
+    }
+    return checker;
   }
 
   private @Nullable Object value(String text) {

@@ -1,16 +1,28 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.results.Deadlines;
 import dev.ordeal.results.run.BrokenChecker;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Runs a checker with a time limit, and distinguishes a checker failure from a verdict. */
 final class CheckerRunner {
+  /**
+   * The time after the deadline in which a checker may finish its verdict, besides a tenth of the
+   * time limit.
+   */
+  private static final Duration GRACE = Duration.ofSeconds(3);
+
   @Option(
       names = "--within",
       paramLabel = "TIME",
@@ -24,11 +36,35 @@ final class CheckerRunner {
    * @throws BrokenChecker if the checker throws or returns null
    */
   Verdict by(Checker checker, History history) {
+    return by(checker, history, within, GRACE.plus(within.dividedBy(10)));
+  }
+
+  /** Returns what a checker returned, and throws if that is null. */
+  static Verdict returned(@Nullable Verdict verdict) {
+    return Objects.requireNonNull(verdict, "the checker returned null instead of a verdict");
+  }
+
+  /** Checks on a daemon thread, which is abandoned if the checker does not poll its deadline. */
+  static Verdict by(Checker checker, History history, Duration within, Duration grace) {
+    Deadline deadline = Deadlines.in(within);
+    var check = new FutureTask<Verdict>(() -> returned(deadline.judge(checker, history)));
+    var thread = new Thread(check, "ordeal-checker");
+    thread.setDaemon(true);
+    thread.start();
     try {
-      Verdict verdict = Deadlines.in(within).judge(checker, history);
-      return Objects.requireNonNull(verdict, "the checker returned null instead of a verdict");
-    } catch (Exception | Error broken) {
-      throw new BrokenChecker(broken);
+      return check.get(within.plus(grace).toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException late) {
+      return Verdict.unknown(
+          "the check gave up after "
+              + deadline
+              + ": check a shorter history, or allow more time with --within");
+    } catch (ExecutionException broken) {
+      throw new BrokenChecker(Objects.requireNonNullElse(broken.getCause(), broken));
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return Verdict.unknown("the check was interrupted: run it again");
+    } finally {
+      check.cancel(true);
     }
   }
 }

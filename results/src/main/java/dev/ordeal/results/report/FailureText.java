@@ -1,6 +1,7 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.Evidence.Tally;
 import dev.ordeal.checkers.SuspiciousEndings;
 import dev.ordeal.checkers.Verdict;
@@ -55,6 +56,13 @@ public final class FailureText {
     var summary = new FaultSummary(info, history);
     var faults = ActiveFaults.of(summary.timeline(), first);
     Screen below = below(info, summary, verdict, faults);
+    if (dir.equals(VerdictText.NOWHERE)) {
+      // Without a stored run, there is no other place to read what limits the verdict.
+      verdict.evidence().notes().stream()
+          .filter(note -> verdict.evidence().kindOf(note) == NoteKind.LIMITATION)
+          .filter(note -> !SuspiciousEndings.of(history).contains(note))
+          .forEach(note -> below.cause("note:        ", note));
+    }
     var closing = new Screen();
     PointText.confirmation(summary.timeline(), first)
         .ifPresent(option -> closing.command("to confirm:  ", option));

@@ -1,6 +1,7 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.transactions.Isolation;
 import dev.ordeal.checkers.transactions.KeptLevels;
 import java.util.List;
 
@@ -17,8 +18,14 @@ final class IsolationText {
   }
 
   private static String text(KeptLevels levels) {
-    String keeps = levels.strongest().isEmpty() ? "no level" : and(levels.strongest());
-    return "satisfies " + keeps + "; violates " + and(levels.weakest());
+    String violates = "violates " + and(levels.weakest());
+    if (!levels.strongest().isEmpty()) {
+      return "satisfies " + and(levels.strongest()) + "; " + violates;
+    }
+    // The weaker levels may be undecided.
+    return levels.weakest().contains(Isolation.READ_UNCOMMITTED.word())
+        ? "satisfies no level; " + violates
+        : violates;
   }
 
   private static String and(List<String> words) {

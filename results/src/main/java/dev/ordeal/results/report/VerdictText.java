@@ -32,7 +32,7 @@ public final class VerdictText {
   static final int TRIAL_WIDTH = 60;
 
   /** The directory of a history that does not belong to a stored run. */
-  private static final Path NOWHERE = Path.of("");
+  static final Path NOWHERE = Path.of("");
 
   private static final int NAME_WIDTH = 40;
 

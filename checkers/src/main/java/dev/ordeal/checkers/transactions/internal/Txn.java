@@ -28,6 +28,14 @@ public record Txn(Operation operation, List<Step> steps) {
   }
 
   /**
+   * Returns the work that checking simple invariants may take, in the units of {@link Budget}. Some
+   * take quadratic time, and the search for a serial order finds their violations too.
+   */
+  public static long workOfLaws(History history) {
+    return 200_000_000 + 2_000L * history.size();
+  }
+
+  /**
    * One step of a transaction.
    *
    * @param f {@code r}, {@code w} or {@code append}
@@ -51,7 +59,20 @@ public record Txn(Operation operation, List<Step> steps) {
   }
 
   /** A value that was written to a key, or an element that was appended to it. */
-  public record Version(Object key, @Nullable Object value) {}
+  public record Version(Object key, @Nullable Object value) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Version that
+          && key.equals(that.key)
+          && Objects.equals(value, that.value);
+    }
+
+    /** Scatters the key, because keys and values are usually small consecutive numbers. */
+    @Override
+    public int hashCode() {
+      return key.hashCode() * 0x9E3779B1 + Objects.hashCode(value);
+    }
+  }
 
   /**
    * Returns the steps of a failed transaction that write. The vocabulary leaves a failed operation

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.linearizable.internal.problem;
 
+import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
 
 /** Runs work in parallel if there is enough of it to benefit. */
@@ -8,6 +9,13 @@ public final class Parallel {
   private static final int MANY_OPERATIONS = 10_000;
 
   private Parallel() {}
+
+  /** Returns how many pieces {@link #range} may work on at the same time. */
+  public static int threads(int pieces, int operations) {
+    return operations > MANY_OPERATIONS
+        ? Math.min(pieces, ForkJoinPool.getCommonPoolParallelism() + 1)
+        : 1;
+  }
 
   /** Returns the range {@code [0, pieces)}, as a parallel stream if there are many operations. */
   public static IntStream range(int pieces, int operations) {

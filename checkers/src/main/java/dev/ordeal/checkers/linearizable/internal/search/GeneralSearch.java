@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.linearizable.internal.search;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
@@ -13,13 +14,11 @@ import dev.ordeal.checkers.linearizable.internal.problem.Problem;
  *
  * @param budgetSteps the number of steps after which the search gives up
  * @param deadline the time at which the search gives up at the latest
+ * @param bytes the memory limit for the current configurations and their lineage
  */
-public record GeneralSearch(long budgetSteps, Deadline deadline) {
+public record GeneralSearch(long budgetSteps, Deadline deadline, long bytes) {
   /** The name of the algorithm, as verdicts show it. */
   public static final String NAME = LoweJustInTime.NAME;
-
-  /** The memory limit for the current configurations and their lineage. */
-  private static final long BUDGET_BYTES = 160L << 20;
 
   /** The beam widths to try in turn. A narrow beam usually finds a linearization quickly. */
   private static final int[] WIDTHS = {16, 256, 256, Integer.MAX_VALUE};
@@ -35,19 +34,32 @@ public record GeneralSearch(long budgetSteps, Deadline deadline) {
     this(budgetSteps, Deadline.NONE);
   }
 
+  /** Creates a search that may use all the memory that the deadline allows. */
+  public GeneralSearch(long budgetSteps, Deadline deadline) {
+    this(budgetSteps, deadline, Budget.memory(deadline));
+  }
+
   /** Searches for an order of the operations. */
   public <S> Decision decide(Problem problem, Model<S> model) {
-    return decide(problem, model, SharedWork.until(deadline), BUDGET_BYTES);
+    return decide(problem, model, SharedWork.until(deadline), bytes);
   }
 
   /**
    * Searches for an order of the operations, charging a budget that is shared with other searches.
    */
   public <S> Decision decide(Problem problem, Model<S> model, SharedWork budget) {
-    return decide(problem, model, budget, FEWER_BYTES);
+    return decide(
+        problem, model, budget, Math.min(FEWER_BYTES, Budget.memory(budget.deadline()) / 4));
   }
 
-  private <S> Decision decide(Problem problem, Model<S> model, SharedWork budget, long bytes) {
+  private <S> Decision decide(Problem problem, Model<S> model, SharedWork budget, long most) {
+    return Budget.search(
+        Budget.UNLIMITED,
+        () -> search(problem, model, budget, most),
+        limit -> new Undecided("the search ran out of memory", 0));
+  }
+
+  private <S> Decision search(Problem problem, Model<S> model, SharedWork budget, long most) {
     var automaton = new Automaton<>(problem, model, budget);
     Decision decision = new Undecided("nothing was searched", 0);
     int met = 0;
@@ -55,7 +67,7 @@ public record GeneralSearch(long budgetSteps, Deadline deadline) {
       var beam = new Beam(WIDTHS[i], i < EAGER, met);
       long spent = decision.steps();
       decision =
-          new LoweJustInTime<>(problem, model, automaton, beam, budget, budgetSteps - spent, bytes)
+          new LoweJustInTime<>(problem, model, automaton, beam, budget, budgetSteps - spent, most)
               .decide()
               .withMoreSteps(spent);
       boolean isLast = budget.isSpent() || decision.steps() > budgetSteps;

@@ -39,6 +39,10 @@ public final class SharedWork {
     }
   }
 
+  public Deadline deadline() {
+    return deadline;
+  }
+
   public boolean isSpent() {
     return left <= 0;
   }

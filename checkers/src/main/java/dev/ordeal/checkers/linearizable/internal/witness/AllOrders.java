@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.linearizable.internal.witness;
 
+import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
 import org.jspecify.annotations.Nullable;
@@ -59,12 +60,18 @@ final class AllOrders<S> {
 
     long left;
 
-    Budget(long each, long left) {
+    private final Deadline deadline;
+
+    Budget(long each, long left, Deadline deadline) {
       this.each = each;
       this.left = left;
+      this.deadline = deadline;
     }
 
     boolean isSpent() {
+      if (left > 0 && deadline.isOver()) {
+        left = 0;
+      }
       return left <= 0;
     }
   }
@@ -165,7 +172,7 @@ final class AllOrders<S> {
     isHinted = withHints;
     furthest = -1;
     blockedRule = null;
-    long given = Math.min(most, budget.left);
+    long given = budget.isSpent() ? 0 : Math.min(most, budget.left);
     stepsLeft = given;
     if (given <= 0) {
       return Outcome.UNKNOWN;

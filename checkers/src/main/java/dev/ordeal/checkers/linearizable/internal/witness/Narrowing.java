@@ -67,7 +67,8 @@ final class Narrowing<S> {
     Predicate<int[]> isWitness =
         few ->
             oracle.isImpossible(problem, few)
-                && !OmittedOperations.explain(problem, model, few, oracle::replayed);
+                && !OmittedOperations.explain(
+                    problem, model, few, oracle.deadline(), oracle::replayed);
     return new Narrowing<>(problem, model, oracle, new int[0], 0, isWitness).narrow();
   }
 

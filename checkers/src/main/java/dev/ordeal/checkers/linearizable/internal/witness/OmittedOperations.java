@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.linearizable.internal.witness;
 
+import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.To;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
@@ -28,6 +29,8 @@ final class OmittedOperations<S> {
 
   private static final int BUDGET_STEPS = 50_000;
 
+  private static final int ATTEMPTS_PER_POLL = 128;
+
   /**
    * A point of the search.
    *
@@ -53,12 +56,13 @@ final class OmittedOperations<S> {
    * Returns whether omitted operations make the ascending operations of a witness linearizable;
    * false if that is unknown.
    */
-  static <S> boolean explain(Problem problem, Model<S> model, int[] witness) {
-    return explain(problem, model, witness, steps -> {});
+  static <S> boolean explain(Problem problem, Model<S> model, int[] witness, Deadline deadline) {
+    return explain(problem, model, witness, deadline, steps -> {});
   }
 
   /** Returns the same, and reports the number of steps that it took. */
-  static <S> boolean explain(Problem problem, Model<S> model, int[] witness, LongConsumer cost) {
+  static <S> boolean explain(
+      Problem problem, Model<S> model, int[] witness, Deadline deadline, LongConsumer cost) {
     int[] required = IntStream.of(witness).filter(one -> !problem.isOptional(one)).toArray();
     int end = IntStream.of(required).map(one -> problem.intervals().end()[one]).max().orElse(0);
     int begun = -Arrays.binarySearch(problem.intervals().begin(), end) - 1;
@@ -72,15 +76,18 @@ final class OmittedOperations<S> {
     var isRequired = new boolean[all.length];
     IntStream.of(required).forEach(one -> isRequired[Arrays.binarySearch(all, one)] = true);
     var search = new OmittedOperations<>(problem.only(all), model, isRequired);
-    boolean hasOrder = search.hasOrder();
+    boolean hasOrder = search.hasOrder(deadline);
     cost.accept(search.steps);
     return hasOrder;
   }
 
-  private boolean hasOrder() {
+  private boolean hasOrder(Deadline deadline) {
     int[] events = part.events();
     add(0, model.initial(), List.of());
-    while (steps < BUDGET_STEPS && !attempts.isEmpty()) {
+    for (int tried = 1; steps < BUDGET_STEPS && !attempts.isEmpty(); tried++) {
+      if (tried % ATTEMPTS_PER_POLL == 0 && deadline.isOver()) {
+        return false;
+      }
       Attempt<S> now = attempts.pop();
       if (now.event() == events.length) {
         return true;

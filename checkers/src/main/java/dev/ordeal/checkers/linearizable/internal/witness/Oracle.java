@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.linearizable.internal.witness;
 
+import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
@@ -28,6 +29,10 @@ final class Oracle<S> {
 
   boolean isSpent() {
     return budget.isSpent();
+  }
+
+  Deadline deadline() {
+    return budget.deadline();
   }
 
   /**

@@ -26,12 +26,12 @@ public final class ProvenWitness {
   public static <S> Decision of(
       Problem problem, Model<S> model, Refuted found, boolean isChosen, Deadline deadline) {
     Decision small = new MinimalWitness<>(problem, model, found, isChosen, deadline).find();
-    if (found.isLaw() || !isExplained(problem, model, small)) {
+    if (found.isLaw() || !isExplained(problem, model, small, deadline)) {
       return small;
     }
     var minimal = new MinimalWitness<>(problem, model, found, false, deadline);
     Decision again = isChosen ? minimal.findAmongMore() : small;
-    if (isChosen && again instanceof Refuted && !isExplained(problem, model, again)) {
+    if (isChosen && again instanceof Refuted && !isExplained(problem, model, again, deadline)) {
       return again;
     }
     var oracle = WitnessBudgets.ofSearches(problem, model, found, deadline);
@@ -40,12 +40,13 @@ public final class ProvenWitness {
     boolean isOriginalBetter =
         oracle.isSpent()
             && found.operations().length < proving.length
-            && !isExplained(problem, model, found);
+            && !isExplained(problem, model, found, deadline);
     return isOriginalBetter ? found : minimal.told(proving);
   }
 
-  private static <S> boolean isExplained(Problem problem, Model<S> model, Decision decision) {
+  private static <S> boolean isExplained(
+      Problem problem, Model<S> model, Decision decision, Deadline deadline) {
     return decision instanceof Refuted witness
-        && OmittedOperations.explain(problem, model, witness.operations());
+        && OmittedOperations.explain(problem, model, witness.operations(), deadline);
   }
 }

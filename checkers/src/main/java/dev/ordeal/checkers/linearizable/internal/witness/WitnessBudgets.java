@@ -53,7 +53,7 @@ final class WitnessBudgets {
 
   /** Returns the budget for all {@link AllOrders} searches. */
   static Budget ofOrders(Deadline deadline) {
-    return new Budget(ORDER_STEPS, deadline.isOver() ? 0 : ORDERS);
+    return new Budget(ORDER_STEPS, ORDERS, deadline);
   }
 
   /**
@@ -61,6 +61,6 @@ final class WitnessBudgets {
    * linearizable.
    */
   static Budget ofProof() {
-    return new Budget(ORDER_STEPS, 2 * ORDER_STEPS);
+    return new Budget(ORDER_STEPS, 2 * ORDER_STEPS, Deadline.NONE);
   }
 }

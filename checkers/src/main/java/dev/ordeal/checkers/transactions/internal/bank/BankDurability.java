@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.transactions.internal.bank;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Verdict;
@@ -33,6 +34,8 @@ public final class BankDurability {
   private static final String QUESTION = "whether a transfer is lost";
   private static final String LOST = "lost-transfer";
   private static final int FEW_INDETERMINATE = 12;
+
+  private static final long WORK_PER_TRANSFER = 8;
 
   private final History history;
   private final Ledger ledger;
@@ -201,6 +204,10 @@ public final class BankDurability {
   /** A transfer that was not acknowledged before a read began may or may not show in it. */
   private FinalBalances possible(Read read) {
     List<Transfer> all = ledger.transfers();
+    Budget.spend(WORK_PER_TRANSFER * all.size());
+    if (possible.size() > Budget.memory(Deadline.current()) / CheapestChoice.MOST_BYTES) {
+      possible.clear();
+    }
     var committed = all.stream().filter(one -> isBefore(one, read)).toList();
     var unknown =
         all.stream()

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.bank;
 
+import dev.ordeal.checkers.Budget;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,11 @@ import java.util.Map;
 final class CheapestChoice {
   /** The maximum number of choices in one half. */
   private static final long MOST = 1 << 18;
+
+  private static final long BYTES_PER_SUM = 100;
+
+  /** The memory of the largest feasible instance. */
+  static final long MOST_BYTES = MOST * BYTES_PER_SUM;
 
   /**
    * One option for an item.
@@ -55,6 +61,7 @@ final class CheapestChoice {
     this.items = items;
     this.middle = items.size() / 2;
     this.bits = 4 + Long.numberOfTrailingZeros(Long.highestOneBit(size(items.subList(0, middle))));
+    Budget.hold(BYTES_PER_SUM * size(items.subList(0, middle)));
     enumerate(0, middle, 0, 0, 0, 1, this::keep);
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.durability;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.transactions.internal.isolation.Rule;
 import dev.ordeal.history.History;
@@ -56,13 +57,23 @@ public final class CommittedWrites {
     KeyRead.transactions(history)
         .filter(txn -> history.outcome(txn) != Op.Type.FAIL)
         .forEach(txn -> add(txn, indeterminate));
+    indeterminate.forEach(this::removeRepeated);
     if (rule != Rule.WRITES && !indeterminate.isEmpty()) {
       findReaders(indeterminate);
     }
   }
 
+  /** A read of a value that was written twice does not prove that either writer committed. */
+  private void removeRepeated(Object key, Map<@Nullable Object, Integer> writers) {
+    var once = new HashSet<@Nullable Object>();
+    writes(key).stream()
+        .filter(write -> !once.add(write.value))
+        .forEach(write -> writers.remove(write.value));
+  }
+
   private void add(int txn, Map<Object, Map<@Nullable Object, Integer>> indeterminate) {
     for (List<?> step : KeyRead.steps(history, txn)) {
+      Budget.spend(20);
       if (KeyRead.isRead(step)) {
         continue;
       }
@@ -120,6 +131,7 @@ public final class CommittedWrites {
   }
 
   private List<Write> missing(Object key, @Nullable Object value, long begin) {
+    Budget.spend(8L * writes(key).size());
     var due = writes(key).stream().filter(write -> dueSince(write.txn) < begin);
     if (isList(key)) {
       var found = new HashSet<@Nullable Object>(value instanceof List<?> list ? list : List.of());

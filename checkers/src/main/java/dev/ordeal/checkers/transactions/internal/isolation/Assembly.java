@@ -4,6 +4,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.stream.IntStream;
 
 /**
@@ -27,6 +28,12 @@ final class Assembly {
   /** The versions that were overwritten within their own transaction. */
   private final BitSet replaced = new BitSet();
 
+  /** For each version, the previous one that its writer wrote to the key, or {@link #NONE}. */
+  private final int[] previous;
+
+  /** For each new number, the last version so far that it stands for. */
+  private final IntArrayList latest = new IntArrayList();
+
   private final int[] writes;
   private final IntArrayList writeKeys = new IntArrayList();
 
@@ -36,6 +43,7 @@ final class Assembly {
     happened = IntStream.range(0, steps.places.size()).filter(this::isHappened).toArray();
     left = new int[steps.versions.size()];
     Arrays.fill(left, NONE);
+    previous = left.clone();
     writes = new int[happened.length + 1];
     for (int i = 0; i < happened.length; i++) {
       leave(happened[i]);
@@ -67,20 +75,13 @@ final class Assembly {
       }
       if (number == writeKeys.size()) {
         writeKeys.add(key);
+        latest.add(version);
+      } else {
+        previous[version] = latest.get(number);
+        replaced.set(latest.get(number));
+        latest.set(number, version);
       }
       left[version] = number;
-    }
-    replace(txn);
-  }
-
-  private void replace(int txn) {
-    int last = steps.writes.get(txn + 1) - 1;
-    var latest = new BitSet();
-    for (int at = last; at >= steps.writes.get(txn) && last > steps.writes.get(txn); at--) {
-      int version = steps.written.get(at);
-      int key = steps.versions.key(version);
-      replaced.set(version, latest.get(key));
-      latest.set(key);
     }
   }
 
@@ -155,23 +156,49 @@ final class Assembly {
 
   private int[] order(KnownList list) {
     var order = new IntArrayList();
-    var once = new BitSet();
+    var once = new HashSet<Integer>();
+    boolean isClean = true;
     for (int version : list.versions()) {
       int writer = steps.writers.get(version);
       int number = left[version];
       if (writer == Steps.NOBODY) {
         steps.flaws.unwritten(list.longestReader());
+        isClean = false;
       } else if (steps.outcome(writer) == Type.FAIL) {
         steps.flaws.aborted(list.longestReader(), steps.places.get(writer));
+        isClean = false;
       } else if (order.size() == 0 || order.get(order.size() - 1) != number) {
-        if (once.get(number)) {
-          steps.flaws.interleaved(steps.places.get(writer), list.longestReader());
-        } else {
-          once.set(number);
+        if (once.add(number)) {
           order.add(number);
+        } else {
+          steps.flaws.interleaved(steps.places.get(writer), list.longestReader());
+          isClean = false;
         }
       }
     }
+    if (isClean) {
+      requireWhole(list);
+    }
     return order.toArray();
+  }
+
+  /**
+   * Checks that a list has all appends of each transaction, in order. It may end in the middle of
+   * one, which is checked for each read.
+   */
+  private void requireWhole(KnownList list) {
+    int before = NONE;
+    for (int version : list.versions()) {
+      boolean isOpen = before != NONE && replaced.get(before);
+      if (previous[version] != (isOpen ? before : NONE)) {
+        int writer = steps.writers.get(isOpen ? before : version);
+        steps.flaws.partial(
+            list.longestReader(),
+            steps.places.get(writer),
+            steps.keyName(steps.versions.key(version)));
+        return;
+      }
+      before = version;
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.internal.Digraph;
 import dev.ordeal.checkers.internal.StrongComponents;
 import java.util.ArrayList;
@@ -74,6 +75,7 @@ final class CycleFinder {
         }
       }
     }
+    Budget.spend(4L * end);
     for (int at = 0; at < end; at++) {
       before[queue[at]] = UNSEEN;
     }

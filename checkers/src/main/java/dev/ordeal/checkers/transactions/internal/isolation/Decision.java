@@ -1,8 +1,10 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget.Limit;
 import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of deciding whether transactions satisfy the visibility rule of an isolation level.
@@ -13,21 +15,26 @@ import java.util.stream.IntStream;
  * @param cycles the dependency cycles that prove a violation, if available; a cycle that depends on
  *     a guessed version order rules out only that guess
  * @param isReplayed whether a serial order of all transactions was found and replayed
+ * @param limit the limit that left the rule undecided
  */
 record Decision(
-    Result result, List<int[]> proofs, List<DependencyCycle> cycles, boolean isReplayed) {
+    Result result,
+    List<int[]> proofs,
+    List<DependencyCycle> cycles,
+    boolean isReplayed,
+    @Nullable Limit limit) {
 
   static Decision kept() {
-    return new Decision(Result.SAT, List.of(), List.of(), false);
+    return new Decision(Result.SAT, List.of(), List.of(), false, null);
   }
 
   /** Returns the decision that the rule holds, as verified by a serial replay. */
   static Decision replayed() {
-    return new Decision(Result.SAT, List.of(), List.of(), true);
+    return new Decision(Result.SAT, List.of(), List.of(), true, null);
   }
 
-  static Decision open() {
-    return new Decision(Result.UNKNOWN, List.of(), List.of(), false);
+  static Decision open(Limit limit) {
+    return new Decision(Result.UNKNOWN, List.of(), List.of(), false, limit);
   }
 
   /** Returns the decision that each of the given groups violates the rule on its own. */
@@ -36,7 +43,8 @@ record Decision(
         Result.UNSAT,
         proofs.stream().map(proof -> proof.distinct().sorted().toArray()).toList(),
         cycles,
-        false);
+        false,
+        null);
   }
 
   boolean isBroken() {

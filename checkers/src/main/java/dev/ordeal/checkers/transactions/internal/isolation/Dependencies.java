@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.internal.Digraph;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,6 +22,9 @@ import java.util.stream.IntStream;
  * allows real-time order to be encoded with few edges.
  */
 final class Dependencies {
+  /** The work of adding an edge and finding the components of the graph. */
+  private static final long WORK_PER_EDGE = 6;
+
   private final Transactions txns;
   private final VersionOrder order;
   private final Rule rule;
@@ -38,6 +42,7 @@ final class Dependencies {
     int events = isSplit ? 2 * txns.count() : txns.count();
     int ends = known == Order.TIME ? txns.count() : 0;
     int edges = txns.writeKeys().length + 2 * txns.readKeys().length + events + 3 * ends;
+    Budget.spend(WORK_PER_EDGE * (events + ends + edges));
     moments = events;
     graph = new Digraph(events + ends, edges);
   }

@@ -1,46 +1,45 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.Deadline;
+
 /**
- * The work budget of one isolation check. It counts work rather than time, so that results are
- * deterministic.
+ * The amounts of work, in the units of {@link Budget}, that deciding one isolation level may take.
+ * They count work rather than time, so that results are deterministic.
  */
 final class Effort {
-  private static final long MOST_CONFLICTS = 200_000;
-  private static final long FEW_CONFLICTS = 2_000;
-  private static final long FEW_LOOKS = 20;
+  /** About the work per transaction of building a dependency graph and searching it once. */
+  private static final long PASS = 80;
 
-  private final long conflicts;
-  private long left;
+  private Effort() {}
 
-  private Effort(long transactions, long conflicts) {
-    left = transactions;
-    this.conflicts = conflicts;
-  }
-
-  /** Creates a budget that allows the given total number of transaction visits. */
-  Effort(long transactions) {
-    this(transactions, MOST_CONFLICTS);
+  /** Returns the work for the few passes that decide most valid histories. */
+  static long quick(int transactions) {
+    return 100_000 + 10 * PASS * transactions;
   }
 
   /**
-   * Returns a small budget for one of many checks of the given number of transactions, which may
-   * remain undecided. It always suffices for a dozen transactions.
+   * Returns the work for one of many checks, which may remain undecided. It always suffices for a
+   * dozen transactions.
    */
-  static Effort small(int transactions) {
-    return new Effort(FEW_LOOKS * (transactions + 100L), FEW_CONFLICTS);
+  static long small(int transactions) {
+    return 4_000_000 + 25 * PASS * transactions;
   }
 
-  /**
-   * Charges one pass over the given number of transactions, and returns whether the budget allows
-   * it.
-   */
-  boolean spend(int transactions) {
-    left -= Math.max(1, transactions);
-    return left >= 0;
+  /** Returns the work for all the levels that were not requested, together. */
+  static long otherLevels(int transactions) {
+    return 5 * small(transactions);
   }
 
-  /** Returns the number of conflicts after which the SAT solver gives up. */
-  long conflicts() {
-    return conflicts;
+  /** Returns the work for the first attempt at the requested level. */
+  static long first(int transactions) {
+    return 5 * small(transactions);
+  }
+
+  /** Returns the work for the last attempt at the requested level. A deadline replaces it. */
+  static long last(int transactions) {
+    return Deadline.current() == Deadline.NONE
+        ? 2_000_000_000 + 1_000 * PASS * transactions
+        : Budget.UNLIMITED;
   }
 }

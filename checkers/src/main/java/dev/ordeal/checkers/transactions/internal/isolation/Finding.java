@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Deadline;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -33,9 +34,12 @@ record Finding(String name, Order order, Transactions txns, List<DependencyCycle
             .findFirst()
             .orElse(rule);
     Rule telling = weakest.isSimple() ? Rule.PARALLEL : weakest;
-    var effort = Effort.small(fewest.count());
-    List<DependencyCycle> cycles = Levels.explain(fewest, telling, least, effort).cycles();
-    return new Finding(name(fewest, weakest, least, cycles), least, fewest, cycles);
+    Decision explained = Levels.explain(fewest, telling, least, Effort.small(fewest.count()));
+    List<DependencyCycle> cycles = explained.cycles();
+    // A weaker rule that the deadline left undecided may be violated too, which changes the name.
+    boolean isUnclassified = fewest.count() > Shrinking.FEW && Deadline.current().isOver();
+    String name = isUnclassified ? "nonlinearizable" : name(fewest, weakest, least, cycles);
+    return new Finding(name, least, fewest, cycles);
   }
 
   private static boolean isBroken(Transactions txns, Rule rule, Order order) {

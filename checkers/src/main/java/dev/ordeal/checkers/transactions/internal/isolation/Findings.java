@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Deadline;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -45,6 +46,9 @@ final class Findings {
     Decision latest = decision;
     for (int round = 1; latest.isBroken() && round <= MOST_ROUNDS; round++) {
       left = findings.without(left, latest);
+      if (Deadline.current().isOver()) {
+        break;
+      }
       if (latest.proofs().size() > MOST_AT_ONCE && left.count() > ENOUGH) {
         left = left.only(IntStream.range(0, ENOUGH).toArray());
       }
@@ -69,7 +73,7 @@ final class Findings {
     for (int[] proof : shortestFirst) {
       // A proof whose transactions all appear in earlier ones usually shows the same anomaly.
       if (looked < MOST_AT_ONCE && !IntStream.of(proof).allMatch(found::get)) {
-        looked++;
+        looked = Deadline.current().isOver() ? MOST_AT_ONCE : looked + 1;
         var finding = Finding.of(txns.only(proof), rule, order);
         byName.merge(finding.name(), finding, Findings::shorter);
       }

@@ -69,6 +69,13 @@ final class Flaws {
     add("intermediate-read", because.formatted(who(place), who(writer)), false, writer, place);
   }
 
+  /** Records a list that lacks or reorders some appends of one transaction. */
+  void partial(int place, int writer, @Nullable Object key) {
+    String because =
+        "%s reads a list from key %s that lacks or reorders appends of one transaction by %s";
+    add("intermediate-read", because.formatted(who(place), key, who(writer)), false, writer, place);
+  }
+
   /** Records that one transaction's appends are interleaved with another's. */
   void interleaved(int writer, int reader) {
     String because =

@@ -1,9 +1,10 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.Budget.Limit;
 import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.transactions.internal.Witness;
-import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * anomalies.
  */
 public final class IsolationJudge {
-  /** The budget for each level, in visits per transaction. */
-  private static final long LOOKS = 500;
-
   private static final int FEW = 300;
 
   /** Longer cycles are not drawn. */
@@ -32,9 +30,22 @@ public final class IsolationJudge {
   private final List<Finding> findings = new ArrayList<>();
   private final Map<Level, Decision> decisions = new HashMap<>();
 
+  private final Map<Level, Decision> decisionsOfFew = new HashMap<>();
+
   private final boolean skipsDirtyReads;
   private @Nullable IsolationJudge withoutDirtyReads;
-  private boolean isHurried;
+  private @Nullable Boolean isGuessRight;
+  private Limit limit = Limit.WORK;
+
+  /** How much work a level is worth. */
+  public enum Priority {
+    /** A level that was not requested. */
+    LOW,
+    /** The first attempt at the requested level. */
+    FIRST,
+    /** The last attempt at the requested level. */
+    LAST
+  }
 
   private record Level(Rule rule, Order order) {}
 
@@ -66,7 +77,40 @@ public final class IsolationJudge {
 
   /** Returns whether a strictly serializable order of all transactions was found and replayed. */
   public boolean isReplayed() {
-    return decide(Rule.SERIAL, Order.TIME).isReplayed();
+    Decision strict = decisions.get(new Level(Rule.SERIAL, Order.TIME));
+    return strict != null && strict.isReplayed();
+  }
+
+  /**
+   * Returns whether the commit order that the timestamps suggest is strictly serializable, which
+   * implies every level. This takes one pass.
+   */
+  public boolean isGuessRight() {
+    if (isGuessRight == null) {
+      isGuessRight =
+          steps.flaws.found().isEmpty()
+              && Budget.search(Budget.UNLIMITED, () -> Levels.isGuessRight(txns), any -> false);
+      if (isGuessRight) {
+        decisions.put(new Level(Rule.SERIAL, Order.TIME), Decision.replayed());
+      }
+    }
+    return isGuessRight;
+  }
+
+  /** Returns the limit that ended the latest attempt that left a level undecided. */
+  public Limit limit() {
+    return limit;
+  }
+
+  /** Decides levels that were not requested, with a small amount of work for all of them. */
+  public void briefly(Runnable decisions) {
+    Budget.search(
+        Effort.otherLevels(txns.count()),
+        () -> {
+          decisions.run();
+          return true;
+        },
+        any -> false);
   }
 
   /** Returns the number of committed transactions. */
@@ -74,50 +118,64 @@ public final class IsolationJudge {
     return txns.count();
   }
 
-  /** Returns why the writer of some value that was read cannot be identified, if so. */
-  public Optional<String> ambiguity() {
-    return steps.ambiguity();
+  /** Returns whether some read may not be traceable to one write. No level is then decided. */
+  public boolean isAmbiguous() {
+    return steps.isAmbiguous();
   }
 
   /**
    * Returns whether a level is satisfied, or an empty optional if the budget does not suffice to
    * decide.
    */
-  public Optional<Boolean> keeps(Rule rule, Order order) {
-    if (judgeOf(rule) != this) {
-      return judgeOf(rule).keeps(rule, order);
-    }
+  public Optional<Boolean> keeps(Rule rule, Order order, Priority priority) {
+    return Budget.search(
+        Budget.UNLIMITED,
+        () -> judgeOf(rule).keeps(rule, order, work(rule, priority), this),
+        this::undecided);
+  }
+
+  private Optional<Boolean> undecided(Limit reached) {
+    limit = reached;
+    return Optional.empty();
+  }
+
+  private long work(Rule rule, Priority priority) {
+    return switch (priority) {
+      case LOW -> Effort.small(txns.count());
+      case FIRST -> rule.isSoonDecided() ? Budget.UNLIMITED : Effort.first(txns.count());
+      case LAST -> Effort.last(txns.count());
+    };
+  }
+
+  private Optional<Boolean> keeps(Rule rule, Order order, long work, IsolationJudge caller) {
     boolean isKnownBroken =
         steps.flaws.found().stream().anyMatch(flaw -> breaks(flaw, rule))
             || findings.stream().anyMatch(finding -> finding.breaks(rule, order));
     if (isKnownBroken || txns.count() > FEW && decideFew(rule, order).isBroken()) {
       return Optional.of(false);
     }
-    Result result = decide(rule, order).result();
-    return result == Result.UNKNOWN ? Optional.empty() : Optional.of(result == Result.SAT);
+    Decision decision = decide(rule, order, work);
+    Limit reached = decision.limit();
+    return reached == null ? Optional.of(!decision.isBroken()) : caller.undecided(reached);
   }
 
   /** Checks only the first few transactions, which suffice if violations are frequent. */
   private Decision decideFew(Rule rule, Order order) {
-    return Levels.decide(few(), rule, order, Effort.small(FEW));
+    return decisionsOfFew.computeIfAbsent(
+        new Level(rule, order), level -> Levels.decide(few(), rule, order, Effort.small(FEW)));
   }
 
   private Transactions few() {
     return txns.only(IntStream.range(0, Math.min(FEW, txns.count())).toArray());
   }
 
-  private Decision decide(Rule rule, Order order) {
-    return decisions.computeIfAbsent(
-        new Level(rule, order), level -> Levels.decide(txns, rule, order, effort()));
-  }
-
-  private Effort effort() {
-    return isHurried ? Effort.small(txns.count()) : new Effort(LOOKS * (txns.count() + 1));
-  }
-
-  /** Makes all later checks use a small budget. */
-  public void hurry() {
-    isHurried = true;
+  private Decision decide(Rule rule, Order order, long work) {
+    return decisions.compute(
+        new Level(rule, order),
+        (level, known) ->
+            known == null || known.limit() != null
+                ? Levels.decide(txns, rule, order, work)
+                : known);
   }
 
   private static boolean breaks(Flaw flaw, Rule rule) {
@@ -139,8 +197,7 @@ public final class IsolationJudge {
         anomalies.add(Witness.of(history, flaw.name(), flaw.because(), places));
       }
     }
-    hurry();
-    Decision all = decide(rule, order);
+    Decision all = decide(rule, order, Effort.small(txns.count()));
     findings.addAll(
         all.isBroken()
             ? Findings.of(txns, rule, order, all)

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -78,16 +77,8 @@ final class KeyKinds {
     return dirty == null ? list : list.stream().filter(one -> !dirty.contains(one)).toList();
   }
 
-  /** Returns why a read cannot be traced to one write, given the deleted keys read as nil. */
-  Optional<String> ambiguity(Set<Object> readAsNil) {
-    String mixed = "key %s is both written and appended to: use it as a register or as a list";
-    String nil =
-        "nil was written to %s, so a read of nil may show that write or the initial state: write a"
-            + " unique tombstone instead, or check with --model transaction-store";
-    return lists.stream()
-        .filter(registers::contains)
-        .findFirst()
-        .map(key -> mixed.formatted(key))
-        .or(() -> readAsNil.stream().findFirst().map(key -> nil.formatted(key)));
+  /** Returns whether a key is both written and appended to. */
+  boolean hasMixedKey() {
+    return lists.stream().anyMatch(registers::contains);
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.List;
 
@@ -11,30 +12,47 @@ final class Levels {
   static final int PROOFS = 50;
 
   private static final int FEW = 2_000;
-  private static final int FEW_LOOKS = 8;
+
+  /** The work per transaction before the first pass. */
+  private static final long SETUP = 16;
 
   private Levels() {}
 
-  static Decision decide(Transactions txns, Rule rule, Order known, Effort effort) {
+  /** Decides a rule, unless that takes more than the given work or exceeds the check's limits. */
+  static Decision decide(Transactions txns, Rule rule, Order known, long work) {
+    return Budget.search(work, () -> decideWithin(txns, rule, known, work), Decision::open);
+  }
+
+  private static Decision decideWithin(Transactions txns, Rule rule, Order known, long work) {
+    Budget.spend(SETUP * txns.count());
     if (rule.isSimple()) {
       return Saturation.decide(txns, rule, known);
     }
     if (rule.isPlain()) {
-      return explain(txns, rule, known, effort);
+      return search(txns, rule, known);
     }
     // Most histories are valid, and a few passes suffice to show that.
-    Decision soon = explain(txns, rule, known, new Effort(FEW_LOOKS * (txns.count() + 1L)));
+    Decision soon = explain(txns, rule, known, Effort.quick(txns.count()));
     if (soon.result() == Result.SAT) {
       return soon;
     }
-    Decision less = lesser(txns, known);
-    return less.isBroken() ? less : soon.isBroken() ? soon : explain(txns, rule, known, effort);
+    Decision less = Budget.search(work / 2, () -> lesser(txns, known), Decision::open);
+    return less.isBroken() ? less : soon.isBroken() ? soon : search(txns, rule, known);
+  }
+
+  /** Returns whether the commit order that the timestamps suggest is strictly serializable. */
+  static boolean isGuessRight(Transactions txns) {
+    return SerialReplay.isRight(txns, new LikelyOrder(txns).commits(Rule.SERIAL));
   }
 
   /** Decides a rule that is not simple, and includes the cycles that explain a violation. */
-  static Decision explain(Transactions txns, Rule rule, Order known, Effort effort) {
+  static Decision explain(Transactions txns, Rule rule, Order known, long work) {
+    return Budget.search(work, () -> search(txns, rule, known), Decision::open);
+  }
+
+  private static Decision search(Transactions txns, Rule rule, Order known) {
     if (!rule.isPlain()) {
-      return Search.decide(txns, rule, known, effort);
+      return Search.decide(txns, rule, known);
     }
     var dependencies = Dependencies.of(txns, new VersionOrder(txns), rule, known);
     List<DependencyCycle> cycles =

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +36,10 @@ final class OrderChoices {
       return literals[0] >> 1;
     }
   }
+
+  private static final long WORK_PER_PAIR = 20;
+  private static final long BYTES_PER_CONFLICT = 200;
+  private static final long BYTES_PER_MEMBER = 60;
 
   private final VersionOrder order;
   private final LikelyOrder likely;
@@ -101,6 +106,7 @@ final class OrderChoices {
 
   private void forbid(int[] wrong, int[] txns, Optional<DependencyCycle> cycle) {
     conflicts.add(new Conflict(wrong, txns, cycle));
+    choices.charge(BYTES_PER_CONFLICT + BYTES_PER_MEMBER * txns.length);
     choices.require(IntStream.of(wrong).map(literal -> literal ^ 1).toArray());
   }
 
@@ -121,17 +127,19 @@ final class OrderChoices {
     return (long) earlier << Integer.SIZE | later;
   }
 
-  /** Searches for a version order that avoids all known conflicts. */
-  Result choose(long mostConflicts) {
-    Result result = choices.solve(mostConflicts);
-    while (result == Result.SAT && !isOrdered()) {
-      result = choices.solve(mostConflicts);
+  /** Chooses a version order that avoids all known conflicts, and returns whether there is one. */
+  boolean choose() {
+    while (choices.solve(Long.MAX_VALUE) == Result.SAT) {
+      if (isOrdered()) {
+        return true;
+      }
     }
-    return result;
+    return false;
   }
 
   /** Applies the chosen order to all versions. Returns false if the choices form a cycle. */
   private boolean isOrdered() {
+    Budget.spend(WORK_PER_PAIR * choices.size());
     Map<Integer, List<int[]>> byKey = new LinkedHashMap<>();
     for (int choice = 0; choice < choices.size(); choice++) {
       int one = pairs.get(2 * choice);
@@ -144,13 +152,17 @@ final class OrderChoices {
     var sorted = new LinkedHashMap<Integer, int[]>();
     for (Map.Entry<Integer, List<int[]>> entry : byKey.entrySet()) {
       int[] versions = order.of(entry.getKey());
+      Budget.spend(WORK_PER_PAIR * versions.length);
       addSure(entry.getKey(), versions, entry.getValue());
       var sort = new StableSort(versions, places, entry.getValue());
       if (sort.circle().length > 0) {
         forbidCircle(sort.circle());
-        return false;
+      } else {
+        sorted.put(entry.getKey(), sort.sorted());
       }
-      sorted.put(entry.getKey(), sort.sorted());
+    }
+    if (sorted.size() < byKey.size()) {
+      return false;
     }
     sorted.forEach(order::set);
     return true;

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.internal.Digraph;
 import dev.ordeal.checkers.internal.StrongComponents;
 import java.util.ArrayList;
@@ -85,6 +86,7 @@ final class ParallelCycles {
   }
 
   private void search(int[] members, int[] component, IntArrayList missed, int from, int to) {
+    Budget.spend(6L * members.length);
     for (int at = from; at < to; at += 2) {
       reached[missed.get(at + 1)] |= 1L << (at - from) / 2;
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -16,6 +17,11 @@ import java.util.stream.IntStream;
  */
 final class SatSolver {
   private static final int NONE = -1;
+
+  /** The memory of a choice, including the caller's index of it. */
+  private static final long BYTES_PER_CHOICE = 500;
+
+  private static final long BYTES_PER_CLAUSE = 50;
 
   private final List<int[]> clauses = new ArrayList<>();
 
@@ -47,6 +53,16 @@ final class SatSolver {
   private int next;
   private boolean isRefuted;
   private long conflicts;
+  private long bytes;
+
+  /** The work of propagation that is not yet charged to the {@link Budget}. */
+  private long work;
+
+  /** Counts memory that is held for as long as this solver, and enforces the memory bound. */
+  void charge(long more) {
+    bytes += more;
+    Budget.hold(bytes);
+  }
 
   /**
    * Adds a choice and returns its number.
@@ -54,6 +70,7 @@ final class SatSolver {
    * @param priority among choices that cannot all be true, those with a higher priority are kept
    */
   int add(long priority) {
+    charge(BYTES_PER_CHOICE);
     int choice = watching.size() / 2;
     watching.add(new IntArrayList());
     watching.add(new IntArrayList());
@@ -76,6 +93,7 @@ final class SatSolver {
 
   /** Adds a clause: at least one of the literals must hold. */
   void require(int... literals) {
+    Budget.spend(20 + 4L * literals.length);
     undo(0);
     int[] open =
         Arrays.stream(literals).distinct().filter(literal -> value(literal) != -1).toArray();
@@ -93,6 +111,7 @@ final class SatSolver {
   }
 
   private int watch(int[] clause) {
+    charge(BYTES_PER_CLAUSE + 4L * clause.length);
     clauses.add(clause);
     watching.get(clause[0]).add(clauses.size() - 1);
     watching.get(clause[1]).add(clauses.size() - 1);
@@ -131,6 +150,7 @@ final class SatSolver {
 
   private int propagate(int literal) {
     IntArrayList waiting = watching.get(literal);
+    work += 2 + 2L * waiting.size();
     int kept = 0;
     int broken = NONE;
     for (int at = 0; at < waiting.size(); at++) {
@@ -162,6 +182,7 @@ final class SatSolver {
       return false;
     }
     for (int i = 2; i < clause.length; i++) {
+      work++;
       if (value(clause[i]) != -1) {
         clause[1] = clause[i];
         clause[i] = literal;
@@ -181,6 +202,8 @@ final class SatSolver {
     sort();
     while (!isRefuted) {
       int broken = propagate();
+      Budget.spend(work);
+      work = 0;
       if (broken == NONE) {
         if (!decide()) {
           return Result.SAT;
@@ -206,6 +229,7 @@ final class SatSolver {
   private void sort() {
     next = 0;
     if (sequence.length < size()) {
+      work += 30L * size();
       sequence =
           IntStream.range(0, size())
               .boxed()
@@ -255,6 +279,7 @@ final class SatSolver {
     int literal = NONE;
     int because = broken;
     do {
+      work += clauses.get(because).length;
       for (int other : clauses.get(because)) {
         int choice = other >> 1;
         if (other != literal && !isSeen[choice] && level[choice] > 0) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.internal.Digraph;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  */
 final class Saturation implements Visibility.Teller {
   private static final int NOBODY = -1;
+  private static final long BYTES_PER_EDGE = 20;
   private static final int SEEN = Dependency.WR.bit() | Dependency.SAME_CLIENT.bit();
 
   private final Transactions txns;
@@ -76,6 +78,8 @@ final class Saturation implements Visibility.Teller {
     int version = txns.readVersions()[read];
     if (version != Transactions.INITIAL) {
       add(other, writers[version], Dependency.WW, reader);
+      // Inferred edges may be quadratic in number. A few per read are part of the history's index.
+      Budget.hold(BYTES_PER_EDGE * (graph.edges() - 4L * txns.readKeys().length - txns.count()));
     } else if (blind.size() < Levels.PROOFS) {
       blind.add(new Blind(reader, other));
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.transactions.internal.isolation.OrderChoices.Conflict;
 import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.ArrayList;
@@ -24,31 +25,31 @@ import org.jgrapht.alg.util.UnionFind;
 final class Search {
   private static final int CYCLES_AT_ONCE = 2_000;
   private static final int MOST_TOLD = 100;
+  private static final long WORK_PER_STEP = 40;
 
   private final Transactions txns;
   private final Rule rule;
   private final Order known;
-  private final Effort effort;
+
   private final VersionOrder order;
   private final OrderChoices choices;
 
-  private Search(
-      Transactions txns, Rule rule, Order known, Effort effort, LikelyOrder likely, int[] commits) {
+  private Search(Transactions txns, Rule rule, Order known, LikelyOrder likely, int[] commits) {
     this.txns = txns;
     this.rule = rule;
     this.known = known;
-    this.effort = effort;
+
     order = likely.order(commits);
     choices = new OrderChoices(txns, order, likely);
   }
 
-  static Decision decide(Transactions txns, Rule rule, Order known, Effort effort) {
+  static Decision decide(Transactions txns, Rule rule, Order known) {
     var likely = new LikelyOrder(txns);
     if (isStrict(rule, known) && SerialReplay.isRight(txns, likely.commits(Rule.SERIAL))) {
       return Decision.replayed();
     }
     int[] commits = likely.commits(Rule.COMMITTED);
-    return new Search(txns, rule, known, effort, likely, commits).decide();
+    return new Search(txns, rule, known, likely, commits).decide();
   }
 
   private static boolean isStrict(Rule rule, Order known) {
@@ -56,7 +57,7 @@ final class Search {
   }
 
   private Decision decide() {
-    while (effort.spend(txns.count())) {
+    while (true) {
       var dependencies = Dependencies.of(txns, order, rule, known);
       List<DependencyCycle> cycles = cycles(dependencies);
       if (cycles.isEmpty()) {
@@ -70,12 +71,16 @@ final class Search {
         int[] writers = txns.writers();
         return Decision.broken(some.stream().map(one -> one.proof(writers)).toList(), some);
       }
-      Result result = choices.choose(effort.conflicts());
-      if (result != Result.SAT) {
-        return result == Result.UNSAT ? unavoidable() : Decision.open();
+      if (!choices.choose()) {
+        return Budget.search(Budget.UNLIMITED, this::unavoidable, limit -> ungrouped());
       }
     }
-    return Decision.open();
+  }
+
+  /** Returns the decision that all conflicts together violate the rule. */
+  private Decision ungrouped() {
+    var all = choices.conflicts().stream().flatMapToInt(conflict -> IntStream.of(conflict.txns()));
+    return Decision.broken(List.of(all), List.of());
   }
 
   private List<DependencyCycle> cycles(Dependencies dependencies) {
@@ -85,7 +90,10 @@ final class Search {
             ? ParallelCycles.find(graph, CYCLES_AT_ONCE)
             : new CycleFinder(graph, ~0).find(CYCLES_AT_ONCE);
     var cycles = new ArrayList<DependencyCycle>();
-    found.forEach(vertices -> cycles.add(dependencies.cycle(vertices)));
+    for (int[] vertices : found) {
+      Budget.spend(WORK_PER_STEP * vertices.length);
+      cycles.add(dependencies.cycle(vertices));
+    }
     return cycles;
   }
 

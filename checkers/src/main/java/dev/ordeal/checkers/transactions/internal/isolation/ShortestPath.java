@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.internal.Digraph;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class ShortestPath {
         }
       }
     }
+    Budget.spend(20L * queue.size());
     if (!after.containsKey(to)) {
       return new int[0];
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Deadline;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -11,6 +12,9 @@ import java.util.stream.IntStream;
 final class Shrinking {
   private static final long MOST_LOOKS = 100_000;
 
+  /** So few transactions are minimised even after the deadline. */
+  static final int FEW = 12;
+
   private Shrinking() {}
 
   /**
@@ -18,13 +22,14 @@ final class Shrinking {
    * subset with hundreds of transactions may not be minimal, because the budget runs out.
    */
   static int[] of(int[] some, Predicate<int[]> isBroken) {
-    var effort = new Effort(MOST_LOOKS);
+    long looks = 0;
     int[] left = some;
     int atOnce = Math.max(1, some.length / 2);
     while (true) {
       int before = left.length;
       for (int from = 0; from < left.length; ) {
-        if (!effort.spend(left.length)) {
+        looks += left.length;
+        if (looks > MOST_LOOKS || left.length > FEW && Deadline.current().isOver()) {
           return left;
         }
         int[] less = without(left, from, from + atOnce);

@@ -1,17 +1,15 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.transactions.internal.Txn;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +23,7 @@ final class Steps {
 
   private static final String F = "txn";
   private static final int VALUE = 2;
+  private static final long WORK_PER_STEP = 20;
 
   final VersionTable versions = new VersionTable();
   final IntArrayList places = new IntArrayList();
@@ -60,8 +59,7 @@ final class Steps {
   private final boolean skipsDirtyReads;
   private final Map<Object, Integer> keys = new HashMap<>();
   private final List<Object> keyNames = new ArrayList<>();
-  private final Set<Object> readAsNil = new HashSet<>();
-  private int twice = NOBODY;
+  private boolean isAmbiguous;
 
   /** Reads the steps, optionally without the elements of lists that were not acknowledged. */
   Steps(History history, boolean skipsDirtyReads) {
@@ -83,15 +81,9 @@ final class Steps {
     return keys.size();
   }
 
-  /** Returns why the writer of some value that was read cannot be identified, if so. */
-  Optional<String> ambiguity() {
-    if (twice != NOBODY) {
-      return Optional.of(
-          ("a value was written twice to key %s, so its writer is ambiguous: write each value only"
-                  + " once")
-              .formatted(keyName(versions.key(twice))));
-    }
-    return kinds.ambiguity(readAsNil);
+  /** Returns whether some read may not be traceable to one write. */
+  boolean isAmbiguous() {
+    return isAmbiguous || kinds.hasMixedKey();
   }
 
   boolean hasUnacknowledgedAppends() {
@@ -121,6 +113,7 @@ final class Steps {
           at);
       steps = List.of();
     }
+    Budget.spend(WORK_PER_STEP * steps.size());
     for (int i = 0; i < steps.size(); i++) {
       List<?> step = (List<?>) steps.get(i);
       int key = key(Objects.requireNonNull(step.get(1)));
@@ -164,10 +157,14 @@ final class Steps {
   private void write(int txn, int key, @Nullable Object value) {
     int version = versions.number(key, value);
     writers.fill(version + 1, NOBODY);
-    if (writers.get(version) != NOBODY && value != null) {
-      twice = version;
+    int earlier = writers.get(version);
+    // A failed write had no effect, so a read of its value shows any other write of that value.
+    if (earlier == NOBODY || outcome(earlier) == Type.FAIL) {
+      writers.set(version, txn);
+    } else if (outcome(txn) != Type.FAIL) {
+      isAmbiguous |= value != null || kinds.isList(keyName(key));
+      writers.set(version, txn);
     }
-    writers.set(version, txn);
     written.add(version);
   }
 
@@ -175,7 +172,7 @@ final class Steps {
     List<Integer> own = own(txn, key);
     Object name = keyName(key);
     if (value == null && own.isEmpty() && kinds.isDeleted(name)) {
-      readAsNil.add(name);
+      isAmbiguous = true;
     }
     if (kinds.isList(name) && value != null && !(value instanceof List)) {
       flaws.unwritten(places.get(txn));

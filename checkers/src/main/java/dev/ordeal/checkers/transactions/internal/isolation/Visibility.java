@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.internal.Digraph;
 import dev.ordeal.checkers.internal.StrongComponents;
 import java.util.Arrays;
@@ -69,6 +70,7 @@ final class Visibility {
   private void direct(int txn, boolean isEarlierOnly) {
     int begin = txns.reads()[txn];
     int end = txns.reads()[txn + 1];
+    Budget.spend(4L * (end - begin) * (end - begin));
     for (int read = begin; read < end; read++) {
       for (int seen = begin; seen < (isEarlierOnly ? read : end); seen++) {
         int version = txns.readVersions()[seen];
@@ -136,6 +138,7 @@ final class Visibility {
    * @param places each transaction's position in this client's session, if it belongs to it
    */
   private void causal(int[] client, Digraph graph, int[] order, int[] latest, int[] places) {
+    Budget.spend(2L * order.length + graph.edges() / 2);
     Arrays.fill(latest, NOBODY);
     for (int txn : order) {
       int told = Math.max(latest[txn], places[txn]);

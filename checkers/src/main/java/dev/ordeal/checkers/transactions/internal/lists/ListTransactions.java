@@ -40,14 +40,13 @@ public final class ListTransactions {
   private final Map<Object, Read> last = new HashMap<>();
   private final Map<Version, Integer> places = new HashMap<>();
   private final Set<Read> astray = Collections.newSetFromMap(new IdentityHashMap<>());
-  private @Nullable Version twice;
 
   public ListTransactions(List<Txn> txns) {
     this.txns = txns;
     for (Txn txn : txns) {
       for (Step step : txn.steps()) {
-        if (step.f().equals("append") && writers.put(step.version(), txn) != null) {
-          twice = step.version();
+        if (step.f().equals("append")) {
+          writers.merge(step.version(), txn, (one, other) -> one.isFailed() ? other : one);
         }
       }
       if (txn.isOk()) {
@@ -87,11 +86,6 @@ public final class ListTransactions {
 
   List<Txn> txns() {
     return txns;
-  }
-
-  /** Returns an element that was appended to one key twice, which makes its reads ambiguous. */
-  public Optional<Version> twice() {
-    return Optional.ofNullable(twice);
   }
 
   /** Returns the transaction that appended an element, if there is one. */

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.transactions.internal.registers;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.transactions.internal.Crashes;
 import dev.ordeal.checkers.transactions.internal.Txn;
 import dev.ordeal.checkers.transactions.internal.Txn.Step;
@@ -41,12 +42,16 @@ public final class RegisterLaws {
   /** Returns one anomaly for each violated invariant. */
   public static List<Anomaly> broken(History history, RegisterTransactions registers) {
     var laws = new RegisterLaws(history, registers);
-    laws.torn();
-    registers.reads().values().forEach(all -> all.forEach(laws::one));
-    registers.txns().stream().filter(Txn::isOk).forEach(laws::internal);
-    laws.updates();
-    registers.reads().forEach(laws::stale);
-    return laws.found;
+    return Budget.search(Txn.workOfLaws(history), laws::all, limit -> laws.found);
+  }
+
+  private List<Anomaly> all() {
+    torn();
+    registers.reads().values().forEach(all -> all.forEach(this::one));
+    registers.txns().stream().filter(Txn::isOk).forEach(this::internal);
+    updates();
+    registers.reads().forEach(this::stale);
+    return found;
   }
 
   private boolean isFound(String name) {
@@ -88,6 +93,7 @@ public final class RegisterLaws {
     List<Read> all = registers.reads(other.key());
     Read last = all.get(all.size() - 1);
     for (Read read : isFound(READ_SKEW) ? List.of(last) : all) {
+      Budget.spend(4);
       boolean sees = read.txn() == seen.txn() || seen.txn().precedes(read.txn());
       if (sees
           && read.txn() != txn
@@ -231,6 +237,7 @@ public final class RegisterLaws {
               if (writer != null
                   && !isFound(STALE_READ)
                   && registers.mayBeStaleAfter(sign, key, writer)) {
+                Budget.spend(4L * reads.size());
                 reads.stream()
                     .filter(read -> sign.precedes(read.txn()))
                     .filter(read -> registers.isOverwritten(read.version(), writer))

@@ -30,14 +30,13 @@ public final class RegisterTransactions {
   private final Map<Object, Map<Version, Txn>> left = new HashMap<>();
   private final Map<Version, Read> firstReads = new HashMap<>();
   private final Map<Object, LateReads> lateReads = new HashMap<>();
-  private @Nullable Version twice;
 
   public RegisterTransactions(List<Txn> txns) {
     this.txns = txns;
     for (Txn txn : txns) {
       for (Step step : txn.steps()) {
-        if (step.f().equals("w") && writers.put(step.version(), txn) != null) {
-          twice = step.version();
+        if (step.f().equals("w")) {
+          writers.merge(step.version(), txn, (one, other) -> one.isFailed() ? other : one);
         }
       }
       if (txn.isOk()) {
@@ -72,11 +71,6 @@ public final class RegisterTransactions {
 
   List<Txn> txns() {
     return txns;
-  }
-
-  /** Returns a value that was written to one key twice, which makes its reads ambiguous. */
-  public Optional<Version> twice() {
-    return Optional.ofNullable(twice);
   }
 
   Optional<Txn> writer(Version version) {

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -39,6 +40,6 @@ class LevelledStoreTest {
   }
 
   private static Result result(Transactions txns, Rule rule) {
-    return Levels.decide(txns, rule, Order.NONE, new Effort(10_000_000)).result();
+    return Levels.decide(txns, rule, Order.NONE, Budget.UNLIMITED).result();
   }
 }

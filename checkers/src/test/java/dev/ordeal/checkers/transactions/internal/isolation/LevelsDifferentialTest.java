@@ -55,7 +55,7 @@ class LevelsDifferentialTest {
 
   private static void compare(
       long seed, Transactions txns, Rule rule, Order order, Map<String, Integer> kept) {
-    Decision decision = Levels.decide(txns, rule, order, new Effort(1_000_000));
+    Decision decision = Levels.decide(txns, rule, order, Effort.small(txns.count()));
     boolean isKept = CommitOrders.allow(txns, rule, order);
     assertThat(decision.result())
         .as("seed %d, %s, %s", seed, rule, order)
