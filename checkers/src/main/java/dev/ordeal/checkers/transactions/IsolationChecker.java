@@ -119,8 +119,8 @@ final class IsolationChecker {
 
   private Optional<Boolean> decidePromised() {
     boolean isSearched = !promised.rule().isSoonDecided();
-    // Most databases exceed their guarantee, so one replay usually saves the search.
-    if (isSearched && judge.isGuessRight()) {
+    // Most databases exceed their guarantee, so a few passes usually save the search.
+    if (isSearched && judge.isPlainlyStrict()) {
       known.put(Isolation.STRICT_SERIALIZABLE, Optional.of(true));
     }
     if (decide(promised, Priority.FIRST).isPresent() || !isSearched) {

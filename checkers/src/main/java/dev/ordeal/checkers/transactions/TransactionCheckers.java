@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.transactions;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
@@ -48,6 +49,9 @@ public final class TransactionCheckers {
 
   /** A larger budget rarely helps for a bank, because transfers are visible only in sums. */
   private static final long BANK_BUDGET_STEPS = 20_000;
+
+  /** The memory of the indexes for simple invariants. If they do not fit, only the search runs. */
+  private static final long LAW_BYTES_PER_OP = 800;
 
   private TransactionCheckers() {}
 
@@ -228,27 +232,32 @@ public final class TransactionCheckers {
   }
 
   /**
-   * Replays the likely serial order. If that fails, checks the simple invariants, and then searches
-   * for a serial order.
+   * Looks for a serial order briefly. If that fails, checks the simple invariants, and then
+   * searches.
    */
   private static Verdict txnVerdict(History history, IsolationJudge judge, Laws laws) {
-    if (judge.isGuessRight()) {
-      return IsolationChecker.judge(judge, Isolation.STRICT_SERIALIZABLE);
-    }
+    List<Anomaly> broken =
+        judge.isPlainlyStrict()
+            ? List.of()
+            : Budget.search(Budget.UNLIMITED, () -> broken(history, laws), limit -> List.of());
+    return broken.isEmpty()
+        ? IsolationChecker.judge(judge, Isolation.STRICT_SERIALIZABLE)
+        : IsolationChecker.besides(broken, judge);
+  }
+
+  private static List<Anomaly> broken(History history, Laws laws) {
+    Budget.hold(LAW_BYTES_PER_OP * history.size());
     List<Txn> txns = Txn.of(history);
     Optional<Txn> malformed = txns.stream().filter(Txn::isOk).filter(Txn::isMalformed).findFirst();
     if (malformed.isPresent()) {
       String because = "the steps in a transaction's response differ from the steps in its request";
-      return Verdict.of(List.of(Witness.of(history, "malformed-answer", because, malformed.get())));
+      return List.of(Witness.of(history, "malformed-answer", because, malformed.get()));
     }
     // The laws take nil for the initial value.
     boolean writesNil =
         txns.stream()
             .flatMap(txn -> txn.steps().stream())
             .anyMatch(step -> step.f().equals("w") && step.value() == null);
-    List<Anomaly> broken = writesNil ? List.of() : laws.broken(history, txns);
-    return broken.isEmpty()
-        ? IsolationChecker.judge(judge, Isolation.STRICT_SERIALIZABLE)
-        : IsolationChecker.besides(broken, judge);
+    return writesNil ? List.of() : laws.broken(history, txns);
   }
 }

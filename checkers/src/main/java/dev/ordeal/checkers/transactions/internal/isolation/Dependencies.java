@@ -176,13 +176,25 @@ final class Dependencies {
   private static int[] sorted(int[] some, long[] by) {
     boolean isSorted =
         IntStream.range(1, some.length).allMatch(i -> by[some[i - 1]] <= by[some[i]]);
-    return isSorted
-        ? some
-        : IntStream.of(some)
-            .boxed()
-            .sorted(Comparator.comparingLong(txn -> by[txn]))
-            .mapToInt(Integer::intValue)
-            .toArray();
+    if (isSorted) {
+      return some;
+    }
+    // If a time and a transaction fit into one long, nothing needs to be boxed.
+    int bits = Integer.SIZE - Integer.numberOfLeadingZeros(by.length);
+    long first = by[some[0]];
+    long reach = 1L << (Long.SIZE - 2 - bits);
+    if (IntStream.of(some).allMatch(txn -> by[txn] > first - reach && by[txn] < first + reach)) {
+      return IntStream.of(some)
+          .mapToLong(txn -> ((by[txn] - first) << bits) | txn)
+          .sorted()
+          .mapToInt(both -> (int) (both & ((1L << bits) - 1)))
+          .toArray();
+    }
+    return IntStream.of(some)
+        .boxed()
+        .sorted(Comparator.comparingLong(txn -> by[txn]))
+        .mapToInt(Integer::intValue)
+        .toArray();
   }
 
   /**

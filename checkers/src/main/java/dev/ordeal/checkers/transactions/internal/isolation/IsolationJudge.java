@@ -34,7 +34,7 @@ public final class IsolationJudge {
 
   private final boolean skipsDirtyReads;
   private @Nullable IsolationJudge withoutDirtyReads;
-  private @Nullable Boolean isGuessRight;
+  private @Nullable Boolean isPlainlyStrict;
   private Limit limit = Limit.WORK;
 
   /** How much work a level is worth. */
@@ -81,20 +81,20 @@ public final class IsolationJudge {
     return strict != null && strict.isReplayed();
   }
 
-  /**
-   * Returns whether the commit order that the timestamps suggest is strictly serializable, which
-   * implies every level. This takes one pass.
-   */
-  public boolean isGuessRight() {
-    if (isGuessRight == null) {
-      isGuessRight =
-          steps.flaws.found().isEmpty()
-              && Budget.search(Budget.UNLIMITED, () -> Levels.isGuessRight(txns), any -> false);
-      if (isGuessRight) {
-        decisions.put(new Level(Rule.SERIAL, Order.TIME), Decision.replayed());
+  /** Returns whether a few passes find a strictly serializable order, which implies every level. */
+  public boolean isPlainlyStrict() {
+    if (isPlainlyStrict == null) {
+      isPlainlyStrict = false;
+      if (steps.flaws.found().isEmpty()
+          && !(txns.count() > FEW && decideFew(Rule.SERIAL, Order.TIME).isBroken())) {
+        Decision strict = Levels.explain(txns, Rule.SERIAL, Order.TIME, Effort.quick(txns.count()));
+        isPlainlyStrict = strict.isReplayed();
+        if (isPlainlyStrict) {
+          decisions.put(new Level(Rule.SERIAL, Order.TIME), strict);
+        }
       }
     }
-    return isGuessRight;
+    return isPlainlyStrict;
   }
 
   /** Returns the limit that ended the latest attempt that left a level undecided. */

@@ -40,11 +40,6 @@ final class Levels {
     return less.isBroken() ? less : soon.isBroken() ? soon : search(txns, rule, known);
   }
 
-  /** Returns whether the commit order that the timestamps suggest is strictly serializable. */
-  static boolean isGuessRight(Transactions txns) {
-    return SerialReplay.isRight(txns, new LikelyOrder(txns).commits(Rule.SERIAL));
-  }
-
   /** Decides a rule that is not simple, and includes the cycles that explain a violation. */
   static Decision explain(Transactions txns, Rule rule, Order known, long work) {
     return Budget.search(work, () -> search(txns, rule, known), Decision::open);
