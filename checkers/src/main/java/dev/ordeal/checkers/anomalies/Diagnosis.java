@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.anomalies;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Role;
@@ -13,6 +14,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /**
@@ -36,7 +38,7 @@ public final class Diagnosis {
    * explanation stay as they are.
    */
   public static Anomaly of(History history, Model<?> model, Anomaly found) {
-    return cause(history, model, found)
+    return unlessTooLate(() -> cause(history, model, found))
         .map(one -> argued(one, found))
         .orElseGet(() -> named(found, nameOf(history, model, found)));
   }
@@ -90,9 +92,13 @@ public final class Diagnosis {
         isKeyed
             ? new ValueFlow<>(new RegisterStore(), false)
             : new ValueFlow<>(new Register(), false);
-    return new ValueOrigins(history, flow)
-        .missing(found)
+    return unlessTooLate(() -> new ValueOrigins(history, flow).missing(found))
         .orElseGet(() -> named(found, found.name()));
+  }
+
+  /** Returns no cause if the search for one reaches a limit, so that the anomaly is kept. */
+  private static Optional<Anomaly> unlessTooLate(Supplier<Optional<Anomaly>> cause) {
+    return Budget.search(Budget.UNLIMITED, cause, limit -> Optional.empty());
   }
 
   private static Anomaly named(Anomaly found, String called) {

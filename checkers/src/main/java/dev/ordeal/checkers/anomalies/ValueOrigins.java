@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.anomalies;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.anomalies.ValueFlow.Item;
 import dev.ordeal.checkers.models.KeyValueStore;
@@ -116,7 +117,9 @@ final class ValueOrigins {
   }
 
   private List<Item> items(Call call) {
-    return pieces == null ? flow.shown(call) : pieces.in(call);
+    List<Item> items = pieces == null ? flow.shown(call) : pieces.in(call);
+    Budget.spend(10L * (1 + items.size()));
+    return items;
   }
 
   private List<Shown> unexplained(List<Shown> all, IntStream among) {
