@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 /**
  * The fault at a point that most likely caused an anomaly.
  *
- * @param later the number of later faults at points that could have caused it too
+ * @param later the later faults at points that could have caused it too
  */
-record Culprit(AppliedFault fault, int later) {
+record Culprit(AppliedFault fault, List<AppliedFault> later) {
 
   /**
    * Returns the fault in the anomaly's witness, else the first after the witness began, else the
@@ -41,7 +41,8 @@ record Culprit(AppliedFault fault, int later) {
     }
     for (AppliedFault fault : faults) {
       if (witness.stream().anyMatch(op -> op.index() == fault.injection().index())) {
-        return Optional.of(new Culprit(firstOfOutage(timeline.history(), faults, fault), 0));
+        return Optional.of(
+            new Culprit(firstOfOutage(timeline.history(), faults, fault), List.of()));
       }
     }
     long began = earliestCause(timeline.history(), anomaly);
@@ -50,8 +51,8 @@ record Culprit(AppliedFault fault, int later) {
     var possible = faults.stream().filter(fault -> fault.applied().time() >= from).toList();
     return Optional.of(
         possible.isEmpty()
-            ? new Culprit(faults.get(faults.size() - 1), 0)
-            : new Culprit(possible.get(0), possible.size() - 1));
+            ? new Culprit(faults.get(faults.size() - 1), List.of())
+            : new Culprit(possible.get(0), possible.subList(1, possible.size())));
   }
 
   private static long earliestCause(History history, Anomaly anomaly) {

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.results.internal.shared.ShellSyntax;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -83,8 +84,15 @@ final class PointText {
             name(fault),
             ValueText.escape(String.join(", ", fault.targets().nodes()), WIDTH),
             OpLines.seconds(fault.began().time()).strip(),
-            culprit.later() == 0
-                ? ""
-                : " (the likeliest of " + (culprit.later() + 1) + " possible faults)");
+            alternatives(culprit.later()));
+  }
+
+  /** Names the next fault, which is to blame if the system works on an operation for long. */
+  private static String alternatives(List<AppliedFault> later) {
+    if (later.isEmpty()) {
+      return "";
+    }
+    String more = later.size() == 1 ? "" : ", and " + (later.size() - 1) + " more";
+    return "; less likely: " + name(later.get(0)) + more;
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what the console shows of the points of JVM nodes. */
 class PointTextTest {
   private static final String SYNC =
-      "crash after file sync at Log.java:9, on n2 at 4.000s (the likeliest of 2 possible faults)";
+      "crash after file sync at Log.java:9, on n2 at 4.000s; less likely: crash before a.Log.close";
   private static final String CLOSE = "crash before a.Log.close, on n1 at 5.000s";
 
   private static FaultTimeline timeline(History history) {
@@ -68,7 +68,7 @@ class PointTextTest {
     assertThat(culprit(1000L, 7100L))
         .isEqualTo(
             "exception before file write at Log.java:3, on n1 at 2.000s"
-                + " (the likeliest of 3 possible faults)");
+                + "; less likely: crash after file sync at Log.java:9, and 1 more");
   }
 
   @Test

@@ -67,7 +67,7 @@ final class AttemptsUnderFault {
           new Tries(1, isOk ? 1 : 0),
           (a, b) -> new Tries(a.tried() + 1, a.ok() + b.ok()));
     }
-    if (hasEnded && !isOk && errors.size() < ERRORS_MAX) {
+    if (hasEnded && !isOk && hadTime && errors.size() < ERRORS_MAX) {
       Optional.ofNullable(history.get(completion).error()).ifPresent(errors::add);
     }
   }
