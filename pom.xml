@@ -49,6 +49,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <closure-compiler.version>v20240317</closure-compiler.version>
     <errorprone.version>2.42.0</errorprone.version>
+    <fastcsv.version>4.1.0</fastcsv.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <gson.version>2.15.0</gson.version>
     <h2.version>2.3.232</h2.version>
@@ -163,6 +164,11 @@
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>${gson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>eu.rekawek.toxiproxy</groupId>
@@ -432,6 +438,8 @@
               <!-- processing, classfile: these warnings come from the annotations of libraries. -->
               <arg>-Xlint:all,-processing,-classfile</arg>
               <arg>-Werror</arg>
+              <!-- Dynamic string concatenation takes a tenth of the command line's start-up time. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
         </plugin>

@@ -26,6 +26,10 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-test-support</artifactId>
     </dependency>

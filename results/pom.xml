@@ -69,7 +69,7 @@
         <executions>
           <execution>
             <!-- JGraphT's jar lacks the text of its licence, the EPL 2.0. JUnit's jar has that text. -->
-            <id>eclipse-public-license</id>
+            <id>licence-texts</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>unpack</goal>
@@ -81,6 +81,13 @@
                   <artifactId>junit-jupiter-api</artifactId>
                   <includes>META-INF/LICENSE.md</includes>
                   <outputDirectory>${project.build.directory}/epl</outputDirectory>
+                  <overWrite>true</overWrite>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>de.siegmar</groupId>
+                  <artifactId>fastcsv</artifactId>
+                  <includes>META-INF/LICENSE</includes>
+                  <outputDirectory>${project.build.directory}/fastcsv</outputDirectory>
                   <overWrite>true</overWrite>
                 </artifactItem>
               </artifactItems>
@@ -129,6 +136,10 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/licenses/apfloat.txt</resource>
                   <file>${project.basedir}/src/main/licenses/apfloat.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/fastcsv.txt</resource>
+                  <file>${project.build.directory}/fastcsv/META-INF/LICENSE</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/licenses/EPL-2.0.md</resource>

@@ -1,86 +1,139 @@
 package dev.ordeal.history;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serialises the values of a history's ops into one byte array, an {@link Arena}. Strings go into a
  * dictionary, and are numbered in the order of their first occurrence.
+ *
+ * <p>A parser can write a value piece by piece, without creating its objects.
+ *
+ * @hidden
  */
-final class ArenaWriter {
+@API(status = API.Status.INTERNAL)
+public final class ArenaWriter {
+  private static final int MOST_BYTES = Integer.MAX_VALUE - 8;
+
+  /** Room for a tag and a number, and for the padding that an {@link Arena} needs. */
+  private static final int SPARE = 32;
+
   private final Map<String, Integer> numbers = new HashMap<>();
-  private final List<String> strings = new ArrayList<>();
+  private String[] strings = new String[16];
   private byte[] bytes = new byte[1024];
   private int size;
 
-  int size() {
+  /** Returns the position of the next value. */
+  public int size() {
     return size;
   }
 
   int number(String string) {
-    Integer known = numbers.putIfAbsent(string, strings.size());
-    if (known == null) {
-      strings.add(string);
-      return strings.size() - 1;
+    Integer known = numbers.get(string);
+    if (known != null) {
+      return known;
     }
-    return known;
+    int fresh = numbers.size();
+    if (fresh == strings.length) {
+      strings = Arrays.copyOf(strings, 2 * fresh);
+    }
+    strings[fresh] = string;
+    numbers.put(string, fresh);
+    return fresh;
   }
 
   String string(int number) {
-    return strings.get(number);
+    return strings[number];
   }
 
-  void write(@Nullable Object value) {
+  /** Writes a value, which must be plain data. */
+  public void write(@Nullable Object value) {
     if (value == null) {
       put(Arena.NULL);
     } else if (value instanceof Boolean truth) {
       put(truth ? Arena.TRUE : Arena.FALSE);
     } else if (value instanceof Long number) {
-      put(Arena.LONG);
-      unsigned(Varint.fold(number));
+      writeLong(number);
     } else if (value instanceof Double number) {
       put(Arena.DOUBLE);
       fixed(Double.doubleToLongBits(number));
     } else if (value instanceof String string) {
       put(Arena.STRING);
       unsigned(number(string));
-    } else if (value instanceof List<?> items && isOfLongs(items)) {
-      writeLongs(items);
     } else if (value instanceof List<?> items) {
-      put(Arena.LIST);
-      unsigned(items.size());
-      items.forEach(this::write);
+      writeList(items);
     } else {
       writeMap((Map<?, ?>) value);
     }
   }
 
-  private static boolean isOfLongs(List<?> items) {
-    if (items.size() <= Arena.SHORT) {
-      return false;
-    }
-    for (Object item : items) {
-      if (!(item instanceof Long)) {
-        return false;
-      }
-    }
-    return true;
+  /** Writes a whole number. */
+  public void writeLong(long number) {
+    put(Arena.LONG);
+    unsigned(Varint.fold(number));
   }
 
-  private void writeLongs(List<?> items) {
+  /** Writes a range of an array as a list. Every list of only longs must be written this way. */
+  public void writeLongs(long[] items, int from, int to) {
+    if (to - from <= Arena.SHORT) {
+      beginList(to - from);
+      for (int i = from; i < to; i++) {
+        writeLong(items[i]);
+      }
+      return;
+    }
     long length = 0;
-    for (Object item : items) {
-      length += Varint.bytes(Varint.fold((Long) item));
+    for (int i = from; i < to; i++) {
+      length += Varint.bytes(Varint.fold(items[i]));
     }
     put(Arena.LONGS);
-    unsigned(items.size());
+    unsigned(to - from);
     unsigned(length);
-    for (Object item : items) {
-      unsigned(Varint.fold((Long) item));
+    for (int i = from; i < to; i++) {
+      unsigned(Varint.fold(items[i]));
+    }
+  }
+
+  /** Begins a list, whose items must follow. */
+  public void beginList(int items) {
+    put(Arena.LIST);
+    unsigned(items);
+  }
+
+  /** Begins a map. For each entry, a {@linkplain #writeKey key} and a value must follow. */
+  public void beginMap(int entries) {
+    put(Arena.MAP);
+    unsigned(entries);
+  }
+
+  /** Writes the key of a map's entry. */
+  public void writeKey(String key) {
+    unsigned(number(key));
+  }
+
+  /** Decodes the value at a position, and the error that follows it, as those of an op. */
+  public Op read(int at, long time, int process, Op.Type type, String f) {
+    var arena = new Arena(bytes, strings);
+    var cursor = new Arena.Cursor(at);
+    return new Op(Op.UNPLACED, time, process, type, f, arena.read(cursor), arena.read(cursor));
+  }
+
+  /** Returns the error that follows the value at a position. */
+  @Nullable Object error(int at) {
+    var arena = new Arena(bytes, strings);
+    return arena.read(new Arena.Cursor(arena.next(at)));
+  }
+
+  private void writeList(List<?> items) {
+    if (items.size() > Arena.SHORT && items.stream().allMatch(Long.class::isInstance)) {
+      writeLongs(items.stream().mapToLong(item -> (Long) item).toArray(), 0, items.size());
+    } else {
+      beginList(items.size());
+      items.forEach(this::write);
     }
   }
 
@@ -102,21 +155,21 @@ final class ArenaWriter {
   }
 
   private void writeMap(Map<?, ?> map) {
-    put(Arena.MAP);
-    unsigned(map.size());
+    beginMap(map.size());
     for (Map.Entry<?, ?> entry : map.entrySet()) {
-      unsigned(number((String) entry.getKey()));
+      writeKey((String) entry.getKey());
       write(entry.getValue());
     }
   }
 
   private void unsigned(long number) {
+    reserve();
     long rest = number;
     while ((rest & ~0x7fL) != 0) {
-      put((byte) (rest | 0x80));
+      bytes[size++] = (byte) (rest | 0x80);
       rest >>>= 7;
     }
-    put((byte) rest);
+    bytes[size++] = (byte) rest;
   }
 
   private void fixed(long number) {
@@ -126,17 +179,26 @@ final class ArenaWriter {
   }
 
   private void put(byte one) {
-    if (size == bytes.length) {
-      if (size == Integer.MAX_VALUE - 8) {
-        throw new MalformedHistoryException(
-            "the values of a history must not exceed 2 GiB in total: use shorter or fewer values");
-      }
-      bytes = Arrays.copyOf(bytes, (int) Math.min(Integer.MAX_VALUE - 8L, size * 2L));
-    }
+    reserve();
     bytes[size++] = one;
   }
 
+  private void reserve() {
+    if (bytes.length - size < SPARE) {
+      grow();
+    }
+  }
+
+  private void grow() {
+    if (bytes.length == MOST_BYTES) {
+      throw new MalformedHistoryException(
+          "the values of a history must not exceed 2 GiB in total: use shorter or fewer values");
+    }
+    bytes = Arrays.copyOf(bytes, (int) Math.min(MOST_BYTES, bytes.length * 2L));
+  }
+
   Arena finish() {
-    return new Arena(Arrays.copyOf(bytes, size + Long.BYTES), strings.toArray(String[]::new));
+    return new Arena(
+        Arrays.copyOf(bytes, size + Long.BYTES), Arrays.copyOf(strings, numbers.size()));
   }
 }

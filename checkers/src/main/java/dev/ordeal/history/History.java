@@ -74,7 +74,7 @@ public final class History implements Iterable<Op> {
 
   /** Returns a builder to which ops are added one by one. */
   public static HistoryBuilder builder() {
-    return new HistoryBuilder();
+    return new HistoryBuilder(new ArenaWriter(), 16);
   }
 
   /**
@@ -232,6 +232,15 @@ public final class History implements Iterable<Op> {
   public IntStream invocations() {
     return IntStream.range(0, size())
         .filter(at -> types[at] == Type.INVOKE.ordinal() && processes[at] != Op.NEMESIS);
+  }
+
+  /** Returns the position of the first op of the nemesis from a position on, or else the size. */
+  public int nextOfNemesis(int from) {
+    int at = from;
+    while (at < processes.length && processes[at] != Op.NEMESIS) {
+      at++;
+    }
+    return at;
   }
 
   /** Returns the client operations in the order of their invocations. */

@@ -2,27 +2,37 @@ package dev.ordeal.history;
 
 import dev.ordeal.history.Op.Type;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a {@link History} op by op, and rejects an op that would make it malformed. This class is
  * mutable.
  */
 public final class HistoryBuilder {
-  private final ArenaWriter arena = new ArenaWriter();
+  private final ArenaWriter arena;
 
   private final OpenInvocations open = new OpenInvocations();
   private final OpenNemesisOps nemesis = new OpenNemesisOps();
 
   private int size;
-  private long[] times = new long[16];
-  private int[] processes = new int[16];
-  private byte[] types = new byte[16];
-  private byte[] causes = new byte[16];
-  private int[] fs = new int[16];
-  private int[] partners = new int[16];
-  private int[] values = new int[16];
+  private long[] times;
+  private int[] processes;
+  private byte[] types;
+  private byte[] causes;
+  private int[] fs;
+  private int[] partners;
+  private int[] values;
 
-  HistoryBuilder() {}
+  HistoryBuilder(ArenaWriter arena, int capacity) {
+    this.arena = arena;
+    times = new long[capacity];
+    processes = new int[capacity];
+    types = new byte[capacity];
+    causes = new byte[capacity];
+    fs = new int[capacity];
+    partners = new int[capacity];
+    values = new int[capacity];
+  }
 
   /** Returns the number of ops added so far. */
   public int size() {
@@ -43,51 +53,62 @@ public final class HistoryBuilder {
   public HistoryBuilder add(Op op) {
     checkTimeAndProcess(op);
     int partner = -1;
-    if (op.type() == Type.INVOKE) {
-      begin(op);
-    } else {
+    if (op.type() != Type.INVOKE) {
       partner = checkCompletes(op);
-      complete(op, partner);
+    } else if (!op.isNemesis()) {
+      checkBegins(op);
     }
-    append(op, partner);
+    int f = arena.number(op.f());
+    int at = arena.size();
+    arena.write(op.value());
+    arena.write(op.error());
+    if (op.isNemesis() && partner < 0) {
+      nemesis.add(size, op);
+    } else if (op.isNemesis()) {
+      nemesis.remove(partner);
+    }
+    // The completion of a write usually repeats its input, which is then stored only once.
+    at = partner < 0 ? at : arena.once(at, values[partner]);
+    append(op.time(), op.process(), op.type(), op.cause(), f, partner, at);
     return this;
   }
 
-  private void begin(Op op) {
-    if (op.isNemesis()) {
-      nemesis.add(size, op);
-    } else {
-      checkBegins(op);
-      open.put(op.process(), size);
+  /** Appends an op whose value and error are in the arena already, at the given position. */
+  void add(long time, int process, Type type, @Nullable FailureCause given, String f, int at) {
+    int pending = process < 0 ? OpenInvocations.RETIRED : open.get(process);
+    int function = arena.number(f);
+    boolean isPaired =
+        type == Type.INVOKE
+            ? pending == OpenInvocations.FREE
+            : pending >= 0 && fs[pending] == function;
+    if (!isPaired || time < lastTime()) {
+      add(arena.read(at, time, process, type, f));
+      return;
     }
+    FailureCause cause = null;
+    if (type == Type.FAIL || type == Type.INFO) {
+      cause = given != null ? given : UntypedErrors.cause(type, arena.error(at));
+    }
+    append(time, process, type, cause, function, type == Type.INVOKE ? -1 : pending, at);
   }
 
-  private void complete(Op op, int invocation) {
-    if (op.isNemesis()) {
-      nemesis.remove(invocation);
-    } else {
-      open.put(
-          op.process(), op.type() == Type.INFO ? OpenInvocations.RETIRED : OpenInvocations.FREE);
+  private void append(
+      long time, int process, Type type, @Nullable FailureCause cause, int f, int partner, int at) {
+    if (process != Op.NEMESIS) {
+      int after = type == Type.INFO ? OpenInvocations.RETIRED : OpenInvocations.FREE;
+      open.put(process, type == Type.INVOKE ? size : after);
     }
-    partners[invocation] = size;
-  }
-
-  private void append(Op op, int partner) {
-    grow();
-    times[size] = op.time();
-    processes[size] = op.process();
-    types[size] = (byte) op.type().ordinal();
-    var cause = op.cause();
-    causes[size] = (byte) (cause == null ? -1 : cause.ordinal());
-    fs[size] = arena.number(op.f());
-    partners[size] = partner;
-    values[size] = arena.size();
-    arena.write(op.value());
-    arena.write(op.error());
     if (partner >= 0) {
-      // The completion of a write usually repeats its input, which is then stored only once.
-      values[size] = arena.once(values[size], values[partner]);
+      partners[partner] = size;
     }
+    grow();
+    times[size] = time;
+    processes[size] = process;
+    types[size] = (byte) type.ordinal();
+    causes[size] = (byte) (cause == null ? -1 : cause.ordinal());
+    fs[size] = f;
+    partners[size] = partner;
+    values[size] = at;
     size++;
   }
 
@@ -95,7 +116,7 @@ public final class HistoryBuilder {
     if (size < times.length) {
       return;
     }
-    int capacity = size + (size >> 1);
+    int capacity = size + (size >> 1) + 2;
     times = Arrays.copyOf(times, capacity);
     processes = Arrays.copyOf(processes, capacity);
     types = Arrays.copyOf(types, capacity);
@@ -178,5 +199,12 @@ public final class HistoryBuilder {
         Arrays.copyOf(partners, size),
         Arrays.copyOf(values, size),
         arena.finish());
+  }
+
+  /** Returns the history, if possible without a copy. No op may be added afterwards. */
+  History finish() {
+    return size == times.length
+        ? new History(times, processes, types, causes, fs, partners, values, arena.finish())
+        : build();
   }
 }

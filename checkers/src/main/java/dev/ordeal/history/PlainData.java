@@ -133,7 +133,9 @@ public final class PlainData {
   }
 
   private static int depth(@Nullable Object item) {
-    return item instanceof Plain plain ? plain.depth() : 0;
+    // A failing test for an interface is slow, so the common scalars are excluded first.
+    boolean isScalar = item instanceof Long || item instanceof String;
+    return !isScalar && item instanceof Plain plain ? plain.depth() : 0;
   }
 
   private static int checked(int depth) {

@@ -67,7 +67,10 @@ final class Clients {
               + RecordedOp.shown(form)
               + " must be a non-negative number, a name or nemesis");
     }
-    if (isNemesis(name)) {
+    Integer known = names.get(name);
+    if (known != null) {
+      return known;
+    } else if (isNemesis(name)) {
       return Op.NEMESIS;
     }
     var number = NUMBER.matcher(name);
@@ -76,12 +79,18 @@ final class Clients {
         : names.computeIfAbsent(name, next -> FIRST_NAME - names.size());
   }
 
+  /** Returns the number of a client that no op has had so far. */
+  int another() {
+    return numbered(highest + 1L);
+  }
+
   private static boolean isNemesis(String name) {
     String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
     return letters.startsWith("nemesis") || NEMESES.contains(letters);
   }
 
-  private int numbered(long number) {
+  /** Returns the provisional process number for a number in the file. */
+  int numbered(long number) {
     if (number == Op.NEMESIS) {
       return Op.NEMESIS;
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.history.formats;
 
 import dev.ordeal.history.MalformedHistoryException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -11,10 +12,12 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.zip.GZIPInputStream;
 
 /**
- * Decodes the bytes of a file. The encoding is UTF-8, unless a byte order mark specifies another or
- * every second byte is zero, which indicates UTF-16. The mark is removed.
+ * Decodes the bytes of a file, which may be compressed with gzip. The encoding is UTF-8, unless a
+ * byte order mark specifies another or every second byte is zero, which indicates UTF-16. The mark
+ * is removed.
  *
  * <p>Other encodings cannot be detected reliably. They are rejected with a message that names the
  * line and the first invalid byte.
@@ -26,6 +29,9 @@ final class DecodedText extends Reader {
   /** The number of leading bytes from which the encoding is detected. */
   private static final int HEAD = 64;
 
+  /** The position of "ustar" in a tar archive. */
+  private static final int TAR_MAGIC = 257;
+
   private final InputStream in;
   private final Charset charset;
   private final CharsetDecoder decoder;
@@ -34,14 +40,22 @@ final class DecodedText extends Reader {
   private boolean flushed;
   private int line = 1;
 
-  /** Reads the first block of a stream. Closing this reader does not close the stream. */
-  DecodedText(InputStream in) throws IOException {
+  private DecodedText(InputStream in) throws IOException {
     this.in = in;
     bytes.limit(in.readNBytes(bytes.array(), 0, BLOCK));
     ended = bytes.limit() < BLOCK;
-    refusePacked();
     charset = charset();
     decoder = charset.newDecoder();
+  }
+
+  /** Reads the first block of a stream. Closing the result does not close the stream. */
+  static DecodedText of(InputStream in) throws IOException {
+    var text = new DecodedText(in);
+    if (text.begins(0x1f, 0x8b)) {
+      text = new DecodedText(new GZIPInputStream(text.unread(), BLOCK));
+    }
+    text.refusePacked();
+    return text;
   }
 
   /** Returns the text of the first block without consuming it. */
@@ -49,9 +63,34 @@ final class DecodedText extends Reader {
     return charset.decode(bytes.duplicate()).toString();
   }
 
-  /** Returns whether the bytes are UTF-8 without a byte order mark. */
-  boolean isPlain() {
-    return charset.equals(StandardCharsets.UTF_8) && bytes.position() == 0;
+  /** Returns the text as UTF-8, without decoding it if it is UTF-8 already. */
+  InputStream utf8() {
+    return charset.equals(StandardCharsets.UTF_8) ? unread() : new Utf8Bytes(this);
+  }
+
+  private InputStream unread() {
+    return new FilterInputStream(in) {
+      @Override
+      public int read(byte[] into, int from, int length) throws IOException {
+        if (!bytes.hasRemaining()) {
+          return ended ? -1 : super.read(into, from, length);
+        }
+        int count = Math.min(length, bytes.remaining());
+        bytes.get(into, from, count);
+        return count;
+      }
+
+      @Override
+      public int read() throws IOException {
+        return bytes.hasRemaining() ? bytes.get() & 0xff : ended ? -1 : super.read();
+      }
+
+      /** Makes a gzip stream try to read another member, even from a pipe that is empty now. */
+      @Override
+      public int available() {
+        return 1;
+      }
+    };
   }
 
   private int at(int index) {
@@ -72,9 +111,14 @@ final class DecodedText extends Reader {
       throw new MalformedHistoryException(
           "this is Jepsen's binary test file: use the history.edn or history.txt next to it");
     }
-    if (begins(0x1f, 0x8b) || begins('P', 'K', 3, 4)) {
-      throw new MalformedHistoryException("this is a compressed archive: extract it first");
+    if (begins(0x1f, 0x8b) || begins('P', 'K', 3, 4) || isTar()) {
+      throw new MalformedHistoryException(
+          "this is an archive or a workbook: extract the history, or save the sheet as CSV");
     }
+  }
+
+  private boolean isTar() {
+    return at(TAR_MAGIC - 1) == 0 && at(TAR_MAGIC) == 'u' && at(TAR_MAGIC + 1) == 's';
   }
 
   private Charset charset() {
@@ -146,14 +190,17 @@ final class DecodedText extends Reader {
   private MalformedHistoryException wrong(CharBuffer out) {
     int read = out.position();
     countLines(out.array(), out.arrayOffset(), read);
-    String name = charset.name().toUpperCase(Locale.ROOT);
+    return invalidByte(line, charset, bytes.get(bytes.position()) & 0xff);
+  }
+
+  static MalformedHistoryException invalidByte(int line, Charset charset, int invalid) {
     return new MalformedHistoryException(
         String.format(
             Locale.ROOT,
             "line %d: the text is not %s: byte 0x%02x is invalid. Save the file as UTF-8",
             line,
-            name,
-            bytes.get(bytes.position()) & 0xff));
+            charset.name().toUpperCase(Locale.ROOT),
+            invalid));
   }
 
   @Override

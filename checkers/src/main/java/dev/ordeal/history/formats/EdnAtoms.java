@@ -39,13 +39,13 @@ final class EdnAtoms {
    * map.
    */
   static boolean beginsTag(int c) {
-    return c == ':' || Character.isLetter(c);
+    return c == ':' || (c < 0x80 && Character.isLetter(c));
   }
 
-  /** Returns the value of a token. */
+  /** Returns the value of a token that is not a keyword. */
   static @Nullable Object atom(String token, int line) {
     switch (token) {
-      case "nil", "NIL":
+      case "nil", "NIL", "null", "Null", "NULL", "None":
         return null;
       case "true", "True", "TRUE":
         return true;
@@ -53,13 +53,6 @@ final class EdnAtoms {
         return false;
       default:
         break;
-    }
-    if (token.charAt(0) == ':') {
-      String name = token.substring(token.startsWith("::") ? 2 : 1);
-      if (name.isEmpty()) {
-        throw wrong(line, "\"" + token + "\" is a keyword without a name");
-      }
-      return name;
     }
     int digit = token.charAt(0) == '-' || token.charAt(0) == '+' ? 1 : 0;
     boolean number = token.length() > digit && isDigit(token.charAt(digit));

@@ -1,24 +1,23 @@
 package dev.ordeal.history.formats;
 
+import static dev.ordeal.history.formats.EdnScanner.END;
+
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.PlainData;
 import java.io.IOException;
-import java.io.Reader;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.io.InputStream;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses EDN (github.com/edn-format/edn) or JSON to plain data, one form (top-level value) at a
- * time, so that a long history is never in memory as a tree.
+ * Parses EDN (github.com/edn-format/edn) or JSON onto a {@link Tape}, one form (top-level value) at
+ * a time.
  *
  * <p>Types that plain data lacks are converted to the nearest one. Keywords (without the colon),
- * symbols and characters become strings, sets become lists, and tags are dropped. Numbers that do
- * not fit into 64 bits, ratios, {@code ##NaN} and map keys of other types become their text.
- * Discarded forms and comments are skipped.
+ * symbols and characters become strings, sets become sorted lists, and tags are dropped. Numbers
+ * that do not fit into 64 bits, ratios, {@code ##NaN} and map keys of other types become their
+ * text. Discarded forms and comments are skipped.
  *
  * <p>The parser is lenient towards common program output. It accepts {@code null}, {@code None} and
  * {@code True}, and in JSON also single quotes, unquoted names, trailing commas and comments.
@@ -26,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The input may be untrusted, so the length and the nesting depth of a form are limited.
  */
 final class EdnReader {
-  private static final int SHARED_STRINGS_MAX = 1 << 12;
-  private static final int SHARED_CHARS_MAX = 64;
+  /** Up to this many keys of a map are compared pairwise. */
+  private static final int FEW_KEYS = 32;
 
   /** The syntax of the input. */
   enum Dialect {
@@ -35,46 +34,73 @@ final class EdnReader {
     JSON
   }
 
-  private final CharSource source;
-  private final Dialect dialect;
-
-  /** Interns strings, because the same names recur. */
-  private final Map<String, String> shared = new HashMap<>();
-
-  EdnReader(Reader in, int formChars) {
-    this(in, formChars, 1, Dialect.EDN);
+  /** Takes the items of a list in a field of a top-level map, which may be too long for a tape. */
+  interface Items extends Batches.Converter {
+    /** Returns whether it takes the list in this field, given the position of the first item. */
+    boolean takes(String field, int first);
   }
 
-  EdnReader(Reader in, int formChars, Dialect dialect) {
-    this(in, formChars, 1, dialect);
+  private final EdnScanner in;
+  private final boolean isJson;
+  private Tape tape;
+  private final String[] keys = new String[FEW_KEYS];
+  private final byte[][] spellings = new byte[FEW_KEYS][];
+  private int expected;
+  private @Nullable Items taker;
+
+  /** Creates a reader of UTF-8 bytes that rejects a form of more than {@code formBytes}. */
+  EdnReader(InputStream in, int formBytes, Dialect dialect, Tape tape) {
+    this(new EdnScanner(in, formBytes, dialect == Dialect.JSON, DecodedText.BLOCK), dialect, tape);
   }
 
-  /** Creates a reader whose input begins in the given line of a file. */
-  EdnReader(Reader in, int formChars, int line, Dialect dialect) {
-    source = new CharSource(in, formChars, line);
-    this.dialect = dialect;
+  /** Creates a reader for the texts that {@link #of} is given. */
+  EdnReader(Dialect dialect, Tape tape) {
+    this(
+        new EdnScanner(
+            InputStream.nullInputStream(), Integer.MAX_VALUE, dialect == Dialect.JSON, 1 << 12),
+        dialect,
+        tape);
+  }
+
+  private EdnReader(EdnScanner in, Dialect dialect, Tape tape) {
+    this.in = in;
+    this.isJson = dialect == Dialect.JSON;
+    this.tape = tape;
+  }
+
+  /** Replaces the input by a text that begins in the given line of a file, and returns this. */
+  EdnReader of(String text, int line) {
+    in.restart(text, line);
+    return this;
+  }
+
+  /** Offers the lists of maps in the fields of top-level maps. A list that is taken stays empty. */
+  void offerItems(@Nullable Items newTaker) {
+    taker = newTaker;
+  }
+
+  /** Adds the following forms to another tape. */
+  void writeTo(Tape newTape) {
+    tape = newTape;
   }
 
   /** Returns the current line number, from 1. */
   int line() {
-    return source.line();
+    return in.line();
   }
 
   /** Skips to the next form, and returns whether there is one. */
   boolean hasNext() throws IOException {
-    source.mark();
-    skip(0);
-    return source.peek() != CharSource.END;
+    in.mark();
+    return skip(0) != END;
   }
 
   /** Enters the next form if it is a vector or a list, so that its items are the next forms. */
   boolean enter() throws IOException {
-    source.mark();
-    skip(0);
-    skipTags(0);
-    boolean enters = source.peek() == '[' || source.peek() == '(';
+    int c = skipTags(0);
+    boolean enters = c == '[' || c == '(';
     if (enters) {
-      source.next();
+      in.advance();
     }
     return enters;
   }
@@ -82,134 +108,120 @@ final class EdnReader {
   /** Leaves the entered collection if it ends here, and returns whether it did. */
   boolean leave() throws IOException {
     if (!hasNext()) {
-      throw wrong("the text ends inside a collection: is the file truncated?");
+      throw in.wrong("the text ends inside a collection: is the file truncated?");
     }
-    boolean leaves = source.peek() == ']' || source.peek() == ')';
+    boolean leaves = in.peek() == ']' || in.peek() == ')';
     if (leaves) {
-      source.next();
+      in.advance();
     }
     return leaves;
   }
 
   /** Skips to the next form, and returns whether it is an untagged scalar. */
   boolean isAtom() throws IOException {
-    skip(0);
-    return "[({#".indexOf(source.peek()) < 0;
+    return "[({#".indexOf(skip(0)) < 0;
   }
 
   /** Skips to the next form, and returns whether it begins with this character. */
   boolean nextIs(char first) throws IOException {
-    skip(0);
-    return source.peek() == first;
+    return skip(0) == first;
   }
 
-  /** Parses and returns the next form. */
-  @Nullable Object next() throws IOException {
-    source.mark();
-    return form(0);
+  /** Adds the next form to the tape, and returns its position. */
+  int next() throws IOException {
+    int at = tape.size();
+    in.mark();
+    form(0);
+    in.mark();
+    return at;
   }
 
-  /** Returns the rest of the text unparsed. */
-  String rest() throws IOException {
-    return source.rest();
+  /** Returns the unparsed part of the text that {@link #of} was given. */
+  String rest() {
+    return in.rest();
   }
 
-  private @Nullable Object form(int depth) throws IOException {
-    if (depth > PlainData.MAX_DEPTH) {
-      throw wrong(
-          "a value is nested deeper than " + PlainData.MAX_DEPTH + " collections: flatten it");
-    }
-    skip(depth);
-    skipTags(depth);
-    int c = source.peek();
-    switch (c) {
-      case CharSource.END:
-        throw wrong("the text ends where a value is expected: is the file truncated?");
-      case '"':
-        return string();
-      case '\\':
-        return EdnAtoms.character(token(), source.line());
-      case '[', '(':
-        return items(c == '[' ? ']' : ')', depth);
-      case '{':
-        return entries(depth);
-      case ']', ')', '}':
-        throw wrong("\"" + (char) c + "\" has no matching opening bracket");
-      case '\'':
-        if (dialect == Dialect.JSON) {
-          return string();
-        }
-        throw code(c);
-      case '^', '@', '`', '~':
-        throw code(c);
-      case '#':
-        source.next();
-        return dispatched(depth);
-      default:
-        return atom();
-    }
-  }
-
-  private MalformedHistoryException code(int c) {
-    return wrong("\"" + (char) c + "\" cannot begin an EDN value: this is Clojure code, not data");
-  }
-
-  private @Nullable Object atom() throws IOException {
-    String token = token();
-    if (token.isEmpty()) {
-      throw wrong("\"" + (char) source.peek() + "\" was found where a value is expected");
-    }
-    if (token.equalsIgnoreCase("null") || token.equals("None")) {
-      return null;
-    }
-    Object atom = EdnAtoms.atom(token, source.line());
-    if (atom instanceof Double && dialect == Dialect.JSON) {
-      // JSON has only one number type, so programs that have only doubles write 3 as 3.0.
-      Long whole = WholeNumbers.whole(atom);
-      return whole == null ? atom : whole;
-    }
-    return atom instanceof String text ? shared(text) : atom;
-  }
-
-  private String shared(String text) {
-    if (shared.size() >= SHARED_STRINGS_MAX) {
-      return shared.getOrDefault(text, text);
-    }
-    return shared.computeIfAbsent(text, same -> same);
-  }
-
-  /** Parses a form after a {@code #} that is neither a tag nor a discard, such as a set. */
-  private @Nullable Object dispatched(int depth) throws IOException {
-    int c = source.peek();
-    if (c == '{') {
-      return items('}', depth);
-    }
-    if (c == '#') {
-      source.next();
-      return "##" + token();
-    }
+  private void form(int depth) throws IOException {
+    int c = skipTags(depth);
     if (c == '"') {
-      return string();
+      tape.addText(in.string());
+    } else if (c == ':' && !isJson) {
+      keyword();
+    } else if (c == '[') {
+      items(']', depth);
+    } else if (c == '{') {
+      entries(depth);
+    } else if (c > '9' || (c < '0' && c != '-') || !in.readLong(tape)) {
+      other(c, depth);
     }
-    throw wrong("\"#\" must be followed by a tag, a set, # or _");
   }
 
-  /** Skips blanks, commas, comments and discarded forms. */
-  private void skip(int depth) throws IOException {
-    while (true) {
-      int c = source.peek();
-      if (beginsComment(c)) {
-        while (source.peek() != '\n' && source.peek() != CharSource.END) {
-          source.next();
+  private void keyword() throws IOException {
+    in.advance();
+    if (in.peek() == ':') {
+      in.advance();
+    }
+    String name = in.token();
+    if (name.isEmpty()) {
+      throw in.wrong("\":\" is a keyword without a name");
+    }
+    tape.addText(name);
+  }
+
+  private void other(int c, int depth) throws IOException {
+    switch (c) {
+      case END -> throw in.wrong("the text ends where a value is expected: is the file truncated?");
+      case '(' -> items(')', depth);
+      case '\\' -> tape.add(PlainData.of(EdnAtoms.character(in.characterLiteral(), in.line())));
+      case ']', ')', '}' -> throw in.wrong("\"" + (char) c + "\" has no matching opening bracket");
+      case '\'', '^', '@', '`', '~' -> {
+        if (c != '\'' || !isJson) {
+          throw in.wrong(
+              "\"" + (char) c + "\" cannot begin an EDN value: this is Clojure code, not data");
         }
-      } else if (c == '#' && source.peekSecond() == '_') {
-        source.next();
-        source.next();
+        tape.addText(in.string());
+      }
+      case '#' -> dispatched(depth);
+      default -> {
+        String token = in.token();
+        if (token.isEmpty()) {
+          throw in.wrong("\"" + (char) c + "\" was found where a value is expected");
+        }
+        tape.add(EdnAtoms.atom(token, in.line()));
+      }
+    }
+  }
+
+  /** Parses a form with a {@code #} that is neither a tag nor a discard, such as a set. */
+  private void dispatched(int depth) throws IOException {
+    in.advance();
+    switch (in.peek()) {
+      case '{' -> tape.sort(items('}', depth));
+      case '#' -> tape.addText("#" + in.token());
+      case '"' -> tape.addText(in.string());
+      default -> throw in.wrong("\"#\" must be followed by a tag, a set, # or _");
+    }
+  }
+
+  /** Skips blanks, commas, comments and discarded forms, and returns the next byte. */
+  private int skip(int depth) throws IOException {
+    int c = in.skipBlanks();
+    return c == '#' || c == ';' || c == '/' || c == '`' ? skipComments(c, depth) : c;
+  }
+
+  private int skipComments(int first, int depth) throws IOException {
+    for (int c = first; ; c = in.skipBlanks()) {
+      if (beginsComment(c)) {
+        in.skipComment();
+      } else if (c == '#' && in.peekSecond() == '_') {
+        checkDepth(depth);
+        in.advance();
+        in.advance();
+        int at = tape.size();
         form(depth + 1);
-      } else if (c != CharSource.END && EdnAtoms.isBlank(c)) {
-        source.next();
+        tape.truncate(at);
       } else {
-        return;
+        return c;
       }
     }
   }
@@ -220,128 +232,187 @@ final class EdnReader {
   private boolean beginsComment(int c) throws IOException {
     return switch (c) {
       case ';' -> true;
-      case '/', '`' -> source.peekSecond() == c;
-      case '#' -> source.peekSecond() == '!' || EdnAtoms.isBlank(source.peekSecond());
+      case '/', '`' -> in.peekSecond() == c;
+      case '#' -> in.peekSecond() == '!' || EdnAtoms.isBlank(in.peekSecond());
       default -> false;
     };
   }
 
-  /** Skips tags. Only the tagged value is kept. */
-  private void skipTags(int depth) throws IOException {
-    while (source.peek() == '#' && EdnAtoms.beginsTag(source.peekSecond())) {
-      source.next();
-      token();
-      skip(depth);
+  /** Skips to the next form and past its tags, and returns the next byte. */
+  private int skipTags(int depth) throws IOException {
+    int c = skip(depth);
+    while (c == '#' && EdnAtoms.beginsTag(in.peekSecond())) {
+      in.advance();
+      in.token();
+      c = skip(depth);
+    }
+    return c;
+  }
+
+  private void checkDepth(int depth) {
+    if (depth > PlainData.MAX_DEPTH) {
+      throw in.wrong(
+          "a value is nested deeper than " + PlainData.MAX_DEPTH + " collections: flatten it");
     }
   }
 
-  private List<@Nullable Object> items(char bracket, int depth) throws IOException {
-    int opened = source.line();
-    source.next();
-    var items = new ArrayList<@Nullable Object>();
-    while (!closed(bracket, opened, depth)) {
-      items.add(form(depth + 1));
+  private int items(char bracket, int depth) throws IOException {
+    checkDepth(depth);
+    int opened = in.line();
+    in.advance();
+    int list = tape.open(Tape.LIST);
+    int count = in.readLongs(tape);
+    for (; !closed(bracket, opened, depth); count++) {
+      form(depth + 1);
     }
-    return items;
+    tape.close(list, count);
+    return list;
   }
 
-  private Map<String, @Nullable Object> entries(int depth) throws IOException {
-    int opened = source.line();
-    source.next();
-    var entries = new LinkedHashMap<String, @Nullable Object>();
-    while (!closed('}', opened, depth)) {
-      String key = shared(EdnAtoms.key(form(depth + 1)));
-      skip(depth);
-      if (dialect == Dialect.JSON && source.peek() == ':') {
-        source.next();
+  private void entries(int depth) throws IOException {
+    checkDepth(depth);
+    int opened = in.line();
+    in.advance();
+    int map = tape.open(Tape.MAP);
+    int count = depth == 0 && taker == null ? expectedEntries() : 0;
+    for (long from = in.position(); !closed('}', opened, depth); from = in.position()) {
+      String key = key(depth);
+      if (count < FEW_KEYS) {
+        checkIsFresh(key, map);
       }
-      if (closed('}', opened, depth)) {
-        throw wrong("key " + key + " of a map has no value");
+      if (depth == 0) {
+        expect(count, key, in.line() == opened ? in.since(from) : null);
       }
-      if (entries.containsKey(key)) {
-        throw wrong("key " + key + " occurs twice in a map");
+      count++;
+      if (depth == 0 && taker != null) {
+        offer(key, taker);
+      } else {
+        form(depth + 1);
       }
-      entries.put(key, form(depth + 1));
     }
-    return entries;
+    tape.close(map, count);
+    if (count > FEW_KEYS) {
+      checkKeysDiffer(map);
+    }
+  }
+
+  /**
+   * Reads the entries whose keys are spelled as in the previous record, and returns their number.
+   * Comparing those bytes is much faster than parsing them.
+   */
+  private int expectedEntries() throws IOException {
+    int count = 0;
+    for (; count < expected && in.consume(spellings[count]); count++) {
+      tape.addText(keys[count]);
+      form(1);
+    }
+    return count;
+  }
+
+  /** Remembers the bytes from the end of the previous value to the beginning of a key's value. */
+  private void expect(int entry, String key, byte @Nullable [] spelling) {
+    expected = Math.min(expected, entry);
+    // Without a separator at its end, it could also be the beginning of a longer key.
+    if (entry == expected
+        && entry < FEW_KEYS
+        && spelling != null
+        && (spelling[spelling.length - 1] == ' '
+            || (isJson && spelling[spelling.length - 1] == ':'))) {
+      keys[entry] = key;
+      spellings[entry] = spelling;
+      expected++;
+    }
+  }
+
+  /** Reads a key and what separates it from its value. */
+  private String key(int depth) throws IOException {
+    int at = tape.size();
+    form(depth + 1);
+    if (tape.kind(at) != Tape.STRING) {
+      String text = EdnAtoms.key(tape.object(at));
+      tape.truncate(at);
+      tape.addText(text);
+    }
+    int c = skip(depth);
+    if (isJson) {
+      if (c == ':') {
+        in.advance();
+        c = skip(depth);
+      } else if (c != END) {
+        throw in.wrong("key " + RecordedOp.shown(tape.text(at)) + " must be followed by a colon");
+      }
+    }
+    if (c == '}') {
+      throw in.wrong("key " + RecordedOp.shown(tape.text(at)) + " of a map has no value");
+    }
+    return tape.text(at);
+  }
+
+  private void checkIsFresh(String key, int map) {
+    for (int at = map + 1; at < tape.size() - 1; at = tape.next(at + 1)) {
+      if (tape.text(at).equals(key)) {
+        throw twice(key);
+      }
+    }
+  }
+
+  private void checkKeysDiffer(int map) {
+    Set<String> seen = new HashSet<>();
+    for (int at = map + 1; at < tape.size(); at = tape.next(at + 1)) {
+      if (!seen.add(tape.text(at))) {
+        throw twice(tape.text(at));
+      }
+    }
+  }
+
+  private MalformedHistoryException twice(String key) {
+    return in.wrong("key " + RecordedOp.shown(key) + " occurs twice in a map");
+  }
+
+  private void offer(String field, Items items) throws IOException {
+    int c = skipTags(1);
+    if (c != '[' && c != '(') {
+      form(1);
+      return;
+    }
+    int opened = in.line();
+    in.advance();
+    int list = tape.open(Tape.LIST);
+    int count = 0;
+    boolean isTaken = false;
+    while (!closed(c == '[' ? ']' : ')', opened, 1)) {
+      int line = in.line();
+      form(2);
+      isTaken |= count == 0 && items.takes(field, list + 1);
+      if (isTaken) {
+        in.mark();
+        items.add(line, list + 1);
+        tape.truncate(list + 1);
+      }
+      count++;
+    }
+    tape.close(list, isTaken ? 0 : count);
   }
 
   private boolean closed(char bracket, int opened, int depth) throws IOException {
-    skip(depth);
-    int c = source.peek();
-    if (c == CharSource.END) {
-      throw wrong(
-          "the text ends before the \""
-              + bracket
-              + "\" of the collection that begins in line "
-              + opened
-              + ": is the file truncated?");
-    }
+    int c = skip(depth);
     if (c == bracket) {
-      source.next();
+      in.advance();
       return true;
-    }
-    if (c == ']' || c == ')' || c == '}') {
-      throw wrong("\"" + (char) c + "\" was found where \"" + bracket + "\" is expected");
+    } else if (c == END || c == ']' || c == ')' || c == '}') {
+      throw unclosed(c, bracket, opened);
     }
     return false;
   }
 
-  private String string() throws IOException {
-    int opened = source.line();
-    int quote = source.next();
-    var out = new StringBuilder();
-    for (int c = source.next(); c != quote; c = source.next()) {
-      if (c == CharSource.END) {
-        throw wrong(
-            "the string that begins in line "
+  private MalformedHistoryException unclosed(int found, char bracket, int opened) {
+    return in.wrong(
+        found == END
+            ? "the text ends before the \""
+                + bracket
+                + "\" of the collection that begins in line "
                 + opened
-                + " has no closing quote: is the file truncated?");
-      }
-      out.append(c == '\\' ? escaped() : (char) c);
-    }
-    return out.length() > SHARED_CHARS_MAX ? out.toString() : shared(out.toString());
-  }
-
-  private char escaped() throws IOException {
-    int c = source.next();
-    return switch (c) {
-      case '"', '\\', '/', '\'' -> (char) c;
-      case 'n' -> '\n';
-      case 'r' -> '\r';
-      case 't' -> '\t';
-      case 'b' -> '\b';
-      case 'f' -> '\f';
-      case 'u' -> {
-        var hex = new StringBuilder();
-        while (hex.length() < 4 && source.peek() != '"' && source.peek() != CharSource.END) {
-          hex.append((char) source.next());
-        }
-        yield EdnAtoms.unicode(hex.toString(), source.line());
-      }
-      default -> throw wrong("\\" + (char) c + " is not a valid escape sequence");
-    };
-  }
-
-  /** Reads characters up to the next blank, bracket, quote or comment. */
-  private String token() throws IOException {
-    var out = new StringBuilder();
-    if (source.peek() == '\\') {
-      out.append((char) source.next());
-      int second = source.next();
-      out.append(second == CharSource.END ? "" : String.valueOf((char) second));
-    }
-    while (source.peek() != CharSource.END && !endsToken(source.peek())) {
-      out.append((char) source.next());
-    }
-    return out.toString();
-  }
-
-  private boolean endsToken(int c) {
-    return EdnAtoms.endsToken(c) || c == ':' && dialect == Dialect.JSON;
-  }
-
-  private MalformedHistoryException wrong(String what) {
-    return new MalformedHistoryException("line " + source.line() + ": " + what);
+                + ": is the file truncated?"
+            : "\"" + (char) found + "\" was found where \"" + bracket + "\" is expected");
   }
 }

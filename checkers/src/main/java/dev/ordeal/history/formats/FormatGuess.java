@@ -3,96 +3,112 @@ package dev.ordeal.history.formats;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.EdnReader.Dialect;
 import java.io.IOException;
-import java.io.StringReader;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Detects the format of a history from its first significant line. */
 final class FormatGuess {
+  /** Only this many characters of a line are examined. */
+  private static final int EXAMINED = 2_000;
+
   /** Matches a brace or a bracket, optionally after a tag. */
-  private static final Pattern DATA =
-      Pattern.compile("(#[A-Za-z][^\\s\\[({]*\\s*)?([\\[({]|#_).*", Pattern.DOTALL);
+  private static final Pattern DATA = Pattern.compile("(#[A-Za-z][^\\s\\[({]*\\s*)?([\\[({]|#_)");
 
-  /** Matches a field name followed by a colon, which only JSON has. */
+  /**
+   * Matches what only JSON has: a field name followed by a colon, or a tuple whose type is a string
+   * where EDN would have a keyword.
+   */
   private static final Pattern JSON =
-      Pattern.compile("[\\[\\s]*\\{\\s*(\"[^\"]*\"\\s*:|'[^']*'\\s*:|\\w+:\\s).*", Pattern.DOTALL);
-
-  /** Matches a tuple whose type is a string, where EDN would have a keyword. */
-  private static final Pattern JSON_TUPLE =
-      Pattern.compile("[\\[\\s]*(-?\\d+|\"[^\"]*\")\\s*,\\s*\"[a-zA-Z]+\".*", Pattern.DOTALL);
-
-  private static final Pattern NOTATION =
       Pattern.compile(
-          "([0-9.]+s\\s+)?((p[0-9]+|nemesis)\\s+(invoke|ok|fail|info)(\\s.*)?"
-              + "|[^\\s\":]+\\s+invoke\\s+\\S.*)",
-          Pattern.CASE_INSENSITIVE);
-
-  /** Matches the beginning of a log line: a level or a date. */
-  private static final Pattern LOG =
-      Pattern.compile(
-          ".{0,60}?\\b(TRACE|DEBUG|INFO|WARN|ERROR)\\b.*|[0-9]{4}-[0-9]{2}-[0-9]{2}[ T].*");
-
-  /** Matches a log line with bracketed fields before the level or the name of a Jepsen logger. */
-  private static final Pattern BRACKETED_LOG =
-      Pattern.compile(
-          "(\\[[^\\]\"{:]*\\]\\s*)+(TRACE|DEBUG|INFO|WARN|ERROR)\\b.*"
-              + "|\\[[0-9]{4}-[0-9]{2}-[0-9]{2}[ T].*"
-              + "|\\[[^\"{:]*\\bjepsen\\.[a-z.]+\\s*[-:]?\\s.*");
-
-  private static final Pattern COMMENT = Pattern.compile("(;|//|#|```).*");
-
-  private static final Pattern JOURNAL =
-      Pattern.compile(
-          "\\{\"index\":[0-9]+,\"time\":[0-9]+,\"process\":-?[0-9]+,\"type\":\"[a-z]+\",\"f\":\"");
-
-  private static final int JOURNAL_LINES = 100;
-  private static final Set<String> OWN_FIELDS =
-      Set.of("index", "time", "process", "type", "f", "value", "error");
+          "[\\[\\s]*+(\\{\\s*(\"[^\"]*\"\\s*:|'[^']*'\\s*:|\\w+:\\s)"
+              + "|(-?\\d+|\"[^\"]*\")\\s*,\\s*\"[a-zA-Z]+\")");
 
   private FormatGuess() {}
+
+  /** The patterns that a file of maps does not need. */
+  private static final class Logs {
+    /** Matches the beginning of a log line: a level or a date. */
+    static final Pattern LOG =
+        Pattern.compile(
+            ".{0,60}?\\b(TRACE|DEBUG|INFO|WARN|ERROR)\\b|[0-9]{4}-[0-9]{2}-[0-9]{2}[ T]");
+
+    /** Matches bracketed fields before the level or the name of a Jepsen logger. */
+    static final Pattern BRACKETED =
+        Pattern.compile(
+            "(\\[[^\\]\"{:]*\\]\\s*){1,9}(TRACE|DEBUG|INFO|WARN|ERROR)\\b"
+                + "|\\[[0-9]{4}-[0-9]{2}-[0-9]{2}[ T]"
+                + "|\\[[^\"{:]*\\bjepsen\\.[a-z.]++\\s*[-:]?\\s");
+
+    static final Pattern COMMENT = Pattern.compile(";|//|#|```");
+  }
 
   /**
    * Returns the format of a text that begins with {@code head}, skipping comments and blank lines.
    */
-  static Optional<HistoryFormat> of(String head) {
+  static Optional<HistoryFormat> of(String head, ImportOptions options) {
+    Optional<HistoryFormat> format = Optional.empty();
     int at = head.startsWith("\ufeff") ? 1 : 0;
-    while (at < head.length()) {
+    for (int number = 1; at < head.length() && format.isEmpty(); number++) {
       int end = head.indexOf('\n', at);
-      String line = head.substring(at, end < 0 ? head.length() : end).strip();
-      Optional<HistoryFormat> format = line.isEmpty() ? Optional.empty() : ofLine(line, head, at);
-      if (format.isPresent()) {
-        return format;
+      end = end < 0 ? head.length() : end;
+      String line = head.substring(at, Math.min(end, at + EXAMINED)).strip();
+      if (!line.isEmpty()) {
+        String rest = head.substring(at, Math.min(head.length(), at + EXAMINED)).stripLeading();
+        format = ofLine(line, number, rest, options);
       }
-      at = end < 0 ? head.length() : end + 1;
+      at = end + 1;
     }
-    return Optional.empty();
+    if (format.filter(HistoryFormat.JEPSEN_LOG::equals).isPresent()) {
+      // The title of a table may begin with a date, but a table has no op as a log has it.
+      boolean hasOps = head.lines().anyMatch(line -> line.contains("{") || LogLine.isOp(line));
+      return !hasOps && known(head, options).isPresent() ? Optional.of(HistoryFormat.CSV) : format;
+    }
+    return format.or(() -> header(head, options).map(any -> HistoryFormat.CSV));
   }
 
-  private static Optional<HistoryFormat> ofLine(String line, String head, int at) {
-    if (BRACKETED_LOG.matcher(line).matches()) {
+  /** Returns the header of a table that begins with {@code head}. */
+  static Optional<TableHeader> header(String head, ImportOptions options) {
+    List<String> lines = head.lines().toList();
+    Optional<TableHeader> header = known(head, options);
+    for (int at = 0; at < lines.size() && header.isEmpty(); at++) {
+      header = TableHeader.of(lines.get(at), at + 1);
+    }
+    return header;
+  }
+
+  private static Optional<TableHeader> known(String head, ImportOptions options) {
+    List<String> lines = head.lines().toList();
+    Optional<TableHeader> header = Optional.empty();
+    for (int at = 0; at < lines.size() && header.isEmpty(); at++) {
+      header = TableHeader.of(lines.get(at), at + 1, options);
+    }
+    return header;
+  }
+
+  private static Optional<HistoryFormat> ofLine(
+      String line, int number, String rest, ImportOptions options) {
+    if (line.charAt(0) == '{') {
+      return Optional.of(ofData(rest));
+    } else if (LogLine.STAMP.matcher(line + " ").lookingAt()
+        || Logs.BRACKETED.matcher(line).lookingAt()) {
       return Optional.of(HistoryFormat.JEPSEN_LOG);
-    }
-    if ("{[(#".indexOf(line.charAt(0)) >= 0) {
-      String rest = head.substring(at).stripLeading();
-      if (DATA.matcher(rest).matches()) {
-        return Optional.of(ofData(rest));
-      }
-    }
-    if (COMMENT.matcher(line).matches()) {
+    } else if (DATA.matcher(rest).lookingAt()) {
+      return Optional.of(ofData(rest));
+    } else if (Logs.COMMENT.matcher(line).lookingAt()) {
       return Optional.empty();
-    }
-    if (NOTATION.matcher(line).matches()) {
+    } else if (TableHeader.of(line, number, options).isPresent()) {
+      return Optional.of(HistoryFormat.CSV);
+    } else if (NotationLines.isOp(line) || NotationLines.isNamedInvocation(line)) {
       return Optional.of(HistoryFormat.NOTATION);
     }
-    return LOG.matcher(line).matches() || LogLine.isOp(line)
+    return Logs.LOG.matcher(line).lookingAt() || LogLine.isOp(line)
         ? Optional.of(HistoryFormat.JEPSEN_LOG)
         : Optional.empty();
   }
 
   private static HistoryFormat ofData(String text) {
-    if (JSON.matcher(text).matches() || JSON_TUPLE.matcher(text).matches()) {
+    if (JSON.matcher(text).lookingAt()) {
       return HistoryFormat.JSON_LINES;
     }
     return isKeyValue(text) ? HistoryFormat.PORCUPINE_KV : HistoryFormat.EDN;
@@ -100,37 +116,10 @@ final class FormatGuess {
 
   private static boolean isKeyValue(String text) {
     try {
-      var edn = new EdnReader(new StringReader(text), text.length());
-      return edn.hasNext()
-          && edn.next() instanceof Map<?, ?> fields
-          && fields.containsKey("key")
-          && PorcupineKv.FUNCTIONS.contains(fields.get("f"));
+      var tape = new Tape();
+      return PorcupineKv.isOp(tape, new EdnReader(Dialect.EDN, tape).of(text, 1).next());
     } catch (IOException | MalformedHistoryException e) {
       return false;
-    }
-  }
-
-  /**
-   * Returns whether Ordeal wrote these JSON lines, so that they can be streamed. Similar files of
-   * other tools have additional fields, and several concatenated journals must be sorted first.
-   */
-  static boolean isJournal(String head) {
-    return JOURNAL.matcher(head).lookingAt()
-        && (head.indexOf('\r') < 0 || head.contains("\r\n"))
-        && head.indexOf("{\"index\":0,", 1) < 0
-        && head.substring(0, head.lastIndexOf('\n') + 1)
-            .lines()
-            .limit(JOURNAL_LINES)
-            .allMatch(FormatGuess::hasOwnFields);
-  }
-
-  private static boolean hasOwnFields(String line) {
-    try {
-      var json = new EdnReader(new StringReader(line), line.length(), Dialect.JSON);
-      return !json.hasNext()
-          || json.next() instanceof Map<?, ?> fields && OWN_FIELDS.containsAll(fields.keySet());
-    } catch (IOException | MalformedHistoryException e) {
-      return true;
     }
   }
 }

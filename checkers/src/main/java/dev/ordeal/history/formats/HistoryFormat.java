@@ -3,29 +3,29 @@ package dev.ordeal.history.formats;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines;
 import dev.ordeal.history.JsonLines.Limits;
-import dev.ordeal.history.JsonLines.TornLine;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.EdnReader.Dialect;
-import java.io.BufferedInputStream;
 import java.io.BufferedWriter;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The history formats that Ordeal can read. It can write all of them except {@link #JEPSEN_LOG}.
+ * The history formats that Ordeal can read. It can write all of them except {@link #JEPSEN_LOG} and
+ * {@link #CSV}.
  *
- * <p>A file may be in UTF-8 or UTF-16, with any line endings, blank lines and comments. Its format
- * is detected from its first significant line.
+ * <p>A file may be in UTF-8 or UTF-16, with any line endings, blank lines and comments, and may be
+ * compressed with gzip. Its format is detected from its first significant line.
  */
 public enum HistoryFormat {
   /** JSON Lines, the format of stored runs; see {@link JsonLines}. */
@@ -39,7 +39,9 @@ public enum HistoryFormat {
   JEPSEN_LOG("jepsen-log", "lines such as INFO jepsen.util - 0 :invoke :read nil"),
   /** The key-value logs of Porcupine; see {@link PorcupineKv}. */
   PORCUPINE_KV(
-      "porcupine-kv", "maps {:process 0, :type :invoke, :f :get, :key \"x\"}, one per line");
+      "porcupine-kv", "maps {:process 0, :type :invoke, :f :get, :key \"x\"}, one per line"),
+  /** A table with a header, separated by commas, tabs, semicolons or bars. It can only be read. */
+  CSV("csv", "a table with a header such as process,type,f,value");
 
   private final String word;
   private final String looks;
@@ -56,15 +58,19 @@ public enum HistoryFormat {
 
   /** Returns whether histories can also be written in this format. */
   public boolean isWritten() {
-    return this != JEPSEN_LOG;
+    return this != JEPSEN_LOG && this != CSV;
   }
 
   /**
    * Returns the format with the given name, if any. {@code json} is an alias of {@link
-   * #JSON_LINES}.
+   * #JSON_LINES}, and {@code tsv} of {@link #CSV}.
    */
   public static Optional<HistoryFormat> named(String word) {
-    return word.equals("json") ? Optional.of(JSON_LINES) : byWord(word);
+    return switch (word) {
+      case "json" -> Optional.of(JSON_LINES);
+      case "tsv" -> Optional.of(CSV);
+      default -> byWord(word);
+    };
   }
 
   private static Optional<HistoryFormat> byWord(String word) {
@@ -88,7 +94,7 @@ public enum HistoryFormat {
    *     a limit is exceeded
    */
   public static Imported readAny(InputStream in, ImportOptions options) throws IOException {
-    return read(in, options, FormatGuess::of);
+    return read(in, options, null);
   }
 
   /**
@@ -107,33 +113,37 @@ public enum HistoryFormat {
    * @throws MalformedHistoryException if the history is malformed or a limit is exceeded
    */
   public Imported read(InputStream in, ImportOptions options) throws IOException {
-    return read(in, options, head -> Optional.of(this));
+    return read(in, options, this);
   }
 
-  private static Imported read(
-      InputStream in, ImportOptions options, Function<String, Optional<HistoryFormat>> told)
+  private static Imported read(InputStream in, ImportOptions options, @Nullable HistoryFormat given)
       throws IOException {
-    var again = new BufferedInputStream(in, DecodedText.BLOCK);
-    again.mark(DecodedText.BLOCK);
-    var text = new DecodedText(again);
-    String head = CharSource.clean(text.head());
-    HistoryFormat format =
-        told.apply(head).orElseThrow(() -> new MalformedHistoryException(unknown(head)));
-    if (format == JSON_LINES && text.isPlain() && FormatGuess.isJournal(text.head())) {
-      again.reset();
-      return new Imported(
-          JsonLines.read(again, options.limits(), TornLine.REFUSE).history(), List.of());
+    try {
+      DecodedText text = DecodedText.of(in);
+      String head = Lines.clean(text.head());
+      HistoryFormat format = given != null ? given : FormatGuess.of(head, options).orElse(null);
+      if (format == null) {
+        throw new MalformedHistoryException(unknown(head));
+      }
+      return switch (format) {
+        case JSON_LINES -> OpForms.read(text.utf8(), Dialect.JSON, options);
+        case NOTATION -> NotationLines.read(text, options);
+        case EDN, PORCUPINE_KV -> OpForms.read(text.utf8(), Dialect.EDN, options);
+        case JEPSEN_LOG -> JepsenLog.read(text, options);
+        case CSV -> Table.read(text, header(head, options), options);
+      };
+    } catch (EOFException | ZipException e) {
+      throw new MalformedHistoryException("the gzip data is truncated or corrupt", e);
     }
-    return format.read(text, options);
   }
 
-  private Imported read(DecodedText text, ImportOptions options) throws IOException {
-    return switch (this) {
-      case JSON_LINES -> OpForms.read(text, Dialect.JSON, options);
-      case NOTATION -> NotationLines.read(text, options);
-      case EDN, PORCUPINE_KV -> OpForms.read(text, Dialect.EDN, options);
-      case JEPSEN_LOG -> JepsenLog.read(text, options);
-    };
+  private static TableHeader header(String head, ImportOptions options) {
+    return FormatGuess.header(head, options)
+        .orElseThrow(
+            () ->
+                new MalformedHistoryException(
+                    "the table has no header: begin it with a row of column names, such as"
+                        + " process,type,f,value"));
   }
 
   private static String unknown(String head) {

@@ -1,6 +1,11 @@
 package dev.ordeal.history.formats;
 
 import dev.ordeal.history.JsonLines.Limits;
+import dev.ordeal.history.Op;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Options for importing a history that another tool recorded.
@@ -10,8 +15,34 @@ import dev.ordeal.history.JsonLines.Limits;
  * @param isFailedCasAnswer how to read a compare-and-set that is recorded as {@code fail} without
  *     an error. If true, it means that the register did not hold the expected value. If false, it
  *     only means that the operation had no effect
+ * @param fields the name of the field for each meaning that the importer must not infer
+ * @param ignoredFields the names of the fields that have no meaning
+ * @param types the type of an op for each further word in the field {@code type}
  */
-public record ImportOptions(Limits limits, Order order, boolean isFailedCasAnswer) {
+public record ImportOptions(
+    Limits limits,
+    Order order,
+    boolean isFailedCasAnswer,
+    Map<String, String> fields,
+    Set<String> ignoredFields,
+    Map<String, Op.Type> types) {
+
+  /**
+   * Creates options with copies of the collections.
+   *
+   * @throws IllegalArgumentException if a meaning is unknown
+   */
+  public ImportOptions {
+    fields.keySet().forEach(Meaning::named);
+    fields = Map.copyOf(fields);
+    ignoredFields = Set.copyOf(ignoredFields);
+    types = Map.copyOf(types);
+  }
+
+  /** Creates options with which the importer infers the meanings of all fields. */
+  public ImportOptions(Limits limits, Order order, boolean isFailedCasAnswer) {
+    this(limits, order, isFailedCasAnswer, Map.of(), Set.of(), Map.of());
+  }
 
   /** The criterion that determines the order of the ops of a file. */
   public enum Order {
@@ -23,7 +54,9 @@ public record ImportOptions(Limits limits, Order order, boolean isFailedCasAnswe
     /** Keep the ops in the order of their lines, regardless of their timestamps. */
     LINES,
     /** Sort the ops by their timestamps, regardless of the order of the lines. */
-    TIMES
+    TIMES,
+    /** Keep only the order of each client's own ops, so that all clients are concurrent. */
+    NONE
   }
 
   /** Returns the default options with the {@linkplain Limits#standard default limits}. */
@@ -41,7 +74,7 @@ public record ImportOptions(Limits limits, Order order, boolean isFailedCasAnswe
 
   /** Returns a copy of these options that orders the ops by the given criterion. */
   public ImportOptions orderedBy(Order newOrder) {
-    return new ImportOptions(limits, newOrder, isFailedCasAnswer);
+    return new ImportOptions(limits, newOrder, isFailedCasAnswer, fields, ignoredFields, types);
   }
 
   /**
@@ -49,6 +82,34 @@ public record ImportOptions(Limits limits, Order order, boolean isFailedCasAnswe
    * the register did not hold the expected value.
    */
   public ImportOptions withFailedCasAsAnswer() {
-    return new ImportOptions(limits, order, true);
+    return new ImportOptions(limits, order, true, fields, ignoredFields, types);
+  }
+
+  /**
+   * Returns a copy of these options in which a field has a meaning, as in {@code
+   * withField("process", "client_id")}. An empty name declares that no field has that meaning.
+   *
+   * @param meaning one of process, type, f, value, input, output, key, time, start, end, index and
+   *     error
+   * @throws IllegalArgumentException if the meaning is unknown
+   */
+  public ImportOptions withField(String meaning, String name) {
+    var all = new HashMap<>(fields);
+    all.put(meaning, name);
+    return new ImportOptions(limits, order, isFailedCasAnswer, all, ignoredFields, types);
+  }
+
+  /** Returns a copy of these options in which the field with this name has no meaning. */
+  public ImportOptions ignoringField(String name) {
+    var all = new HashSet<>(ignoredFields);
+    all.add(name);
+    return new ImportOptions(limits, order, isFailedCasAnswer, fields, all, types);
+  }
+
+  /** Returns a copy of these options in which a word, such as {@code timeout}, names a type. */
+  public ImportOptions withType(String word, Op.Type type) {
+    var all = new HashMap<>(types);
+    all.put(word, type);
+    return new ImportOptions(limits, order, isFailedCasAnswer, fields, ignoredFields, all);
   }
 }

@@ -19,33 +19,43 @@ import org.jspecify.annotations.Nullable;
  * explicit invocation follows, because Ordeal's own nemesis operations may overlap.
  */
 final class ImportedNemesis {
-  private final List<RecordedOp> open = new ArrayList<>();
+  private final List<Op> open = new ArrayList<>();
 
-  void add(RecordedOp op, long time, HistoryBuilder builder) {
-    Optional<RecordedOp> invocation = op.type() == Type.INVOKE ? Optional.empty() : reportedBy(op);
+  /**
+   * Adds an op of the nemesis.
+   *
+   * @param isPaired whether the file has a completion for each invocation that completed
+   */
+  void add(Op op, boolean isPaired, HistoryBuilder builder) {
+    Optional<Op> invocation = op.type() == Type.INVOKE ? Optional.empty() : reportedBy(op);
     if (invocation.isPresent()) {
       open.remove(invocation.get());
-      builder.add(op.op(time, Op.NEMESIS, Type.INFO));
+      builder.add(as(Type.INFO, op));
       return;
     }
-    boolean overlaps = op.type() == Type.INVOKE && open.stream().allMatch(one -> id(one) != null);
+    boolean overlaps =
+        op.type() == Type.INVOKE && (isPaired || open.stream().allMatch(one -> id(one) != null));
     if (!overlaps) {
-      open.forEach(
-          one ->
-              builder.add(new Op(Op.UNPLACED, time, Op.NEMESIS, Type.INFO, one.f(), null, null)));
+      for (Op one : open) {
+        builder.add(new Op(Op.UNPLACED, op.time(), Op.NEMESIS, Type.INFO, one.f(), null, null));
+      }
       open.clear();
     }
     open.add(op);
-    builder.add(op.op(time, Op.NEMESIS, Type.INVOKE));
+    builder.add(as(Type.INVOKE, op));
+  }
+
+  private static Op as(Type type, Op op) {
+    return new Op(Op.UNPLACED, op.time(), Op.NEMESIS, type, op.f(), op.value(), op.error());
   }
 
   /** Returns the open op with this function and id, or else the oldest with this function. */
-  private Optional<RecordedOp> reportedBy(RecordedOp report) {
+  private Optional<Op> reportedBy(Op report) {
     var candidates = open.stream().filter(one -> one.f().equals(report.f())).toList();
     return NemesisIds.invocation(candidates, report.value(), ImportedNemesis::id);
   }
 
-  private static @Nullable Object id(RecordedOp op) {
+  private static @Nullable Object id(Op op) {
     return NemesisIds.in(op.value());
   }
 }

@@ -1,50 +1,53 @@
 package dev.ordeal.history.formats;
 
-import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.PackedHistory;
+import dev.ordeal.history.formats.ImportOptions.Order;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a well-formed history from ops that another tool recorded. This class is mutable.
+ * Builds a well-formed history from the ops of a file in any format. This class is mutable.
  *
  * <p>{@link LineOrder} determines the order of the ops. If an op's time is missing, negative or not
  * later than that of the previous op, the op is placed one nanosecond after the previous op. In a
- * file without any times, the distance is one millisecond. Two ops keep equal times only if the
- * file marks them as simultaneous, or if it was sorted by time, because their order is then
- * unknown.
+ * file without any times, the distance is one millisecond. Two ops keep equal times only if their
+ * order is unknown. If no order between clients is known at all, every op has the time 0.
  *
  * <p>A process that continues after an {@code info} gets a new number, which is higher than all
- * numbers in the file. {@link ImportedNemesis} pairs the ops of the nemesis.
- *
- * <p>Some files have only completions, as in Elle's own tests. Invocations are then added as early
- * as possible, so that they imply no order: each operation begins at the previous completion of its
- * process, or at the start of the history.
+ * numbers in the file. {@link ImportedNemesis} pairs the ops of the nemesis, and {@link
+ * Invocations} completes a file that has only completions.
  */
 final class Importer {
   private static final long MILLISECOND = 1_000_000L;
 
+  /** In place of the current number of a process: it must get a new one. */
+  private static final long RETIRED = -1;
+
+  private static final long UNCHANGED = -2;
+
   private final ImportOptions options;
   private final Clients clients = new Clients();
-  private List<RecordedOp> ops = new ArrayList<>();
-  private final Map<Integer, Integer> aliases = new HashMap<>();
-  private final Set<Integer> retired = new HashSet<>();
+  private final RecordedOps ops = new RecordedOps();
+  private final ImportedNemesis nemesis = new ImportedNemesis();
+  private final ByProcess aliases = new ByProcess(UNCHANGED);
+  private final List<String> notes = new ArrayList<>();
   private long jitter;
   private int fresh;
   private long step = MILLISECOND;
+  private boolean isOwn;
   private boolean areTiesKept;
+  private boolean hasInvocations;
+  private boolean hasSpans;
+  private boolean hasFaultsOfClients;
+  private int timed;
   private int casAnswers;
   private int marks;
-  private final ImportedNemesis nemesis = new ImportedNemesis();
 
   Importer(ImportOptions options) {
     this.options = options;
@@ -55,91 +58,68 @@ final class Importer {
     return clients;
   }
 
+  /** Returns the ops that were added so far. */
+  RecordedOps ops() {
+    return ops;
+  }
+
   /** Lets times decrease by up to this many nanoseconds without reordering the lines. */
   void allowJitter(long nanoseconds) {
     jitter = nanoseconds;
   }
 
-  /** Treats ops with equal times as simultaneous, as in histories that Ordeal wrote. */
-  void keepTies() {
+  /** Declares one of Ordeal's own formats: times are nanoseconds, and equal ones simultaneous. */
+  void readAsOwn() {
+    isOwn = true;
     areTiesKept = true;
   }
 
-  boolean isEmpty() {
-    return ops.isEmpty();
+  /** Adds a sentence about how the file was read, before the others. */
+  void note(String note) {
+    notes.add(0, note);
   }
 
+  /** Adds an op, whose value has been written to {@link RecordedOps#values}. */
   void add(RecordedOp op) {
-    if (op.process() == Clients.NOBODY) {
-      addOfNobody(op);
-      return;
-    }
-    if (ops.size() >= options.limits().ops()) {
+    if (ops.size() + marks >= options.limits().ops()) {
       throw new MalformedHistoryException(
           "the history exceeds the limit of " + options.limits().ops() + " ops");
     }
+    if (op.process == Clients.NOBODY) {
+      if (op.type != Type.INFO) {
+        throw new MalformedHistoryException(
+            "an op with process nil must have the type info: give this op a process");
+      } else if (!FaultNames.isFault(op.f)) {
+        marks++;
+        return;
+      }
+      op.process = Op.NEMESIS;
+    }
+    if (op.process != Op.NEMESIS) {
+      hasInvocations |= op.type == Type.INVOKE;
+      hasFaultsOfClients |= op.type == Type.INFO && FaultNames.isFault(op.f);
+    }
+    hasSpans |= op.beginsSpan;
+    timed += op.time < 0 ? 0 : 1;
     ops.add(op);
-  }
-
-  /** Handles a marker without a process. If it names a fault, it is assigned to the nemesis. */
-  private void addOfNobody(RecordedOp op) {
-    if (op.type() != Type.INFO) {
-      throw new MalformedHistoryException(
-          "an op with process nil must have the type info: give this op a process");
-    }
-    if (FaultNames.isFault(op.f())) {
-      add(op.by(Op.NEMESIS));
-    } else {
-      marks++;
-    }
   }
 
   /** Returns the history of all added ops. */
   Imported imported() {
-    nameNemesis();
-    Clock clock = Clock.of(ops);
-    Optional<LineOrder.By> order = new LineOrder(ops, clock, jitter).settle(options.order());
-    areTiesKept |= order.filter(LineOrder.By.TIME::equals).isPresent();
-    if (ops.stream().noneMatch(op -> op.type() == Type.INVOKE && op.process() != Op.NEMESIS)) {
-      ops = withInvocations();
+    if (hasFaultsOfClients) {
+      nameNemesis();
     }
+    clients.note().ifPresent(notes::add);
+    order();
     fresh = clients.fresh();
-    step = ops.stream().anyMatch(op -> clock.at(op) > 0) ? 1 : MILLISECOND;
-    var builder = History.builder();
-    for (RecordedOp op : ops) {
+    var history = new PackedHistory(ops.values(), ops.size());
+    for (int at = 0; at < ops.size(); at++) {
       try {
-        place(op, clock.at(op), builder);
+        place(at, history);
       } catch (IllegalArgumentException e) {
-        throw new MalformedHistoryException("line " + op.line() + ": " + e.getMessage(), e);
+        throw new MalformedHistoryException("line " + ops.line(at) + ": " + e.getMessage(), e);
       }
     }
-    return new Imported(builder.build(), notes(order));
-  }
-
-  /** Treats a process as the nemesis if all its ops are infos that name a fault. */
-  private void nameNemesis() {
-    var silent = new HashSet<Integer>();
-    ops.forEach(op -> silent.add(op.process()));
-    ops.stream().filter(op -> !isMereFault(op)).forEach(op -> silent.remove(op.process()));
-    if (!silent.isEmpty()) {
-      ops.replaceAll(op -> silent.contains(op.process()) ? op.by(Op.NEMESIS) : op);
-    }
-  }
-
-  private static boolean isMereFault(RecordedOp op) {
-    return op.type() == Type.INFO && FaultNames.isFault(op.f());
-  }
-
-  private List<String> notes(Optional<LineOrder.By> order) {
-    var notes = new ArrayList<String>();
-    clients.note().ifPresent(notes::add);
-    order.ifPresent(
-        by ->
-            notes.add(
-                "sorted by its "
-                    + by.word()
-                    + " instead of its line order"
-                    + (by == LineOrder.By.TIME ? ", assuming a single clock" : "")));
     if (marks > 0) {
       notes.add("skipped info ops without a process (" + marks + ")");
     }
@@ -151,52 +131,103 @@ final class Importer {
                   : " failed compare-and-sets are treated as results")
               + ": the register did not hold the expected value");
     }
-    return notes;
+    return new Imported(history.finish(), notes);
   }
 
-  private void place(RecordedOp op, long recorded, HistoryBuilder builder) {
-    long time = time(op, recorded, builder);
-    if (op.process() == Op.NEMESIS) {
-      nemesis.add(op, time, builder);
+  /** Treats a process as the nemesis if all its ops are infos that name a fault. */
+  private void nameNemesis() {
+    var clientOps = new ByProcess(0);
+    for (int at = 0; at < ops.size(); at++) {
+      if (ops.type(at) != Type.INFO || !FaultNames.isFault(ops.f(at))) {
+        clientOps.put(ops.process(at), 1);
+      }
+    }
+    for (int at = 0; at < ops.size(); at++) {
+      if (clientOps.get(ops.process(at)) == 0) {
+        ops.setProcess(at, Op.NEMESIS);
+      }
+    }
+  }
+
+  private void order() {
+    Order asked = options.order();
+    var order = new LineOrder(ops, Clock.convert(ops, isOwn), jitter);
+    Optional<LineOrder.By> by =
+        hasSpans ? Optional.of(order.settleSpans(asked)) : order.settle(asked);
+    by.ifPresent(criterion -> notes.add(criterion.note()));
+    areTiesKept |= by.isPresent() && by.get() != LineOrder.By.INDEX;
+    step = timed > 0 && !isOwn ? 1 : MILLISECOND;
+    boolean isUnordered = asked == Order.NONE;
+    if (!hasInvocations) {
+      boolean isTimed = timed == ops.size();
+      if (Invocations.addTo(ops, asked != Order.LINES)) {
+        areTiesKept |= asked != Order.LINES;
+        isUnordered |= asked != Order.LINES && !isTimed;
+        if (!isUnordered) {
+          notes.add("no invocations: an operation may have begun when its client's last one ended");
+        }
+      }
+    } else if (timed == 0 && asked == Order.TOLD_BY_FILE && !isOwn && !ops.isIndexed()) {
+      order.refuseConcatenatedClients();
+    }
+    if (isUnordered && ops.size() > 0) {
+      notes.add(
+          (asked == Order.NONE ? "" : "no invocations and no times, so ")
+              + "only the order of each client's own operations counts, not real time");
+      areTiesKept = true;
+      for (int at = 0; at < ops.size(); at++) {
+        ops.setTime(at, 0);
+      }
+    }
+  }
+
+  private void place(int at, PackedHistory history) {
+    long time = time(at, history.builder());
+    int recorded = ops.process(at);
+    if (recorded == Op.NEMESIS) {
+      nemesis.add(ops.op(at, time), isOwn || hasSpans, history.builder());
       return;
     }
-    int process = clients.number(op.process());
-    if (op.type() == Type.INVOKE && retired.remove(process)) {
+    Type type = ops.type(at);
+    int process = process(recorded, type);
+    if (type == Type.FAIL && options.isFailedCasAnswer() && isAnswer(ops.op(at, time))) {
+      casAnswers++;
+      history.builder().add(ops.op(at, time).withProcess(process).ok(no(ops.op(at, time).value())));
+    } else {
+      history.add(time, process, type, ops.cause(at), ops.f(at), ops.value(at));
+    }
+  }
+
+  private int process(int recorded, Type type) {
+    long alias = aliases.get(recorded);
+    if (alias == RETIRED && type == Type.INVOKE) {
       if (fresh < 0) {
         throw new MalformedHistoryException(
             "a client that continues after an indeterminate (info) operation needs a new process"
                 + " number, but none is left");
       }
-      aliases.put(process, fresh++);
+      alias = fresh++;
+      aliases.put(recorded, alias);
+    } else if (type == Type.INFO) {
+      aliases.put(recorded, RETIRED);
     }
-    int now = aliases.getOrDefault(process, process);
-    builder.add(isAnswer(op) ? answer(op, time, now) : op.op(time, now, op.type()));
-    if (op.type() == Type.INFO) {
-      retired.add(process);
-    }
+    return alias < 0 ? clients.number(recorded) : (int) alias;
   }
 
-  private long time(RecordedOp op, long recorded, HistoryBuilder builder) {
+  private long time(int at, HistoryBuilder builder) {
+    long recorded = ops.time(at);
     if (builder.size() == 0) {
       return Math.max(0, recorded);
     }
     long last = builder.lastTime();
-    if ((op.tied() || areTiesKept) && recorded == last) {
-      return last;
+    if (recorded > last) {
+      return recorded;
     }
-    return recorded > last ? recorded : last + step;
+    return recorded == last && (areTiesKept || ops.isTied(at)) ? last : last + step;
   }
 
-  private boolean isAnswer(RecordedOp op) {
-    return options.isFailedCasAnswer()
-        && op.type() == Type.FAIL
-        && op.f().equals("cas")
-        && op.error() == null;
-  }
-
-  private Op answer(RecordedOp op, long time, int process) {
-    casAnswers++;
-    return new Op(Op.UNPLACED, time, process, Type.OK, op.f(), no(op.value()), null);
+  private static boolean isAnswer(Op failed) {
+    return failed.f().equals("cas") && failed.error() == null;
   }
 
   /**
@@ -208,28 +239,5 @@ final class Importer {
       return key == null || key instanceof List ? false : List.of(key, false);
     }
     return false;
-  }
-
-  private List<RecordedOp> withInvocations() {
-    var next = new HashMap<Integer, RecordedOp>();
-    var after = new ArrayList<RecordedOp>();
-    for (int at = ops.size() - 1; at >= 0; at--) {
-      RecordedOp op = ops.get(at);
-      RecordedOp following = op.process() == Op.NEMESIS ? null : next.put(op.process(), op);
-      if (following != null) {
-        after.add(following.invocation());
-      }
-      after.add(op);
-    }
-    var all = new ArrayList<RecordedOp>();
-    for (RecordedOp op : ops) {
-      if (op.process() != Op.NEMESIS && next.remove(op.process(), op)) {
-        all.add(op.invocation());
-      }
-    }
-    for (int at = after.size() - 1; at >= 0; at--) {
-      all.add(after.get(at));
-    }
-    return all;
   }
 }

@@ -7,7 +7,6 @@ import dev.ordeal.history.PlainData;
 import dev.ordeal.history.formats.EdnReader.Dialect;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A file holds one op per line, or collections of ops. An op is a map, with or without a tag, or
  * a tuple {@code [process type f value error]}. As in Elle's histories, an op without {@code :f} is
- * a {@code txn}, and one without {@code :process} belongs to process 0. Keywords and symbols become
- * strings without the colon, so {@code :append} equals {@code "append"}. Sets become lists, and
- * other types that plain data lacks become their text. Values are otherwise unchanged: the nil in
- * the invocation of a read stays nil. A {@code :key} field becomes part of the value. Fields that
- * Ordeal does not use, such as {@code :node}, are dropped.
+ * a {@code txn}. Keywords and symbols become strings without the colon, so {@code :append} equals
+ * {@code "append"}. Sets become sorted lists, and other types that plain data lacks become their
+ * text. Values are otherwise unchanged: the nil in the invocation of a read stays nil. A {@code
+ * :key} field becomes part of the value. Other fields, such as {@code :node}, are dropped, unless
+ * they could change the verdict: then the file is rejected.
  *
  * <p>As in Knossos and Elle, the order of the file is the order of the events, unless its indexes
  * or times contradict it. An op whose {@code :time} is missing, or not later than that of the
@@ -30,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A process that continues under its old number after an {@code :info}, as in old files, gets a
  * new number, because Ordeal retires the old process. Of the two {@code :info} ops of a nemesis
  * operation, the first becomes the invocation and the second the completion. In a file without any
- * invocation, each completion gets one, as early as its process allows.
+ * invocation, each completion gets one, as early as its process allows. If such a file has no times
+ * either, all its ops get the time 0, so that different processes are concurrent.
  */
 public final class JepsenEdn {
 
@@ -53,7 +53,7 @@ public final class JepsenEdn {
    * @throws MalformedHistoryException as for {@link #parse}, or if a limit is exceeded
    */
   public static History read(Reader in, Limits limits) throws IOException {
-    return OpForms.read(in, Dialect.EDN, ImportOptions.of(limits)).history();
+    return OpForms.read(new Utf8Bytes(in), Dialect.EDN, ImportOptions.of(limits)).history();
   }
 
   /**
@@ -62,9 +62,10 @@ public final class JepsenEdn {
    * @throws MalformedHistoryException if the text does not hold exactly one value
    */
   public static @Nullable Object value(String text) {
-    var edn = new EdnReader(new StringReader(text), Limits.standard().lineBytes());
+    var tape = new Tape();
+    var edn = new EdnReader(Dialect.EDN, tape).of(text, 1);
     try {
-      Object value = PlainData.of(edn.next());
+      Object value = PlainData.of(tape.object(edn.next()));
       if (edn.hasNext()) {
         throw new MalformedHistoryException("there is more than one value in: " + text);
       }

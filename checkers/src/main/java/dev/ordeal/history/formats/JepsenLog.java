@@ -12,9 +12,10 @@ import java.io.Reader;
  * the process, the type, the function, the value and optionally an error, separated by tabs or
  * spaces.
  *
- * <p>Lines that are not ops are skipped, because a log also holds other messages and multi-line
- * errors. An op gets the timestamp of its log line or, without one, is placed a millisecond after
- * the previous op.
+ * <p>A line may instead hold a map in JSON or EDN, or an op in the notation, and it may begin with
+ * the timestamp of a CI server. Lines that are not ops are skipped, because a log also holds other
+ * messages and multi-line errors. An op gets the timestamp of its log line or, without one, is
+ * placed a millisecond after the previous op.
  *
  * <p>A keyword in place of the value of a {@code :fail} or an {@code :info} is its error, and the
  * value is then that of the invocation. A {@code :fail} only means that the operation had no
@@ -47,22 +48,28 @@ public final class JepsenLog {
   }
 
   static Imported read(Reader in, ImportOptions options) throws IOException {
-    var source = new CharSource(in, options.limits().lineBytes(), 1);
-    var importer = new Importer(options);
-    importer.allowJitter(JITTER);
-    var lines = new LogLine(importer.clients());
-    int number = source.line();
-    boolean isBlank = true;
-    for (String line = source.nextLine(); line != null; line = source.nextLine()) {
-      lines.op(number, line).ifPresent(importer::add);
-      number = source.line();
-      isBlank &= line.isBlank();
+    var records = new OpRecords(options);
+    var ops = new LogLine(records);
+    var lines = new Lines(in, options.limits().lineBytes());
+    int found = 0;
+    int skipped = 0;
+    for (String line = lines.next(); line != null; line = lines.next()) {
+      if (ops.add(lines.number(), line)) {
+        found++;
+      } else if (!line.isBlank()) {
+        skipped++;
+      }
     }
-    if (importer.isEmpty() && !isBlank) {
+    if (!records.fields().has(Meaning.TIME) && !records.fields().has(Meaning.START)) {
+      records.importer().allowJitter(JITTER);
+    }
+    if (found == 0 && skipped > 0) {
       throw new MalformedHistoryException(
           "no line contains an op: expected lines such as INFO jepsen.util - 0 :invoke :read nil,"
-              + " or 0 :invoke :read nil as in history.txt");
+              + " 0 :invoke :read nil as in history.txt, or a map with the field type");
+    } else if (skipped > 0) {
+      records.importer().note("skipped lines without an op (" + skipped + ")");
     }
-    return importer.imported();
+    return records.imported();
   }
 }

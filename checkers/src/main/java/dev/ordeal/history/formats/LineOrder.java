@@ -2,12 +2,12 @@ package dev.ordeal.history.formats;
 
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Notation;
+import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.ImportOptions.Order;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Sorts the ops of a file into the order in which they happened.
@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 final class LineOrder {
   /** The hint on how to specify the order. */
-  private static final String CURE =
+  private static final String FIX =
       ". Sort the lines in the order of the events and use --order lines or, if all times come from"
           + " one clock, use --order times";
 
@@ -29,77 +29,140 @@ final class LineOrder {
   /** The gap must also be this many times longer than the rest of the history. */
   private static final int GAP_TIMES = 100;
 
+  /** A client with this many operations in one block of lines may be a log of its own. */
+  private static final int LONG_BLOCK = 10;
+
   /** The criterion by which the ops were sorted. */
   enum By {
-    INDEX("indexes"),
-    TIME("times");
+    INDEX("sorted by its indexes instead of its line order"),
+    TIME("sorted by its times instead of its line order, assuming a single clock"),
+    SPANS("ordered by the start and end of each operation, assuming a single clock");
 
-    private final String word;
+    private final String note;
 
-    By(String word) {
-      this.word = word;
+    By(String note) {
+      this.note = note;
     }
 
-    String word() {
-      return word;
+    String note() {
+      return note;
     }
   }
 
-  private final List<RecordedOp> ops;
-  private final Clock clock;
+  private final RecordedOps ops;
+  private final boolean areDates;
   private final long jitter;
 
   /**
-   * Creates a sorter that changes the list in place.
+   * Creates a sorter for ops whose times are in nanoseconds.
    *
    * @param jitter the nanoseconds by which times may decrease without causing a reordering
    */
-  LineOrder(List<RecordedOp> ops, Clock clock, long jitter) {
+  LineOrder(RecordedOps ops, boolean areDates, long jitter) {
     this.ops = ops;
-    this.clock = clock;
+    this.areDates = areDates;
     this.jitter = jitter;
+  }
+
+  /** Sorts records of whole operations, whose lines may be in any order. */
+  By settleSpans(Order asked) {
+    if (asked == Order.LINES) {
+      throw new MalformedHistoryException(
+          "--order lines does not apply to operations with a start and an end: omit it");
+    }
+    for (int at = 0; at < ops.size(); at++) {
+      if (ops.end(at) < ops.start(at)) {
+        throw new MalformedHistoryException(
+            "line " + ops.line(at) + ": the operation ends before it starts");
+      }
+    }
+    int back = firstBack();
+    int line = back < 0 ? 0 : ops.line(back);
+    // If a client's operation starts when its previous one ends, that end must come first.
+    ops.sortBy(ops::end);
+    ops.sortBy(ops::start);
+    byTime();
+    if (back >= 0 && asked == Order.TOLD_BY_FILE) {
+      refuseClocksFarApart(line);
+    }
+    return By.SPANS;
   }
 
   /** Sorts the ops, and returns the criterion; empty if the order of the lines was kept. */
   Optional<By> settle(Order asked) {
-    if (asked == Order.LINES) {
-      return Optional.empty();
-    }
     if (asked == Order.TIMES) {
       return Optional.of(byTime());
+    } else if (asked != Order.TOLD_BY_FILE) {
+      return Optional.empty();
     }
-    boolean isNumbered = !ops.isEmpty() && ops.stream().allMatch(op -> op.index() >= 0);
-    int restart = isNumbered ? firstRestart() : -1;
+    int restart = ops.isIndexed() ? firstRestart() : -1;
     if (restart >= 0 && areIndexesUnique()) {
-      ops.sort(Comparator.comparingLong(RecordedOp::index));
+      ops.sortBy(ops::index);
       return Optional.of(By.INDEX);
     }
     int back = firstBack();
-    boolean isNumberedInOrder = isNumbered && restart < 0;
+    boolean isNumberedInOrder = ops.isIndexed() && restart < 0;
     if (back >= 0 && (!isNumberedInOrder || isSeam(back))) {
       refuseClocksThatGoBack();
       refuseClocksThatBeginAnew(back);
-      RecordedOp first = ops.get(back);
-      By time = byTime();
-      refuseClocksFarApart(first);
-      return Optional.of(time);
+      int line = ops.line(back);
+      byTime();
+      refuseClocksFarApart(line);
+      return Optional.of(By.TIME);
     }
-    if (restart >= 0 && clock.at(ops.get(restart)) == Clock.NONE) {
+    if (restart >= 0 && ops.time(restart) == RecordedOp.NONE) {
       throw refused(
-          ops.get(restart),
+          ops.line(restart),
           "the indexes restart here, so the file contains several histories; they cannot be merged,"
               + " because their ops have no times");
     }
     return Optional.empty();
   }
 
-  private static MalformedHistoryException refused(RecordedOp op, String why) {
-    return new MalformedHistoryException("line " + op.line() + ": " + why + CURE);
+  /**
+   * Rejects a file without times that lists one client after another, if two of them ran the same
+   * mix of operations. That is what concatenated logs look like.
+   */
+  void refuseConcatenatedClients() {
+    var ended = new HashSet<Integer>();
+    var mixes = new HashSet<Set<String>>();
+    var mix = new HashSet<String>();
+    int client = Clients.NOBODY;
+    int operations = 0;
+    boolean isRepeated = false;
+    for (int at = 0; at <= ops.size(); at++) {
+      int next = at == ops.size() ? Clients.NOBODY : ops.process(at);
+      if (next == Op.NEMESIS) {
+        continue;
+      } else if (next != client) {
+        isRepeated |= operations >= LONG_BLOCK && mix.size() > 1 && !mixes.add(Set.copyOf(mix));
+        if (at < ops.size() && !ended.add(next)) {
+          return;
+        }
+        client = next;
+        operations = 0;
+        mix.clear();
+      }
+      if (at < ops.size() && ops.type(at) == Op.Type.INVOKE) {
+        operations++;
+        mix.add(ops.f(at));
+      }
+    }
+    if (isRepeated) {
+      throw new MalformedHistoryException(
+          "the file has no times and lists one client after another, as concatenated logs do. If"
+              + " the clients did run in that order, use --order lines; otherwise use --order"
+              + " none");
+    }
+  }
+
+  private static MalformedHistoryException refused(int line, String why) {
+    return new MalformedHistoryException("line " + line + ": " + why + FIX);
   }
 
   private int firstRestart() {
     for (int at = 1; at < ops.size(); at++) {
-      if (ops.get(at).index() <= ops.get(at - 1).index()) {
+      if (ops.index(at) <= ops.index(at - 1)) {
         return at;
       }
     }
@@ -107,7 +170,7 @@ final class LineOrder {
   }
 
   private boolean areIndexesUnique() {
-    long[] indexes = ops.stream().mapToLong(RecordedOp::index).sorted().toArray();
+    long[] indexes = IntStream.range(0, ops.size()).mapToLong(ops::index).sorted().toArray();
     for (int at = 1; at < indexes.length; at++) {
       if (indexes[at] == indexes[at - 1]) {
         return false;
@@ -120,10 +183,10 @@ final class LineOrder {
    * Returns the position of the first op whose time is earlier than that of a previous op, or -1.
    */
   private int firstBack() {
-    long latest = Clock.NONE;
+    long latest = RecordedOp.NONE;
     for (int at = 0; at < ops.size(); at++) {
-      long time = clock.at(ops.get(at));
-      if (time != Clock.NONE && time < latest - jitter) {
+      long time = ops.time(at);
+      if (time != RecordedOp.NONE && time < latest - jitter) {
         return at;
       }
       latest = Math.max(latest, time);
@@ -135,21 +198,22 @@ final class LineOrder {
    * Returns whether no client occurs both before and after a position, which suggests logs that
    * were concatenated and then renumbered.
    */
-  private boolean isSeam(int at) {
-    var before = new HashSet<Integer>();
-    ops.subList(0, at).forEach(op -> before.add(op.process()));
-    return ops.subList(at, ops.size()).stream()
-        .noneMatch(op -> Clients.isClient(op.process()) && before.contains(op.process()));
+  private boolean isSeam(int seam) {
+    var before = new ByProcess(0);
+    IntStream.range(0, seam).forEach(at -> before.put(ops.process(at), 1));
+    return IntStream.range(seam, ops.size())
+        .map(ops::process)
+        .noneMatch(process -> Clients.isClient(process) && before.get(process) == 1);
   }
 
   private void refuseClocksThatGoBack() {
-    var latest = new HashMap<Integer, Long>();
-    for (RecordedOp op : ops) {
-      long time = clock.at(op);
-      Long before = Clients.isClient(op.process()) ? latest.put(op.process(), time) : null;
-      if (before != null && time != Clock.NONE && time < before - jitter) {
+    var latest = new ByProcess(RecordedOp.NONE);
+    for (int at = 0; at < ops.size(); at++) {
+      long time = ops.time(at);
+      long before = latest.put(ops.process(at), time);
+      if (Clients.isClient(ops.process(at)) && time != RecordedOp.NONE && time < before - jitter) {
         throw refused(
-            op,
+            ops.line(at),
             "time goes back from "
                 + Notation.seconds(before)
                 + " to "
@@ -162,24 +226,24 @@ final class LineOrder {
 
   /** Rejects logs that each begin at 0, because each is measured from its own start. */
   private void refuseClocksThatBeginAnew(int back) {
-    if (clock.at(ops.get(0)) == 0 && clock.at(ops.get(back)) == 0 && !clock.isDate()) {
+    if (ops.time(0) == 0 && ops.time(back) == 0 && !areDates) {
       throw refused(
-          ops.get(back),
+          ops.line(back),
           "time restarts at 0 here: if each client measured time from its own start, the order of"
               + " their ops is unknown");
     }
   }
 
   /** Rejects logs whose clocks have unrelated origins, as the monotonic clocks of machines do. */
-  private void refuseClocksFarApart(RecordedOp first) {
+  private void refuseClocksFarApart(int line) {
     long gap = 0;
     for (int at = 1; at < ops.size(); at++) {
-      gap = Math.max(gap, clock.at(ops.get(at)) - clock.at(ops.get(at - 1)));
+      gap = Math.max(gap, ops.time(at) - ops.time(at - 1));
     }
-    long all = clock.at(ops.get(ops.size() - 1)) - clock.at(ops.get(0));
+    long all = ops.time(ops.size() - 1) - ops.time(0);
     if (gap > GAP && gap / GAP_TIMES > all - gap) {
       throw refused(
-          first,
+          line,
           "time goes back here, and the times before and after are "
               + Notation.seconds(gap)
               + " apart: the clocks of these clients are unrelated");
@@ -187,12 +251,12 @@ final class LineOrder {
   }
 
   private By byTime() {
-    for (RecordedOp op : ops) {
-      if (clock.at(op) == Clock.NONE) {
-        throw refused(op, "the ops must be sorted by time, but this op has no time");
+    for (int at = 0; at < ops.size(); at++) {
+      if (ops.time(at) == RecordedOp.NONE) {
+        throw refused(ops.line(at), "the ops must be sorted by time, but this op has no time");
       }
     }
-    ops.sort(Comparator.comparingLong(clock::at));
+    ops.sortBy(ops::time);
     return By.TIME;
   }
 }

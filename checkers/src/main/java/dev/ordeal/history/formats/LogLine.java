@@ -1,122 +1,196 @@
 package dev.ordeal.history.formats;
 
 import dev.ordeal.history.MalformedHistoryException;
-import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.formats.EdnReader.Dialect;
 import java.io.IOException;
-import java.io.StringReader;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the ops in the lines of a log, and tracks the pending invocation of each process. Mutable.
+ * Finds the op in a line of a log, behind the prefixes of loggers and CI servers. The op is in the
+ * form that Jepsen prints, a map in EDN or JSON, or in the notation. This class is mutable.
  */
 final class LogLine {
+  /** An op begins within this many characters, which bounds the work for a long line. */
+  private static final int PREFIX = 1_000;
+
   /** Matches the name of a Jepsen logger. */
   private static final Pattern LOGGER =
-      Pattern.compile("\\bjepsen\\.([a-z]+)[\\w.-]*\\s*[-:]?\\s+");
+      Pattern.compile("\\bjepsen\\.([a-z]++)[\\w.-]*+\\s*[-:]?\\s+");
 
   /** The Jepsen loggers that log ops. The messages of others may only mention ops. */
   private static final Set<String> LOG_OPS = Set.of("util", "print");
 
-  /** Matches the beginning of an op, even a malformed one. */
+  /** Matches the beginning of an op, even a malformed one. The process may be a name. */
   private static final Pattern OP =
-      Pattern.compile("([0-9]+|:nemesis|nil)\\s+:[A-Za-z].*", Pattern.CASE_INSENSITIVE);
-
-  /** Matches an op at the start of a line, as in history.txt. The process may be a name. */
-  private static final Pattern PLAIN =
       Pattern.compile(
-          "(\"[^\"]{1,99}\"|:?[\\w./-]{1,99})(\\s+:|\\t)(invoke|ok|fail|info)(\\s.*)?",
+          "([0-9]++|:nemesis|nil)\\s++:[A-Za-z]"
+              + "|(\"[^\"]{1,99}\"|:?[\\w./-]{1,99})(\\s++:|\\t)(invoke|ok|fail|info)(\\s|$)",
           Pattern.CASE_INSENSITIVE);
 
   /** Matches an op after the prefix of any other logger. */
   private static final Pattern LOGGED =
       Pattern.compile(
-          "(?<=[-:\\]>|\\s])([0-9]+|:nemesis|nil)\\s+:(invoke|ok|fail|info)\\s+[:\\[\"].*",
+          "(?<=[-:\\]>|\\s])([0-9]++|:nemesis|nil)\\s++:(invoke|ok|fail|info)\\s++[:\\[\"]",
           Pattern.CASE_INSENSITIVE);
 
-  private static final Pattern DATE =
-      Pattern.compile("([0-9]{4}-[0-9]{2}-[0-9]{2})[ T]([0-9:]{8})[.,]([0-9]{3,9})");
-  private static final int DATE_ENDS = 80;
+  /** Matches the timestamps that a CI server puts before each line. */
+  static final Pattern STAMP =
+      Pattern.compile(
+          "(?:\\[?(?:[0-9]{4}[-/.][0-9]{2}[-/.][0-9]{2}[ T_])?[0-9]{1,2}:[0-9]{2}:[0-9]{2}"
+              + "(?:[.,][0-9]{1,9})?(?: ?(?:Z|UTC|[-+][0-9]{2}:?[0-9]{2}))?]?:?\\s+){1,3}");
 
-  private final Clients clients;
-  private final Map<Integer, RecordedOp> open = new HashMap<>();
+  private static final Pattern JSON = Pattern.compile("\\{\\s*+(\"[^\"]*+\"|'[^']*+'|\\w++)\\s*+:");
 
-  LogLine(Clients clients) {
-    this.clients = clients;
+  /** Matches the type of an op in a map, which must then not be skipped. */
+  private static final Pattern TYPED =
+      Pattern.compile("[:\"']type[\"']?[:\\s]++[\"']?(invoke|ok|fail|info)\\b");
+
+  private final OpRecords records;
+  private final Tape tape;
+  private final EdnReader edn;
+  private final EdnReader json;
+  private @Nullable NotationLines notation;
+  private boolean hasJepsenOps;
+
+  LogLine(OpRecords records) {
+    this.records = records;
+    tape = records.tape();
+    edn = new EdnReader(Dialect.EDN, tape);
+    json = new EdnReader(Dialect.JSON, tape);
   }
 
-  /** Returns whether a line contains an op, even a malformed one. */
+  /** Returns whether a line contains an op as Jepsen prints it, even a malformed one. */
   static boolean isOp(String line) {
-    return !opOf(line).isEmpty();
+    return opAt(line.strip()) >= 0;
   }
 
-  private static String opOf(String line) {
-    String text = line.strip();
-    Matcher logger = LOGGER.matcher(text);
-    if (logger.find()) {
-      String said = text.substring(logger.end());
-      boolean isOp = OP.matcher(said).matches() || PLAIN.matcher(said).matches();
-      return isOp && LOG_OPS.contains(logger.group(1)) ? said : "";
-    }
-    if (OP.matcher(text).matches() || PLAIN.matcher(text).matches()) {
-      return text;
-    }
-    Matcher logged = LOGGED.matcher(text);
-    return logged.find() ? logged.group() : "";
+  private static Matcher inPrefix(Pattern pattern, String text, int from) {
+    return pattern.matcher(text).region(from, Math.min(text.length(), from + PREFIX));
   }
 
-  /** Returns the op in a line; empty if the line contains none. */
-  Optional<RecordedOp> op(int number, String line) throws IOException {
-    String text = opOf(line);
-    if (text.isEmpty()) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(parse(number, date(line), text));
-    } catch (IllegalArgumentException e) {
-      String because = String.valueOf(e.getMessage());
-      throw new MalformedHistoryException(
-          because.startsWith("line ") ? because : "line " + number + ": " + because, e);
-    }
+  private static int afterStamps(String text) {
+    Matcher stamps = inPrefix(STAMP, text, 0);
+    return stamps.lookingAt() ? stamps.end() : 0;
   }
 
-  private static @Nullable Number date(String line) {
-    Matcher date = DATE.matcher(line.substring(0, Math.min(line.length(), DATE_ENDS)));
-    return date.find()
-        ? Clock.read(date.group(1) + "T" + date.group(2) + "." + date.group(3))
-        : null;
-  }
-
-  private RecordedOp parse(int line, @Nullable Number time, String text) throws IOException {
-    var edn = new EdnReader(new StringReader(text), text.length(), line, Dialect.EDN);
-    int process = clients.of(field(edn, "process"));
-    Type type = RecordedOp.typeOf(field(edn, "type"));
-    String f = OpFields.function(field(edn, "function"));
-    boolean isKeyword = edn.hasNext() && edn.nextIs(':');
-    Object value = edn.hasNext() ? edn.next() : null;
-    String rest = edn.rest().strip();
-    Object error = rest.isEmpty() ? null : error(rest);
-    if (type != Type.INVOKE) {
-      RecordedOp begun = Clients.isClient(process) ? open.remove(process) : null;
-      if (begun != null && isKeyword && type != Type.OK) {
-        error = error == null ? value : value + " " + error;
-        value = begun.value();
-      }
-    }
-    var op = new RecordedOp(line, RecordedOp.NONE, time, false, process, type, f, value, error);
-    if (type == Type.INVOKE) {
-      open.put(process, op);
+  /** Returns where an op begins, or -1. What follows that place never decides it. */
+  private static int opAt(String text) {
+    int begin = afterStamps(text);
+    Matcher logger = inPrefix(LOGGER, text, begin);
+    Matcher logged = inPrefix(LOGGED, text, begin);
+    int op = logged.find() ? logged.start() : -1;
+    boolean hasLogger = logger.find();
+    if (inPrefix(OP, text, begin).lookingAt()) {
+      return begin;
+    } else if (hasLogger && (op < 0 || logger.start() < op)) {
+      boolean isOp =
+          LOG_OPS.contains(logger.group(1)) && inPrefix(OP, text, logger.end()).lookingAt();
+      return isOp ? logger.end() : -1;
     }
     return op;
   }
 
-  private static @Nullable Object field(EdnReader edn, String name) throws IOException {
+  /** Adds the op in a line, and returns whether there was one. */
+  boolean add(int number, String line) throws IOException {
+    String text = line.strip();
+    int start = tape.size();
+    try {
+      int op = opAt(text);
+      if (op >= 0) {
+        hasJepsenOps = true;
+        addPrinted(number, text.substring(op), date(text, op));
+        return true;
+      }
+      // After its ops, Jepsen prints the results, which quote some of them as maps.
+      return !hasJepsenOps && (addNotation(number, text) || addMap(number, text));
+    } catch (IllegalArgumentException e) {
+      throw OpRecords.inLine(number, e);
+    } finally {
+      tape.truncate(start);
+    }
+  }
+
+  /** Returns the last date before an op, because a CI server's comes before the logger's. */
+  private static @Nullable Number date(String text, int op) {
+    Matcher date = Timestamps.DATE.matcher(text).region(0, op);
+    Number time = null;
+    while (date.find()) {
+      time = Timestamps.ofDate(date);
+    }
+    return time;
+  }
+
+  private boolean addNotation(int number, String text) {
+    String rest = text.substring(afterStamps(text));
+    if (!NotationLines.isOp(rest)) {
+      return false;
+    }
+    notation = notation == null ? new NotationLines(records.importer()) : notation;
+    notation.add(number, rest);
+    return true;
+  }
+
+  private boolean addMap(int number, String text) throws IOException {
+    int brace = text.indexOf('{');
+    while (brace >= 0 && brace < PREFIX && text.startsWith("{GMT}", brace)) {
+      brace = text.indexOf('{', brace + 1);
+    }
+    if (brace < 0 || brace >= PREFIX) {
+      return false;
+    }
+    boolean isJson = inPrefix(JSON, text, brace).lookingAt();
+    int map;
+    try {
+      map = (isJson ? json : edn).of(text.substring(brace), number).next();
+    } catch (MalformedHistoryException e) {
+      if (TYPED.matcher(text).find()) {
+        throw e;
+      }
+      return false;
+    }
+    if (!records.looksLikeOp(map)) {
+      return false;
+    }
+    if (isJson) {
+      tape.roundWholeNumbers(map);
+    }
+    records.addMap(number, map, date(text, brace));
+    return true;
+  }
+
+  private void addPrinted(int line, String text, @Nullable Number time) throws IOException {
+    edn.of(text, line);
+    int tuple = tape.open(Tape.LIST);
+    int process = field("process");
+    int type = field("type");
+    field("function");
+    boolean isKeyword = edn.hasNext() && edn.nextIs(':');
+    int value = tape.size();
+    if (edn.hasNext()) {
+      edn.next();
+    } else {
+      tape.addNil();
+    }
+    Object error = error(edn.rest().strip());
+    boolean isFailure =
+        List.of("fail", "info").contains(("" + tape.object(type)).toLowerCase(Locale.ROOT));
+    for (Object input : isKeyword && isFailure ? records.pendingInput(process) : List.of()) {
+      // The keyword stands in place of the value, and is the error.
+      error = error == null ? tape.object(value) : tape.object(value) + " " + error;
+      tape.truncate(value);
+      tape.add(input);
+    }
+    tape.add(error);
+    tape.close(tuple, 5);
+    records.addTuple(line, tuple, time);
+  }
+
+  private int field(String name) throws IOException {
     if (!edn.hasNext()) {
       throw new MalformedHistoryException(
           "the "
@@ -127,13 +201,15 @@ final class LogLine {
   }
 
   /** Parses the error after the value, which is EDN or the text of an exception. */
-  private static @Nullable Object error(String rest) throws IOException {
+  private @Nullable Object error(String rest) throws IOException {
+    int at = tape.size();
     try {
-      var edn = new EdnReader(new StringReader(rest), rest.length());
-      Object error = edn.next();
+      Object error = rest.isEmpty() ? null : tape.object(edn.of(rest, 1).next());
       return edn.hasNext() ? rest : error;
     } catch (MalformedHistoryException e) {
       return rest;
+    } finally {
+      tape.truncate(at);
     }
   }
 }

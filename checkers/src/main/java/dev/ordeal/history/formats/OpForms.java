@@ -3,141 +3,200 @@ package dev.ordeal.history.formats;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.EdnReader.Dialect;
 import java.io.IOException;
-import java.io.Reader;
-import java.util.ArrayList;
+import java.io.InputStream;
 import java.util.List;
-import java.util.Map;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the ops in a history file in EDN or JSON. Each op is a map or a tuple. The ops may be at
- * the top level, inside collections, or in one field of a map that describes the whole test.
+ * Finds the records in a history file in EDN or JSON. Each is a map or a tuple. They may be at the
+ * top level, inside collections, or in one field of a map that describes the whole test.
  */
-final class OpForms {
+final class OpForms implements EdnReader.Items {
   /** The leading fields of Ordeal's own JSON lines, which identify them even after reformatting. */
   private static final List<String> OWN = List.of("index", "time", "process", "type", "f");
 
+  private static final int TUPLE_ITEMS = 5;
+
+  private final OpRecords records;
+  private final Tape tape;
   private final EdnReader forms;
-  private final Dialect dialect;
-  private final Importer importer;
-  private final OpFields fields;
-  private final LogLine messages;
+  private final boolean isJson;
+  private final @Nullable ObjIntConsumer<Tape> validator;
+  private @Nullable LogLine messages;
+  private @Nullable Batches batches;
   private boolean isOwn;
-  private int count;
+  private long count;
 
-  private OpForms(Reader in, Dialect dialect, ImportOptions options) {
-    forms = new EdnReader(in, options.limits().lineBytes(), dialect);
-    this.dialect = dialect;
-    importer = new Importer(options);
-    fields = new OpFields(importer.clients());
-    messages = new LogLine(importer.clients());
+  /** The field of the current form from which ops were taken. */
+  private @Nullable String history;
+
+  private OpForms(
+      InputStream in,
+      Dialect dialect,
+      ImportOptions options,
+      @Nullable ObjIntConsumer<Tape> validator) {
+    records = new OpRecords(options);
+    tape = records.tape();
+    forms = new EdnReader(in, options.limits().lineBytes(), dialect, tape);
+    isJson = dialect == Dialect.JSON;
+    this.validator = validator;
   }
 
-  /** Reads to the end of the input. Does not close the reader. */
-  static Imported read(Reader in, Dialect dialect, ImportOptions options) throws IOException {
-    var ops = new OpForms(in, dialect, options);
-    ops.all();
-    return ops.importer.imported();
+  /** Reads UTF-8 to the end of the input. Does not close the stream. */
+  static Imported read(InputStream in, Dialect dialect, ImportOptions options) throws IOException {
+    return new OpForms(in, dialect, options, null).all();
   }
 
-  private void all() throws IOException {
-    while (forms.hasNext()) {
-      if (!forms.enter()) {
-        add(forms.line(), forms.next());
-        continue;
+  /** Reads EDN, and first passes each record to a validator, which may reject it. */
+  static Imported read(InputStream in, ImportOptions options, ObjIntConsumer<Tape> validator)
+      throws IOException {
+    return new OpForms(in, Dialect.EDN, options, validator).all();
+  }
+
+  private Imported all() throws IOException {
+    forms.offerItems(this);
+    try {
+      while (forms.hasNext()) {
+        if (!forms.enter()) {
+          next();
+        } else if (!forms.leave()) {
+          collection();
+        }
       }
-      int line = forms.line();
-      if (forms.leave()) {
-        continue;
+    } finally {
+      // The error of an earlier record takes precedence over a syntax error.
+      if (batches != null) {
+        batches.finish();
       }
-      if (forms.isAtom()) {
-        add(line, tuple());
-        continue;
-      }
+    }
+    return records.imported();
+  }
+
+  private void collection() throws IOException {
+    if (!forms.isAtom()) {
       do {
-        line = forms.line();
-        add(line, forms.next());
+        next();
       } while (!forms.leave());
+      return;
+    }
+    int line = forms.line();
+    Tape parsed = batches == null ? tape : batches.tape();
+    int tuple = parsed.open(Tape.LIST);
+    int items = 0;
+    do {
+      forms.next();
+    } while (++items <= TUPLE_ITEMS && !forms.leave());
+    parsed.close(tuple, items);
+    parsed(line);
+  }
+
+  private void next() throws IOException {
+    int line = forms.line();
+    forms.next();
+    if (history == null) {
+      parsed(line);
+    } else {
+      history = null;
+      tape.truncate(0);
     }
   }
 
-  /** Reads the remaining items of a tuple that was entered. */
-  private List<@Nullable Object> tuple() throws IOException {
-    var tuple = new ArrayList<@Nullable Object>();
-    do {
-      tuple.add(forms.next());
-    } while (!forms.leave());
-    return tuple;
+  private void parsed(int line) throws IOException {
+    if (batches != null) {
+      batches.add(line);
+      return;
+    }
+    add(line, 0);
+    // A file of ops is no description of a test, whatever their fields hold.
+    forms.offerItems(null);
+    batches = new Batches(tape, this);
+    forms.writeTo(batches.tape());
   }
 
-  private void add(int line, @Nullable Object form) throws IOException {
+  @Override
+  public boolean takes(String field, int first) {
+    if (!records.fields().meaningsOf(field).isEmpty() || !records.looksLikeOp(first)) {
+      return false;
+    } else if (history != null) {
+      throw new MalformedHistoryException(
+          "both %s and %s hold ops: keep one history per file"
+              .formatted(RecordedOp.shown(history), RecordedOp.shown(field)));
+    }
+    history = field;
+    return true;
+  }
+
+  @Override
+  public void add(int line, int form) throws IOException {
     try {
-      if (form instanceof Map<?, ?> map) {
-        List<?> within = opsWithin(map);
-        if (within.isEmpty()) {
-          addMap(line, map);
-        } else {
-          for (Object op : within) {
-            add(line, op);
-          }
-        }
-      } else if (form instanceof List<?> tuple) {
-        importer.add(fields.ofTuple(line, tuple));
+      if (validator != null) {
+        validator.accept(tape, form);
+      }
+      if (tape.kind(form) == Tape.MAP) {
+        addMap(line, form);
+      } else if (tape.kind(form) == Tape.LIST) {
+        round(form);
+        records.addTuple(line, form, null);
       } else {
         throw new MalformedHistoryException(
             "expected an op: a map {:process 0, :type :invoke, :f :read, :value nil} or a tuple [0"
                 + " :invoke :read nil]");
       }
     } catch (IllegalArgumentException e) {
-      String because = String.valueOf(e.getMessage());
-      throw new MalformedHistoryException(
-          because.startsWith("line ") ? because : "line " + line + ": " + because, e);
+      throw OpRecords.inLine(line, e);
     }
   }
 
-  /** Returns the ops inside a map that describes a whole test, if exactly one field holds ops. */
-  private static List<?> opsWithin(Map<?, ?> map) {
-    if (map.containsKey("type")) {
-      return List.of();
+  private void round(int record) {
+    if (isJson && !isOwn) {
+      tape.roundWholeNumbers(record);
     }
-    List<List<?>> histories = new ArrayList<>();
-    for (Object value : map.values()) {
-      if (value instanceof List<?> items
-          && !items.isEmpty()
-          && items.get(0) instanceof Map<?, ?> first
-          && first.containsKey("type")) {
-        histories.add(items);
+  }
+
+  private void addMap(int line, int map) throws IOException {
+    if (!records.fields().has(Meaning.F) && !records.fields().has(Meaning.TYPE)) {
+      int message = tape.find(map, "message");
+      if (tape.kind(message) == Tape.STRING && !records.looksLikeOp(map)) {
+        // Jepsen can log JSON objects, most of which contain no op.
+        messages = messages == null ? new LogLine(records) : messages;
+        messages.add(line, tape.text(message));
+        return;
+      }
+      isOwn = isJson && beginsWithOwnFields(map);
+      if (isOwn) {
+        records.importer().readAsOwn();
       }
     }
-    return histories.size() == 1 ? histories.get(0) : List.of();
+    round(map);
+    records.addMap(line, map, null);
+    if (isOwn) {
+      checkIndex(records.fields().at(Meaning.INDEX));
+    }
   }
 
-  private void addMap(int line, Map<?, ?> map) throws IOException {
-    if (!map.containsKey("type") && map.get("message") instanceof String message) {
-      // Jepsen can log JSON objects, most of which contain no op.
-      messages.op(line, message).ifPresent(importer::add);
+  private boolean beginsWithOwnFields(int map) {
+    int key = map + 1;
+    for (String name : OWN) {
+      if (key == tape.next(map) || !tape.text(key).equals(name)) {
+        return false;
+      }
+      key = tape.next(key + 1);
+    }
+    return true;
+  }
+
+  private void checkIndex(int index) {
+    if (index == Tape.ABSENT) {
       return;
     }
-    if (count == 0 && dialect == Dialect.JSON) {
-      isOwn = map.keySet().stream().limit(OWN.size()).toList().equals(OWN);
-      if (isOwn) {
-        importer.keepTies();
-      }
-    }
-    RecordedOp op = fields.ofMap(line, map);
-    if (op.index() == 0) {
-      // Another history begins here. The importer determines the order of all ops.
-      count = 0;
-    }
-    if (isOwn && op.index() != count) {
+    // Another history may begin with 0. The importer determines the order of all ops.
+    long found = tape.kind(index) == Tape.LONG ? tape.number(index) : RecordedOp.NONE;
+    if (found != 0 && found != count) {
       throw new MalformedHistoryException(
-          "the index is "
-              + op.index()
-              + ", but should be "
-              + count
-              + ": a line is missing or out of order");
+          "the index is %s, but should be %d: a line is missing or out of order"
+              .formatted(RecordedOp.shown(tape.object(index)), count));
     }
-    count++;
-    importer.add(op);
+    count = found + 1;
   }
 }

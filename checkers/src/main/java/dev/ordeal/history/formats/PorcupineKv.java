@@ -53,35 +53,24 @@ public final class PorcupineKv {
    * @throws MalformedHistoryException as for {@link #parse}, or if a limit is exceeded
    */
   public static History read(Reader in, Limits limits) throws IOException {
-    return read(in, ImportOptions.of(limits)).history();
+    return OpForms.read(new Utf8Bytes(in), ImportOptions.of(limits), PorcupineKv::requireOp)
+        .history();
   }
 
-  static Imported read(Reader in, ImportOptions options) throws IOException {
-    var edn = new EdnReader(in, options.limits().lineBytes());
-    var importer = new Importer(options);
-    var ops = new OpFields(importer.clients());
-    while (edn.hasNext()) {
-      int line = edn.line();
-      Object form = edn.next();
-      try {
-        importer.add(ops.ofMap(line, fields(form)));
-      } catch (IllegalArgumentException e) {
-        throw new MalformedHistoryException("line " + line + ": " + e.getMessage(), e);
-      }
-    }
-    return importer.imported();
-  }
-
-  private static Map<?, ?> fields(@Nullable Object form) {
-    if (form instanceof Map<?, ?> fields
-        && fields.get("f") instanceof String f
+  /** Returns whether a value is a map with a key and one of the functions. */
+  static boolean isOp(Tape tape, int at) {
+    return tape.kind(at) == Tape.MAP
+        && tape.object(tape.find(at, "f")) instanceof String f
         && FUNCTIONS.contains(f)
-        && fields.get("key") != null) {
-      return fields;
+        && !tape.isNil(tape.find(at, "key"));
+  }
+
+  private static void requireOp(Tape tape, int at) {
+    if (!isOp(tape, at)) {
+      throw new MalformedHistoryException(
+          "expected an op such as {:process 0, :type :invoke, :f :put, :key \"x\", :value \"1\"},"
+              + " where :f is :get, :put or :append");
     }
-    throw new MalformedHistoryException(
-        "expected an op such as {:process 0, :type :invoke, :f :put, :key \"x\", :value \"1\"},"
-            + " where :f is :get, :put or :append");
   }
 
   /**

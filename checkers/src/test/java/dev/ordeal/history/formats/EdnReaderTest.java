@@ -21,7 +21,9 @@ class EdnReaderTest {
 
   private static Object read(String text) {
     try {
-      return new EdnReader(new StringReader(text), 1 << 20).next();
+      var tape = new Tape();
+      var in = new Utf8Bytes(new StringReader(text));
+      return tape.object(new EdnReader(in, 1 << 20, EdnReader.Dialect.EDN, tape).next());
     } catch (IOException e) {
       throw new AssertionError(e);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that every history format rejects an endless line early and with a short message. */
 class EndlessLineTest {
-  private static final Limits LIMITS = new Limits(1 << 17, 1_000_000);
+  private static final Limits LIMITS = new Limits(1 << 17, 20_000);
 
   /** An endless stream: a prefix followed by the same text repeated for ever. */
   private static final class Endless extends InputStream {

@@ -28,7 +28,9 @@ class HistoryFormatTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "JEPSEN_LOG", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource(
+      names = {"JEPSEN_LOG", "CSV"},
+      mode = EnumSource.Mode.EXCLUDE)
   void what_is_written_in_a_format_is_known_again_by_its_looks(HistoryFormat format)
       throws IOException {
     var out = new ByteArrayOutputStream();
@@ -62,8 +64,8 @@ class HistoryFormatTest {
         "`INFO jepsen.core - x\nINFO  jepsen.util - 0\t:invoke\t:read\tnil` | JEPSEN_LOG",
       })
   void a_format_is_told_by_how_a_text_begins(String head, HistoryFormat format) {
-    assertThat(FormatGuess.of(head)).contains(format);
-    assertThat(FormatGuess.of("\ufeff \n" + head)).contains(format);
+    assertThat(FormatGuess.of(head, ImportOptions.standard())).contains(format);
+    assertThat(FormatGuess.of("\ufeff \n" + head, ImportOptions.standard())).contains(format);
   }
 
   @Test
@@ -87,11 +89,11 @@ class HistoryFormatTest {
         .hasMessageContaining("line 2: the history exceeds the limit of 1 ops");
     var again = new ByteArrayInputStream(text.getBytes(UTF_8));
     assertThatThrownBy(() -> HistoryFormat.EDN.read(again, new Limits(20, 10)))
-        .hasMessageContaining("line 1: a value exceeds the limit of 20 characters");
+        .hasMessageContaining("line 1: a value exceeds the limit of 20 bytes");
   }
 
   @ParameterizedTest
-  @EnumSource(names = "JSON_LINES", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource(names = "CSV", mode = EnumSource.Mode.EXCLUDE)
   void bytes_that_are_no_text_are_refused(HistoryFormat format) {
     var in = new ByteArrayInputStream(new byte[] {'"', (byte) 0xff, '"'});
     assertThatThrownBy(() -> format.read(in, Limits.standard()))

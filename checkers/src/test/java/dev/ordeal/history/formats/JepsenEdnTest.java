@@ -108,12 +108,12 @@ class JepsenEdnTest {
         .isEqualTo(
             History.parse(
                 """
-                p0 invoke txn [[w x 1]]
-                p1 invoke txn [[r x 1]]
-                p0 ok     txn [[w x 1]]
-                p0 invoke txn [[w x 2]]
-                p1 ok     txn [[r x 1]]
-                p0 info   txn [[w x 2]]
+                0s p0 invoke txn [[w x 1]]
+                0s p1 invoke txn [[r x 1]]
+                0s p0 ok     txn [[w x 1]]
+                0s p0 invoke txn [[w x 2]]
+                0s p1 ok     txn [[r x 1]]
+                0s p0 info   txn [[w x 2]]
                 """));
   }
 
@@ -131,9 +131,9 @@ class JepsenEdnTest {
         "[1 :invoke] | 3 to 5 items, but has 2",
         "[1 :invoke 7] | :f 7 is not a function name",
         "{:process nil :type :ok :f :read} | process nil must have the type info",
-        "{:process 1} | no :type; its fields are process",
-        "{:process 1 :type :ok :do :read} | no :f; its fields are process, type, do",
-        "{:process 1 :type :ok :f :r :time :x} | :time x must be a whole number",
+        "{:process 1} | no type; its fields are process",
+        "{:process 1 :type :ok :do :read} | no function; its fields are process, type, do",
+        "{:process 1 :type :ok :f :r :time :x} | time x must be a number or a date",
         "7 | expected an op: a map",
         "[{:process 4, :type :invoke, :f :read} | inside a collection: is the file truncated?",
         "{:process 4, :type :invoke, :f :read | is the file truncated?",

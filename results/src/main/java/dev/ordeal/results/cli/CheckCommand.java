@@ -38,8 +38,13 @@ final class CheckCommand extends FileArgument implements Callable<Integer> {
   @Override
   public Integer call() {
     Checker checker = choice.checker();
-    History history = history();
-    Verdict verdict = runner.by(checker, history).withEvidence(EvidenceOf.recorded(history));
+    History history;
+    Verdict verdict;
+    try (var progress = ProgressLine.onTerminal(err())) {
+      history = history(progress);
+      progress.checking(history.size());
+      verdict = runner.by(checker, history).withEvidence(EvidenceOf.recorded(history));
+    }
     Conclusion conclusion = Conclusion.of(verdict, Instant.now());
     String text = VerdictText.ofFile(name(), history, conclusion);
     out().print(text);

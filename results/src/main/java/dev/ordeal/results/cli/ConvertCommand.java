@@ -35,7 +35,10 @@ final class ConvertCommand extends FileArgument implements Callable<Integer> {
   @Override
   public Integer call() {
     HistoryFormat format = format(to, HistoryFormat::isWritten);
-    History history = history();
+    History history;
+    try (var progress = ProgressLine.onTerminal(err())) {
+      history = history(progress);
+    }
     try {
       if (output == null) {
         format.print(history, out());

@@ -2,19 +2,23 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
+import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.HistoryFormat;
 import dev.ordeal.history.formats.ImportOptions;
 import dev.ordeal.history.formats.ImportOptions.Order;
 import dev.ordeal.history.formats.Imported;
 import dev.ordeal.results.report.ValueText;
-import java.io.BufferedInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,24 +37,25 @@ abstract class FileArgument {
 
   @Parameters(
       paramLabel = "FILE",
-      description = "A history file recorded by Ordeal or by another tool.")
+      description =
+          "A history file recorded by Ordeal or by another tool, or - for standard input.")
   private Path file = Path.of("");
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "The format of FILE: jsonl, notation, edn, jepsen-log or porcupine-kv (default: detected"
-              + " from the content).")
+          "The format of FILE: jsonl, notation, edn, jepsen-log, porcupine-kv or csv (default:"
+              + " detected from the content).")
   private @Nullable String formatName;
 
   @Option(
       names = "--order",
       paramLabel = "BY",
       description =
-          "How to order the ops of another tool's history: 'lines' (as in the file) or 'times' (by"
-              + " timestamp). The default is line order, unless the timestamps or indexes in the"
-              + " file decrease.")
+          "How to order the ops of another tool's history: 'lines' (as in the file), 'times' (by"
+              + " timestamp) or 'none' (only within each client). The default is line order, unless"
+              + " the timestamps or indexes in the file decrease.")
   private @Nullable String order;
 
   @Option(
@@ -60,18 +65,43 @@ abstract class FileArgument {
               + " value. By default, such a cas only counts as not executed.")
   private boolean isFailedCasAnswer;
 
+  @Option(
+      names = "--field",
+      paramLabel = "MEANING=NAME",
+      description =
+          "The field or column that holds the process, type, f, key, value, input, output, time,"
+              + " start, end, index or error, as in process=client_id. An empty NAME means that"
+              + " none does. May be repeated.")
+  private List<String> fields = List.of();
+
+  @Option(
+      names = "--ignore-field",
+      paramLabel = "NAME",
+      split = ",",
+      description = "A field or column that does not affect the verdict. May be repeated.")
+  private List<String> ignoredFields = List.of();
+
+  @Option(
+      names = "--type",
+      paramLabel = "WORD=TYPE",
+      description =
+          "Read WORD as the type invoke, ok, fail or info, as in timeout=info. May be repeated.")
+  private List<String> types = List.of();
+
   private List<String> notes = List.of();
 
   /** Reads the history from the file. */
-  History history() {
-    if (!Files.exists(file)) {
+  History history(ProgressLine progress) {
+    if (!isStandardInput() && !Files.exists(file)) {
       throw wrong("no such file: " + file);
     }
-    if (Files.isDirectory(file)) {
+    if (!isStandardInput() && Files.isDirectory(file)) {
       throw wrong(file + " is a directory, not a regular file: specify the history file in it");
     }
     ImportOptions options = options();
-    try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+    Object source = isStandardInput() ? name() : file;
+    try (var raw = isStandardInput() ? System.in : new FileInputStream(file.toFile())) {
+      var in = progress.reading(raw, isStandardInput() ? 0 : Files.size(file));
       Imported imported =
           formatName == null
               ? HistoryFormat.readAny(in, options)
@@ -79,9 +109,9 @@ abstract class FileArgument {
       notes = imported.notes();
       return imported.history();
     } catch (MalformedHistoryException e) {
-      throw new MalformedHistoryException(file + " cannot be read: " + e.getMessage(), e);
+      throw new MalformedHistoryException(source + " cannot be read: " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new UncheckedIOException(file + " cannot be read: " + e.getMessage(), e);
+      throw new UncheckedIOException(source + " cannot be read: " + e.getMessage(), e);
     }
   }
 
@@ -90,14 +120,52 @@ abstract class FileArgument {
     if (isFailedCasAnswer) {
       options = options.withFailedCasAsAnswer();
     }
+    for (var field : pairs("--field", fields).entrySet()) {
+      try {
+        options = options.withField(field.getKey(), field.getValue());
+      } catch (IllegalArgumentException e) {
+        throw wrong("--field: " + e.getMessage());
+      }
+    }
+    for (String name : ignoredFields) {
+      if (options.fields().containsValue(name)) {
+        throw wrong("both --field and --ignore-field name \"" + name + "\": remove one");
+      }
+      options = options.ignoringField(name);
+    }
+    for (var type : pairs("--type", types).entrySet()) {
+      options = options.withType(type.getKey(), type(type.getValue()));
+    }
     if (order == null) {
       return options;
     }
     return switch (order) {
       case "lines" -> options.orderedBy(Order.LINES);
       case "times" -> options.orderedBy(Order.TIMES);
-      default -> throw wrong("--order must be lines or times, but was \"" + order + "\"");
+      case "none" -> options.orderedBy(Order.NONE);
+      default -> throw wrong("--order must be lines, times or none, but was \"" + order + "\"");
     };
+  }
+
+  private Map<String, String> pairs(String option, List<String> arguments) {
+    var pairs = new LinkedHashMap<String, String>();
+    for (String argument : arguments) {
+      String[] sides = argument.split("=", 2);
+      if (sides.length < 2) {
+        throw wrong(option + " needs two names with = between them, but was \"" + argument + "\"");
+      } else if (pairs.put(sides[0], sides[1]) != null) {
+        throw wrong(option + " is given twice for \"" + sides[0] + "\": remove one");
+      }
+    }
+    return pairs;
+  }
+
+  private Op.Type type(String word) {
+    try {
+      return Op.Type.valueOf(word.toUpperCase(Locale.ROOT));
+    } catch (IllegalArgumentException e) {
+      throw wrong("--type must translate to invoke, ok, fail or info, but was \"" + word + "\"");
+    }
   }
 
   /** Prints the importer's notes on where it reinterpreted the file. */
@@ -124,7 +192,11 @@ abstract class FileArgument {
 
   /** Returns the file name without its directory. */
   String name() {
-    return String.valueOf(file.getFileName());
+    return isStandardInput() ? "standard input" : String.valueOf(file.getFileName());
+  }
+
+  private boolean isStandardInput() {
+    return file.toString().equals("-");
   }
 
   PrintWriter out() {

@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -26,24 +27,12 @@ import picocli.CommandLine.ScopeType;
         "Inspects and rechecks stored runs, and checks histories recorded by other tools.",
     mixinStandardHelpOptions = true,
     versionProvider = Main.Version.class,
-    subcommands = {
-      ListCommand.class,
-      ShowCommand.class,
-      ReportCommand.class,
-      IndexCommand.class,
-      ServeCommand.class,
-      MergeCommand.class,
-      RecheckCommand.class,
-      HistoryCommand.class,
-      CheckCommand.class,
-      ConvertCommand.class
-    },
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
       "RUN selects a run: 'latest' (the newest run), TRIAL or TRIAL/latest (the newest run of that"
           + " trial), TRIAL/TIME (its run with that timestamp), or the path of a run directory.",
-      "FILE is a history in jsonl, notation, edn (Jepsen), jepsen-log or porcupine-kv.",
+      "FILE is a history in jsonl, notation, edn (Jepsen), jepsen-log, porcupine-kv or csv.",
       "Exit codes:",
       "  0  valid",
       "  1  invalid",
@@ -54,6 +43,8 @@ import picocli.CommandLine.ScopeType;
     })
 public final class Main implements Runnable {
   private static final int MESSAGE_WIDTH = 2000;
+  private static final List<String> COMMANDS =
+      List.of("list show report index serve merge recheck history check convert".split(" "));
 
   @Option(
       names = "--store",
@@ -66,6 +57,8 @@ public final class Main implements Runnable {
 
   /** Runs one command and exits the JVM with its exit code. */
   public static void main(String[] args) {
+    // Picocli would otherwise load these types at every start, although no option has them.
+    System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
     var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     int code = run(out, err, args);
@@ -75,11 +68,15 @@ public final class Main implements Runnable {
 
   /** Runs one command and returns its exit code. */
   static int run(PrintWriter out, PrintWriter err, String... args) {
-    var line =
-        new CommandLine(new Main())
-            .setOut(out)
-            .setErr(err)
-            .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
+    var line = new CommandLine(new Main());
+    // Building the model of a command takes time, so a command that is named first is the only one.
+    boolean isNamed = args.length > 0 && COMMANDS.contains(args[0]);
+    for (String name : isNamed ? List.of(args[0]) : COMMANDS) {
+      line.addSubcommand(command(name));
+    }
+    line.setOut(out)
+        .setErr(err)
+        .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
     line.setExecutionExceptionHandler((e, command, parsed) -> failed(e, err));
     line.setParameterExceptionHandler(
         (e, argv) -> {
@@ -94,6 +91,22 @@ public final class Main implements Runnable {
       err.println("ordeal: " + BrokenChecker.text(broken));
       return ExitCode.BROKEN;
     }
+  }
+
+  private static Object command(String name) {
+    return switch (name) {
+      case "list" -> new ListCommand();
+      case "show" -> new ShowCommand();
+      case "report" -> new ReportCommand();
+      case "index" -> new IndexCommand();
+      case "serve" -> new ServeCommand();
+      case "merge" -> new MergeCommand();
+      case "recheck" -> new RecheckCommand();
+      case "history" -> new HistoryCommand();
+      case "check" -> new CheckCommand();
+      case "convert" -> new ConvertCommand();
+      default -> throw new IllegalArgumentException("no such command: " + name);
+    };
   }
 
   private static int failed(Exception e, PrintWriter err) {

@@ -6,7 +6,9 @@ import dev.ordeal.history.History;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.Samples;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,33 @@ class ExecutableJarIT {
   }
 
   @Test
+  void a_million_operations_from_standard_input_fit_into_a_small_heap() throws Exception {
+    Path file = temp.resolve("history.edn");
+    try (var out = Files.newBufferedWriter(file)) {
+      for (int at = 0; at < 1_000_000; at++) {
+        String rest = (at % 2 == 0 ? " :f :write" : " :f :read") + " :value [" + at / 2 % 1000;
+        for (String type : List.of("invoke", "ok")) {
+          out.write("{:process " + at % 100 + " :type :" + type + rest + " " + at / 2 + "]}\n");
+        }
+      }
+    }
+    var input = Redirect.from(file.toFile());
+    Answer answer =
+        java(
+            input,
+            "-Xmx256m",
+            "-jar",
+            "" + JAR,
+            "check",
+            "-",
+            "--model",
+            "register-store",
+            "--within",
+            "10m");
+    assertThat(answer.text()).startsWith("standard input is VALID: 1000000 operations");
+  }
+
+  @Test
   void the_module_s_own_jar_holds_no_strangers() throws IOException {
     try (var jar = new JarFile("target/ordeal-results-" + version() + ".jar")) {
       assertThat(jar.stream().map(Object::toString).filter(name -> name.endsWith(".class")))
@@ -59,9 +88,15 @@ class ExecutableJarIT {
 
   private static Answer ordeal(String... args) throws Exception {
     var command = new ArrayList<>(List.of("-jar", JAR.toString()));
-    command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of(args));
-    Process child = new ProcessBuilder(command).redirectErrorStream(true).start();
+    return java(Redirect.PIPE, command.toArray(String[]::new));
+  }
+
+  private static Answer java(Redirect input, String... args) throws Exception {
+    var command = new ArrayList<>(List.of(args));
+    command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    Process child =
+        new ProcessBuilder(command).redirectInput(input).redirectErrorStream(true).start();
     try {
       child.getOutputStream().close();
       String text = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

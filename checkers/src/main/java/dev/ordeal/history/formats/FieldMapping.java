@@ -1,0 +1,267 @@
+package dev.ordeal.history.formats;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.ordeal.history.MalformedHistoryException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assigns a {@link Meaning} to the fields of a file's records, by the options or else by their
+ * names, and finds the value of each meaning in the current record. This class is mutable.
+ */
+final class FieldMapping {
+  private static final Meaning[] MEANINGS = Meaning.values();
+  private static final int MOST_FIELDS = 1_000;
+  private static final int SHOWN_FIELDS = 12;
+
+  /** A name that occurs in the records. */
+  static final class Field {
+    final String name;
+    final Meaning[] meanings;
+
+    /** Whether it wins over another field with the same meaning. */
+    final boolean isPreferred;
+
+    /** Whether the options leave no doubt that it has no meaning. */
+    final boolean isDismissed;
+
+    boolean isUsed;
+
+    /** The position of its value in the last record that had it. */
+    int at;
+
+    Field(String name, List<Meaning> meanings, boolean isPreferred, boolean isDismissed) {
+      this.name = name;
+      this.meanings = meanings.toArray(new Meaning[0]);
+      this.isPreferred = isPreferred;
+      this.isDismissed = isDismissed;
+    }
+  }
+
+  private final ImportOptions options;
+  private final Tape tape;
+  private final Map<String, Field> fields = new LinkedHashMap<>();
+
+  /** The fields of the previous record, which the next one usually has in the same order. */
+  private Field[] previous = {};
+
+  /** Whether no two of them had the same meaning. */
+  private boolean isUnambiguous;
+
+  private final int[] positions = new int[MEANINGS.length];
+  private final @Nullable Field[] sources = new Field[MEANINGS.length];
+  private final List<Field> unused = new ArrayList<>();
+
+  FieldMapping(ImportOptions options, Tape tape) {
+    this.options = options;
+    this.tape = tape;
+  }
+
+  /** Returns whether an option says which field has this meaning, or that none has. */
+  boolean isDeclared(Meaning meaning) {
+    return options.fields().containsKey(meaning.word());
+  }
+
+  /** Returns the meanings of a name, without recording that it occurs. */
+  List<Meaning> meaningsOf(String name) {
+    var meanings = new ArrayList<Meaning>();
+    for (Meaning meaning : MEANINGS) {
+      if (!name.isEmpty() && name.equals(options.fields().get(meaning.word()))) {
+        meanings.add(meaning);
+      }
+    }
+    Meaning implied = options.ignoredFields().contains(name) ? null : Meaning.ofField(name);
+    // The field "value" stays the input if it is declared as the output, and the reverse.
+    boolean isFree =
+        meanings.isEmpty()
+            || (implied == Meaning.VALUE
+                && List.of(Meaning.INPUT, Meaning.OUTPUT).containsAll(meanings));
+    if (implied != null && isFree && !isDeclared(implied)) {
+      meanings.add(implied);
+    }
+    return meanings;
+  }
+
+  private Field field(String name) {
+    Field known = fields.get(name);
+    if (known != null) {
+      return known;
+    } else if (fields.size() == MOST_FIELDS) {
+      throw new MalformedHistoryException(
+          "the ops exceed the limit of " + MOST_FIELDS + " different fields");
+    }
+    Meaning implied = Meaning.ofField(name);
+    boolean isPreferred =
+        options.fields().containsValue(name)
+            || (implied != null && implied.word().equals(Meaning.letters(name)));
+    boolean isDismissed = implied != null || options.ignoredFields().contains(name);
+    var field = new Field(name, meaningsOf(name), isPreferred, isDismissed);
+    fields.put(name, field);
+    return field;
+  }
+
+  /** Makes the map at a position of the tape the current record. */
+  void read(int map) {
+    if (!isUnambiguous || tape.count(map) != previous.length || !readAsPrevious(map)) {
+      readAnew(map);
+    }
+  }
+
+  private boolean readAsPrevious(int map) {
+    int key = map + 1;
+    for (Field field : previous) {
+      if (!field.name.equals(tape.text(key))) {
+        return false;
+      }
+      field.at = key + 1;
+      for (Meaning meaning : field.meanings) {
+        positions[meaning.ordinal()] = key + 1;
+      }
+      key = tape.next(key + 1);
+    }
+    return true;
+  }
+
+  private void readAnew(int map) {
+    Arrays.fill(positions, Tape.ABSENT);
+    unused.clear();
+    previous = new Field[tape.count(map)];
+    isUnambiguous = true;
+    for (int key = map + 1, i = 0; i < previous.length; key = tape.next(key + 1), i++) {
+      Field field = field(tape.text(key));
+      previous[i] = field;
+      field.at = key + 1;
+      for (Meaning meaning : field.meanings) {
+        assign(field, meaning);
+      }
+      if (field.meanings.length == 0 && !field.isDismissed) {
+        unused.add(field);
+      }
+    }
+    for (int i = 0; i < positions.length; i++) {
+      Field source = sources[i];
+      if (positions[i] != Tape.ABSENT && source != null) {
+        source.isUsed = true;
+      }
+    }
+  }
+
+  private void assign(Field field, Meaning meaning) {
+    int i = meaning.ordinal();
+    Field rival = positions[i] == Tape.ABSENT ? null : sources[i];
+    isUnambiguous &= rival == null;
+    if (rival == null || wins(field, rival, meaning)) {
+      positions[i] = field.at;
+      sources[i] = field;
+    }
+  }
+
+  private boolean wins(Field field, Field rival, Meaning meaning) {
+    if (field.isPreferred != rival.isPreferred) {
+      return field.isPreferred;
+    } else if (tape.isNil(field.at) || tape.isNil(rival.at)) {
+      return tape.isNil(rival.at);
+    } else if (tape.hash(field.at) == tape.hash(rival.at)) {
+      return false;
+    }
+    throw ambiguous(meaning, rival.name, field.name);
+  }
+
+  static MalformedHistoryException ambiguous(Meaning meaning, String one, String other) {
+    return new MalformedHistoryException(
+        "both %s and %s could be the %s: use %s or %s"
+            .formatted(
+                RecordedOp.shown(one),
+                RecordedOp.shown(other),
+                meaning.word(),
+                option(meaning, one),
+                option(meaning, other)));
+  }
+
+  /** Returns the option that gives a field a meaning. */
+  static String option(Meaning meaning, String name) {
+    return "--field " + quoted(meaning.word() + "=" + RecordedOp.shown(name));
+  }
+
+  /** Quotes an argument for a shell if it needs that. */
+  static String quoted(String argument) {
+    return argument.matches("[\\w=.,@:/-]+")
+        ? argument
+        : "'" + argument.replace("'", "'\\''") + "'";
+  }
+
+  /** Returns the position of a meaning's value in the current record, or {@link Tape#ABSENT}. */
+  int at(Meaning meaning) {
+    return positions[meaning.ordinal()];
+  }
+
+  /** Returns whether any record so far had a field with this meaning. */
+  boolean has(Meaning meaning) {
+    return sources[meaning.ordinal()] != null;
+  }
+
+  /** Returns the name of the last field that had this meaning. */
+  String nameOf(Meaning meaning) {
+    Field source = sources[meaning.ordinal()];
+    return source == null ? meaning.word() : source.name;
+  }
+
+  /** Returns the fields of the current record that have no meaning, but might need one. */
+  List<Field> unused() {
+    return unused;
+  }
+
+  /** Rejects an option that names a field which the file does not have. */
+  void requireNamedFields() {
+    var named = new ArrayList<>(options.fields().values());
+    named.addAll(options.ignoredFields());
+    for (String name : named) {
+      if (!name.isEmpty() && !fields.containsKey(name)) {
+        throw new MalformedHistoryException(
+            "an option names the field %s, but %s"
+                .formatted(
+                    RecordedOp.shown(name),
+                    fields.isEmpty()
+                        ? "the ops of this file have no named fields"
+                        : "the fields are " + names(fields.keySet().stream())));
+      }
+    }
+  }
+
+  /** Returns the mapping in one line; empty if the file has no named fields. */
+  Optional<String> note() {
+    var used = new ArrayList<String>();
+    for (Meaning meaning : MEANINGS) {
+      for (Field field : fields.values()) {
+        if (field.isUsed && !meaning.isOwn() && List.of(field.meanings).contains(meaning)) {
+          String word = meaning.word();
+          used.add(word.equals(field.name) ? word : word + "=" + RecordedOp.shown(field.name));
+        }
+      }
+    }
+    var others = new ArrayList<String>();
+    for (Field field : fields.values()) {
+      if (!field.isUsed) {
+        others.add(field.name);
+      }
+    }
+    String rest = others.isEmpty() ? "" : "; unused: " + names(others.stream());
+    return used.isEmpty()
+        ? Optional.empty()
+        : Optional.of("fields " + String.join(", ", used) + rest);
+  }
+
+  /** Lists names for a message. */
+  static String names(Stream<String> names) {
+    List<String> all = names.toList();
+    return all.stream().limit(SHOWN_FIELDS).map(RecordedOp::shown).collect(joining(", "))
+        + (all.size() > SHOWN_FIELDS ? " and " + (all.size() - SHOWN_FIELDS) + " more" : "");
+  }
+}

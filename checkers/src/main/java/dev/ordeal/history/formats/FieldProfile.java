@@ -1,0 +1,121 @@
+package dev.ordeal.history.formats;
+
+import dev.ordeal.history.Op.Type;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What the values of one unused field look like in the ops of clients. This class is mutable. */
+final class FieldProfile {
+  /** The words of a name which show that a field only describes how an operation ran. */
+  private static final Set<String> DESCRIPTIVE =
+      Set.of(
+          ("node host hostname server replica peer endpoint region zone level logger latency"
+                  + " duration elapsed attempt attempts retries trace span exception debug")
+              .split(" "));
+
+  private static final Set<String> IDENTIFYING = Set.of("id", "uuid", "seq", "row", "line");
+
+  /** Whether values repeat is decided by this many operations. */
+  private static final int SAMPLE = 10_000;
+
+  /** With this many different values and no repeated one, a field identifies operations. */
+  private static final int MANY = 20;
+
+  final String name;
+  final boolean isDescriptive;
+  private final boolean isIdentifying;
+
+  /** The functions whose invocations have this field. */
+  final Set<String> inputs = new HashSet<>();
+
+  /** The functions whose successful completions have a value that the invocation lacks. */
+  final Set<String> outputs = new HashSet<>();
+
+  private final Set<Long> sample = new HashSet<>();
+  private final ByProcess invoked = new ByProcess(0);
+  private final ByProcess lastTimes = new ByProcess(Long.MIN_VALUE);
+  private long first;
+  private double latest = Double.NEGATIVE_INFINITY;
+  private int booleans;
+  private boolean repeats;
+  private boolean goesBack;
+  private boolean goesBackInProcess;
+  int count;
+  boolean varies;
+  boolean changesInOperation;
+  boolean isScalar = true;
+  boolean isTime = true;
+  boolean isDate = true;
+
+  FieldProfile(String name) {
+    this.name = name;
+    List<String> words =
+        List.of(
+            name.replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT).split("[^a-z]+"));
+    isDescriptive = words.stream().anyMatch(DESCRIPTIVE::contains);
+    isIdentifying = words.stream().anyMatch(IDENTIFYING::contains);
+  }
+
+  /**
+   * Records a value that is not nil.
+   *
+   * @param isWhole whether the record has no separate invocation
+   */
+  void add(Tape tape, int at, RecordedOp op, boolean isWhole) {
+    long hash = tape.hash(at);
+    first = count++ == 0 ? hash : first;
+    varies |= hash != first;
+    isScalar &= tape.kind(at) < Tape.LIST;
+    if (isDescriptive) {
+      return;
+    }
+    boolean isInvocation = op.type == Type.INVOKE;
+    long before = invoked.put(op.process, isInvocation ? hash : 0);
+    if (isInvocation || isWhole) {
+      inputs.add(op.f);
+      repeats |= sample.size() < SAMPLE && !sample.add(hash);
+    }
+    changesInOperation |= !isInvocation && before != 0 && before != hash;
+    if (op.type == Type.OK && before != hash) {
+      outputs.add(op.f);
+      booleans |= tape.kind(at) == Tape.BOOLEAN ? 1 << (int) tape.number(at) : 0;
+    }
+    if (isTime) {
+      addTime(tape.kind(at) < Tape.LIST ? tape.object(at) : "", op.process);
+    }
+  }
+
+  private void addTime(@Nullable Object value, int process) {
+    Number time = Timestamps.of(value);
+    if (time == null) {
+      isTime = false;
+      isDate = false;
+      return;
+    }
+    isDate &= value instanceof String text && text.indexOf(':') > 0;
+    double now = time.doubleValue();
+    goesBack |= now < latest;
+    latest = Math.max(latest, now);
+    long before = lastTimes.put(process, Double.doubleToLongBits(now));
+    goesBackInProcess |= before != Long.MIN_VALUE && now < Double.longBitsToDouble(before);
+  }
+
+  /** Returns whether these look like times that contradict the order of the lines. */
+  boolean contradictsLines() {
+    return isTime && goesBack && (isDate || (changesInOperation && !goesBackInProcess));
+  }
+
+  /** Returns whether the values could name the objects that the operations work on. */
+  boolean couldBeKey() {
+    boolean isId = !repeats && (isIdentifying || sample.size() >= MANY);
+    return isScalar && !isDate && !changesInOperation && sample.size() > 1 && !isId;
+  }
+
+  /** Returns whether successful completions have both true and false. */
+  boolean couldBeOutcome() {
+    return booleans == 3;
+  }
+}

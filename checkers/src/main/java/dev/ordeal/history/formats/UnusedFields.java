@@ -1,0 +1,158 @@
+package dev.ordeal.history.formats;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.ordeal.history.MalformedHistoryException;
+import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.formats.FieldMapping.Field;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Rejects a file in which a meaning is missing while an unused field could have it, because
+ * ignoring that field could change the verdict. It decides by the values of the field, not by its
+ * name. This class is mutable.
+ */
+final class UnusedFields {
+  static final Set<String> WITHOUT_INPUT = Set.of("read", "get");
+  private static final Set<String> WITHOUT_OUTPUT = Set.of("write", "put");
+
+  private final FieldMapping mapping;
+  private final Tape tape;
+  private final Map<Field, FieldProfile> profiles = new LinkedHashMap<>();
+  private final Set<String> withInput = new HashSet<>();
+  private final Set<String> withResult = new HashSet<>();
+  private final ByProcess inputs = new ByProcess(0);
+  private boolean hasOwnInvocations;
+  private boolean hasOtherThanTransactions;
+  private int records;
+
+  UnusedFields(FieldMapping mapping, Tape tape) {
+    this.mapping = mapping;
+    this.tape = tape;
+  }
+
+  /**
+   * Observes the current record, which belongs to a client.
+   *
+   * @param isWhole whether the record has no separate invocation
+   */
+  void observe(RecordedOp op, boolean isWhole, int input, int output) {
+    records++;
+    hasOwnInvocations |= op.type == Type.INVOKE;
+    List<Field> unused = mapping.unused();
+    for (int i = 0; i < unused.size(); i++) {
+      Field field = unused.get(i);
+      if (!tape.isNil(field.at)) {
+        profiles
+            .computeIfAbsent(field, one -> new FieldProfile(one.name))
+            .add(tape, field.at, op, isWhole);
+      }
+    }
+    if (profiles.isEmpty()) {
+      return;
+    }
+    hasOtherThanTransactions |= !op.f.equals("txn");
+    long asked = isWhole ? tape.hash(input) : inputs.put(op.process, tape.hash(input));
+    if (!tape.isNil(input)) {
+      withInput.add(op.f);
+    }
+    if (op.type == Type.OK
+        && !tape.isNil(output)
+        && (tape.hash(output) != asked || WITHOUT_INPUT.contains(op.f) || op.f.equals("txn"))) {
+      withResult.add(op.f);
+    }
+  }
+
+  /** Rejects the file if an unused field could have a meaning that is missing. */
+  void check() {
+    var names = new ArrayList<String>();
+    var options = new ArrayList<String>();
+    var doubts = new ArrayList<String>();
+    Set<Meaning> offered = EnumSet.noneOf(Meaning.class);
+    for (FieldProfile field : profiles.values()) {
+      List<Meaning> possible = meanings(field);
+      if (!possible.isEmpty()) {
+        names.add(field.name);
+        Optional<Meaning> fresh = possible.stream().filter(offered::add).findFirst();
+        fresh.ifPresent(meaning -> options.add(FieldMapping.option(meaning, field.name)));
+        doubts.add(
+            RecordedOp.shown(field.name)
+                + " (the "
+                + possible.stream().map(Meaning::word).collect(joining(" or "))
+                + "?)");
+      }
+    }
+    if (!names.isEmpty()) {
+      throw new MalformedHistoryException(
+          ("the verdict may depend on unused fields: %s. Specify their meanings, as in %s, or"
+                  + " ignore them with --ignore-field %s")
+              .formatted(
+                  FieldMapping.names(doubts.stream()),
+                  String.join(" ", options),
+                  FieldMapping.quoted(String.join(",", names))));
+    }
+  }
+
+  /** Returns the missing meanings that a field could have, the likeliest first. */
+  private List<Meaning> meanings(FieldProfile field) {
+    var possible = new ArrayList<Meaning>();
+    boolean isPlain = field.varies && field.isScalar;
+    if (isPlain && field.isTime && !field.isDescriptive && !hasOwnInvocations) {
+      addIfMissing(possible, Meaning.START);
+      addIfMissing(possible, Meaning.END);
+    }
+    if (isPlain && !field.isDate) {
+      addIfMissing(possible, Meaning.PROCESS);
+    }
+    if (field.isDescriptive) {
+      return possible;
+    }
+    if (field.contradictsLines() && !mapping.has(Meaning.START)) {
+      addIfMissing(possible, Meaning.TIME);
+    }
+    if (isPlain && !field.isDate) {
+      addIfMissing(possible, Meaning.TYPE);
+    }
+    if (!field.isDate) {
+      addValues(possible, field);
+    }
+    if (hasOtherThanTransactions && field.couldBeKey()) {
+      addIfMissing(possible, Meaning.KEY);
+    }
+    return possible;
+  }
+
+  private void addValues(List<Meaning> possible, FieldProfile field) {
+    if (withInput.isEmpty() && withResult.isEmpty() && !mapping.has(Meaning.VALUE)) {
+      if (!field.inputs.isEmpty() || !field.outputs.isEmpty()) {
+        addIfMissing(possible, Meaning.VALUE);
+      }
+    } else if (field.varies || field.count < records) {
+      if (lack(field.inputs, WITHOUT_INPUT, withInput) && !mapping.isDeclared(Meaning.INPUT)) {
+        possible.add(Meaning.INPUT);
+      }
+      if ((lack(field.outputs, WITHOUT_OUTPUT, withResult) || field.couldBeOutcome())
+          && !mapping.isDeclared(Meaning.OUTPUT)) {
+        possible.add(Meaning.OUTPUT);
+      }
+    }
+  }
+
+  /** Returns whether some of the functions need a value, and none of them has one. */
+  private static boolean lack(Set<String> functions, Set<String> needless, Set<String> having) {
+    return !needless.containsAll(functions) && functions.stream().noneMatch(having::contains);
+  }
+
+  private void addIfMissing(List<Meaning> possible, Meaning meaning) {
+    if (!mapping.has(meaning) && !mapping.isDeclared(meaning)) {
+      possible.add(meaning);
+    }
+  }
+}

@@ -1,0 +1,239 @@
+package dev.ordeal.history.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One random way in which another program could write a history of a store: a layout, a syntax, and
+ * names, order and extra fields. The history's values are {@code [key value]}, and its times are
+ * whole milliseconds.
+ */
+final class Rendering {
+  enum Layout {
+    EVENTS,
+    CLIENT_AFTER_CLIENT,
+    WHOLE_OPERATIONS
+  }
+
+  enum Syntax {
+    JSON_LINES,
+    JSON_IN_AN_OBJECT,
+    JSON_IN_A_CI_LOG,
+    EDN,
+    CSV,
+    TSV,
+    JEPSEN_LOG,
+    NOTATION
+  }
+
+  /** For each meaning: the standard name, perhaps a known alternative, and unknown names. */
+  private static final Map<String, List<String>> NAMES =
+      Map.of(
+          "process", List.of("process", "client", "client_id", "session"),
+          "type", List.of("type", "Type", "status"),
+          "f", List.of("f", "op", "action"),
+          "key", List.of("key", "k", "account"),
+          "value", List.of("value", "val", "data"),
+          "input", List.of("input", "value", "request"),
+          "output", List.of("output", "result", "response"),
+          "time", List.of("time", "timestamp", "logged"),
+          "start", List.of("start", "startTime", "sent"),
+          "end", List.of("end", "end_time", "received"));
+
+  private static final List<String> EXTRAS =
+      List.of("node", "latency_ms", "request_id", "cluster", "shard", "noise");
+
+  private static final Gson GSON = new GsonBuilder().serializeNulls().create();
+  private static final long EPOCH_MILLIS = 1_772_355_600_000L;
+
+  final Layout layout;
+  final Syntax syntax;
+  private final Random random;
+  private final Map<String, String> names = new LinkedHashMap<>();
+  private final List<String> extras = new ArrayList<>();
+  private final List<String> columns = new ArrayList<>();
+  private final int timeFormat;
+
+  Rendering(Random random) {
+    this.random = random;
+    syntax = pick(List.of(Syntax.values()));
+    boolean hasFields = syntax != Syntax.JEPSEN_LOG && syntax != Syntax.NOTATION;
+    layout = pick(List.of(Layout.values()).subList(0, hasFields ? 3 : 2));
+    timeFormat = random.nextInt(4);
+    if (!hasFields) {
+      return;
+    }
+    var meanings = new ArrayList<>(List.of("process", "type", "f"));
+    meanings.addAll(layout == Layout.WHOLE_OPERATIONS ? List.of("start", "end") : List.of("time"));
+    meanings.addAll(random.nextBoolean() ? List.of("value") : List.of("input", "output"));
+    meanings.addAll(random.nextBoolean() ? List.of("key") : List.of());
+    for (String meaning : meanings) {
+      List<String> known = Objects.requireNonNull(NAMES.get(meaning));
+      names.put(meaning, random.nextInt(3) > 0 ? known.get(0) : pick(known));
+    }
+    EXTRAS.stream().filter(any -> random.nextInt(4) == 0).forEach(extras::add);
+    columns.addAll(names.values());
+    columns.addAll(extras);
+    Collections.shuffle(columns, random);
+  }
+
+  private <T> T pick(List<T> items) {
+    return items.get(random.nextInt(items.size()));
+  }
+
+  /** Returns the fields whose meaning the importer does not know by their names. */
+  List<String> unknownFields() {
+    return columns.stream().filter(name -> Meaning.ofField(name) == null).toList();
+  }
+
+  /** Returns options that explain every field. */
+  ImportOptions options() {
+    ImportOptions options = ImportOptions.standard();
+    for (var name : names.entrySet()) {
+      options = options.withField(name.getKey(), name.getValue());
+    }
+    for (String extra : extras) {
+      options = options.ignoringField(extra);
+    }
+    return options;
+  }
+
+  String text(History history) {
+    var ops = new ArrayList<>(history.stream().toList());
+    if (layout == Layout.CLIENT_AFTER_CLIENT) {
+      ops.sort(Comparator.comparingInt(Op::process));
+    } else if (layout == Layout.WHOLE_OPERATIONS) {
+      ops.removeIf(op -> op.type() == Op.Type.INVOKE);
+      Collections.shuffle(ops, random);
+    }
+    Stream<Map<String, @Nullable Object>> records = ops.stream().map(op -> record(history, op));
+    return switch (syntax) {
+      case JSON_LINES -> lines(records, GSON::toJson);
+      case JSON_IN_AN_OBJECT -> GSON.toJson(Map.of("name", "test", "ops", records.toList()));
+      case JSON_IN_A_CI_LOG ->
+          "09:00:00 Started\n" + lines(records, one -> "09:00:01 " + GSON.toJson(one));
+      case EDN -> lines(records, EdnPrinter::text);
+      case CSV -> table(records, random.nextBoolean() ? "," : ";");
+      case TSV -> table(records, "\t");
+      case JEPSEN_LOG -> lines(ops.stream(), Rendering::logged);
+      case NOTATION -> lines(ops.stream(), op -> op.withTime(op.time() + 1_000_000).toString());
+    };
+  }
+
+  byte[] bytes(String text) throws IOException {
+    if (random.nextInt(4) > 0) {
+      return text.getBytes(UTF_8);
+    }
+    var out = new ByteArrayOutputStream();
+    try (var gzip = new GZIPOutputStream(out)) {
+      gzip.write(text.getBytes(UTF_8));
+    }
+    return out.toByteArray();
+  }
+
+  private static <T> String lines(Stream<T> items, Function<T, String> line) {
+    return items.map(line).collect(joining("\n", "", "\n"));
+  }
+
+  private String table(Stream<Map<String, @Nullable Object>> records, String separator) {
+    return String.join(separator, columns)
+        + "\n"
+        + lines(
+            records, one -> one.values().stream().map(Rendering::cell).collect(joining(separator)));
+  }
+
+  private static String cell(@Nullable Object value) {
+    return value instanceof List
+        ? '"' + GSON.toJson(value).replace("\"", "\"\"") + '"'
+        : Objects.toString(value, "");
+  }
+
+  private static String logged(Op op) {
+    // A second per op, because the times of a log may be out of order by a few milliseconds.
+    return "[2026/03/01 12:00:00] %s INFO jepsen.util - %d\t:%s\t:%s\t%s"
+        .formatted(
+            Instant.ofEpochMilli(EPOCH_MILLIS + op.time() / 1_000),
+            op.process(),
+            type(op),
+            op.f(),
+            EdnPrinter.text(op.value()));
+  }
+
+  private static String type(Op op) {
+    return op.type().name().toLowerCase(Locale.ROOT);
+  }
+
+  private Map<String, @Nullable Object> record(History history, Op op) {
+    Op invocation = op.type() == Op.Type.INVOKE ? op : history.invocation(op);
+    boolean hasInput = layout == Layout.WHOLE_OPERATIONS || op.type() == Op.Type.INVOKE;
+    var meant = new LinkedHashMap<String, @Nullable Object>();
+    meant.put("process", op.process());
+    meant.put("type", type(op));
+    meant.put("f", op.f());
+    meant.put("key", ((List<?>) Objects.requireNonNull(op.value())).get(0));
+    meant.put("value", value(op));
+    meant.put("input", hasInput ? value(invocation) : null);
+    meant.put("output", op.type() == Op.Type.OK && op.f().equals("read") ? value(op) : null);
+    meant.put("time", time(op));
+    meant.put("start", time(invocation));
+    meant.put("end", time(op));
+    var named = new LinkedHashMap<String, @Nullable Object>();
+    columns.forEach(column -> named.put(column, null));
+    names.forEach((meaning, name) -> named.put(name, meant.get(meaning)));
+    extras.forEach(extra -> named.put(extra, extra(extra, op, invocation)));
+    return named;
+  }
+
+  private @Nullable Object value(Op op) {
+    return names.containsKey("key")
+        ? ((List<?>) Objects.requireNonNull(op.value())).get(1)
+        : op.value();
+  }
+
+  private Object time(Op op) {
+    long millis = op.time() / 1_000_000;
+    return switch (timeFormat) {
+      case 0 -> op.time() + 1_000_000;
+      case 1 -> EPOCH_MILLIS + millis;
+      case 2 -> (EPOCH_MILLIS + millis) / 1000.0;
+      default ->
+          DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSZ", Locale.ROOT)
+              .withZone(ZoneOffset.ofHours(op.process() % 3))
+              .format(Instant.ofEpochMilli(EPOCH_MILLIS + millis));
+    };
+  }
+
+  private Object extra(String name, Op op, Op invocation) {
+    return switch (name) {
+      case "node" -> "n" + op.process() % 3;
+      case "latency_ms" -> (op.time() - invocation.time()) / 1_000_000;
+      case "request_id" -> invocation.index();
+      case "cluster" -> "staging";
+      case "shard" -> invocation.index() % 2;
+      default -> random.nextInt(1000);
+    };
+  }
+}

@@ -1,0 +1,32 @@
+package dev.ordeal.nemesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.testing.TextFuzzer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The damaged text of a plan is parsed or rejected: no other exception, and no hang. */
+class PlanFuzzTest {
+
+  @Test
+  void damaged_plans_are_parsed_or_rejected() {
+    fuzz(2_000);
+  }
+
+  @Test
+  @Tag("long")
+  void many_more_are() {
+    fuzz(200_000);
+  }
+
+  private static void fuzz(int seeds) {
+    int rejected =
+        TextFuzzer.run(
+            seeds,
+            seed -> new RandomPlans(seed).plan(2).text(),
+            Plan::parse,
+            IllegalArgumentException.class);
+    assertThat(rejected).isBetween(seeds / 10, seeds - seeds / 100);
+  }
+}
