@@ -234,8 +234,14 @@ public final class VerdictText {
   }
 
   private static String counts(History history) {
-    long operations = history.invocations().count();
-    long open = history.invocations().filter(at -> history.partner(at) < 0).count();
+    int operations = 0;
+    int open = 0;
+    for (int at = 0; at < history.size(); at++) {
+      if (history.type(at) == Op.Type.INVOKE && history.process(at) != Op.NEMESIS) {
+        operations++;
+        open += history.partner(at) < 0 ? 1 : 0;
+      }
+    }
     return operations
         + (operations == 1 ? " operation" : " operations")
         + (open == 0 ? "" : ", " + open + " still in flight")

@@ -37,6 +37,7 @@ class LauncherIT {
     launcher = copy(Path.of("..", "bin", NAME), root.resolve("bin").resolve(NAME));
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    environment.put("XDG_CACHE_HOME", temp.resolve("my cache").toString());
   }
 
   @Test
@@ -52,6 +53,12 @@ class LauncherIT {
     var result = run(launcher, "check", "my history.edn", "--model", "register");
     assertThat(result.output()).contains("INVALID");
     assertThat(result.code()).isEqualTo(1);
+    if (!OS.WINDOWS.isCurrentOs()) {
+      // The first check has stored an archive, which works with any collector.
+      environment.put("JAVA_OPTS", "-Xshare:on -XX:+UseParallelGC -Xlog:class+load");
+      assertThat(run(launcher, "--version").output())
+          .contains("dev.ordeal.results.cli.Main source: shared objects file");
+    }
   }
 
   @Test

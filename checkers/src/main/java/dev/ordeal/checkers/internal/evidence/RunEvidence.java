@@ -69,7 +69,9 @@ public final class RunEvidence {
       gaps.addAll(standstills.silences(roles.momentary()));
     }
     var notes = new ArrayList<>(standstills.unmet(faults.unmet()));
-    notes.addAll(Successes.of(timeline).nevers());
+    if (tallies.values().stream().anyMatch(tally -> tally.ok() == 0)) {
+      notes.addAll(Successes.of(timeline).nevers());
+    }
     if (timeline.kinds().isEmpty() && !roles.others().isEmpty()) {
       notes.add(
           "The nemesis injected no recognised fault; its operations were: "
@@ -93,11 +95,16 @@ public final class RunEvidence {
   private static Map<String, Tally> tallies(History history) {
     var counts = new LinkedHashMap<String, int[]>();
     for (int at = 0; at < history.size(); at++) {
-      if (isInvocation(history, at)) {
-        int outcome = history.outcome(at).ordinal();
-        counts.computeIfAbsent(history.f(at), any -> new int[TYPES])[outcome]++;
+      if (history.type(at) == Op.Type.INVOKE && history.process(at) != Op.NEMESIS) {
+        int[] outcomes = counts.get(history.f(at));
+        if (outcomes == null) {
+          outcomes = new int[TYPES];
+          counts.put(history.f(at), outcomes);
+        }
+        outcomes[history.outcome(at).ordinal()]++;
       }
     }
+    counts.keySet().removeIf(Observers::isObservation);
     var tallies = new LinkedHashMap<String, Tally>();
     counts.forEach(
         (f, by) -> {
@@ -107,10 +114,6 @@ public final class RunEvidence {
           tallies.put(f, new Tally(ok + fail + info, ok, fail, info));
         });
     return tallies;
-  }
-
-  private static boolean isInvocation(History history, int at) {
-    return history.type(at) == Op.Type.INVOKE && Observers.isLoad(history, at);
   }
 
   private static List<Gap> missedPoints(PointTable table) {

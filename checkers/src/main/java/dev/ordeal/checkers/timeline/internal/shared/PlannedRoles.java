@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.timeline.internal.shared;
 
 import dev.ordeal.history.History;
-import dev.ordeal.history.Op;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -18,8 +17,10 @@ final class PlannedRoles {
 
   PlannedRoles(History history) {
     var kindById = new HashMap<String, String>();
-    for (int at = 0; at < history.size(); at++) {
-      if (history.process(at) != Op.NEMESIS || history.type(at).completes()) {
+    for (int at = history.nextOfNemesis(0);
+        at < history.size();
+        at = history.nextOfNemesis(at + 1)) {
+      if (history.type(at).completes()) {
         continue;
       }
       String f = history.f(at);

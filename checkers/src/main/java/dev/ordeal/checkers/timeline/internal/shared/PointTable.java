@@ -90,9 +90,10 @@ public record PointTable(
     History history = timeline.history();
     var found = new LinkedHashMap<String, Found>();
     Map<?, ?> last = null;
-    for (int at = 0; at < history.size(); at++) {
-      if (history.process(at) == Op.NEMESIS
-          && history.type(at).completes()
+    for (int at = history.nextOfNemesis(0);
+        at < history.size();
+        at = history.nextOfNemesis(at + 1)) {
+      if (history.type(at).completes()
           && history.f(at).equals(MARK)
           && history.value(at) instanceof Map<?, ?> value
           && value.containsKey(FOUND)) {

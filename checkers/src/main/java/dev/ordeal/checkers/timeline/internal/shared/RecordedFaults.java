@@ -41,15 +41,16 @@ public final class RecordedFaults implements FaultRoles {
   public RecordedFaults(History history) {
     planned = new PlannedRoles(history);
     var late = new HashSet<String>();
-    for (int at = 0; at < history.size(); at++) {
-      if (history.process(at) != Op.NEMESIS) {
+    for (int at = history.nextOfNemesis(0);
+        at < history.size();
+        at = history.nextOfNemesis(at + 1)) {
+      last = at;
+      if (names.size() < FUNCTIONS_MAX && !names.containsKey(history.f(at))) {
+        names.put(history.f(at), FaultName.of(history.f(at)));
+        late.add(history.f(at));
+      }
+      if (at + 1 < history.size() && history.process(at + 1) != Op.NEMESIS) {
         late.clear();
-      } else {
-        last = at;
-        if (names.size() < FUNCTIONS_MAX && !names.containsKey(history.f(at))) {
-          names.put(history.f(at), FaultName.of(history.f(at)));
-          late.add(history.f(at));
-        }
       }
     }
     names.forEach(

@@ -4,7 +4,6 @@ import dev.ordeal.checkers.timeline.internal.shared.FailedStep.Type;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline.SkippedTurn;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline.Watch;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,8 +37,10 @@ final class TimelineReader {
 
   static FaultTimeline read(History history, FaultRoles roles, Map<String, String> kinds) {
     var reader = new TimelineReader(history, roles);
-    for (int at = 0; at < history.size(); at++) {
-      if (history.process(at) == Op.NEMESIS && !history.type(at).completes()) {
+    for (int at = history.nextOfNemesis(0);
+        at < history.size();
+        at = history.nextOfNemesis(at + 1)) {
+      if (!history.type(at).completes()) {
         reader.add(at);
       }
     }

@@ -202,10 +202,7 @@ final class Dependencies {
    * transaction must be a single event. Transactions on or after a cycle are omitted.
    */
   int[] inOrder(IntToLongFunction figure) {
-    int[] waits = new int[graph.vertices()];
-    for (int edge = 0; edge < graph.edges(); edge++) {
-      waits[graph.to(edge)]++;
-    }
+    int[] waits = inDegrees();
     // Completion times are not transactions, so they are processed as early as possible.
     var free =
         new PriorityQueue<Integer>(
@@ -225,6 +222,34 @@ final class Dependencies {
       }
     }
     return order.toArray();
+  }
+
+  /** Returns the transactions in any topological order, except those on or after a cycle. */
+  int[] inOrder() {
+    int[] waits = inDegrees();
+    int[] free = new int[waits.length];
+    int size = 0;
+    for (int vertex = 0; vertex < waits.length; vertex++) {
+      if (waits[vertex] == 0) {
+        free[size++] = vertex;
+      }
+    }
+    for (int at = 0; at < size; at++) {
+      for (int edge = graph.first(free[at]); edge != Digraph.NONE; edge = graph.next(edge)) {
+        if (--waits[graph.to(edge)] == 0) {
+          free[size++] = graph.to(edge);
+        }
+      }
+    }
+    return IntStream.of(free).limit(size).filter(vertex -> txn(vertex) >= 0).toArray();
+  }
+
+  private int[] inDegrees() {
+    int[] degrees = new int[graph.vertices()];
+    for (int edge = 0; edge < graph.edges(); edge++) {
+      degrees[graph.to(edge)]++;
+    }
+    return degrees;
   }
 
   /** Converts a cycle of vertices to a cycle of dependencies between transactions. */
