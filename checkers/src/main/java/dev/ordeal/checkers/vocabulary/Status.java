@@ -25,9 +25,10 @@ enum Status {
 
   private static final Set<Long> SUCCESS_NUMBERS = Set.of(1L, 200L, 201L, 202L, 204L);
   private static final Set<String> SUCCESS_WORDS =
-      Set.of("true", "ok", "yes", "done", "success", "stored", "accepted", "allowed", "granted");
+      Set.of(
+          "true", "t", "ok", "yes", "done", "success", "stored", "accepted", "allowed", "granted");
   private static final Set<String> NEGATIVE_WORDS =
-      Set.of("false", "no", "nil", "null", "locked", "exists");
+      Set.of("false", "f", "no", "nil", "null", "locked", "exists");
   private static final Pattern ERROR_WORDS =
       Pattern.compile(
           "\\W?(err|error|fail|failed|failure|busy|denied|rejected|refused|full|timeout|conflict"

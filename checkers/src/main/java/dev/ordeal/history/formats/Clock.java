@@ -3,7 +3,8 @@ package dev.ordeal.history.formats;
 /**
  * Converts the timestamps of an imported history to nanoseconds. Whole numbers are read as
  * nanoseconds, as in Jepsen. If any timestamp has a fraction, all are read as seconds. Absolute
- * timestamps (dates, or Unix times in any unit) are made relative to the earliest one in the file.
+ * timestamps (dates, or Unix times in any unit) and negative ones are made relative to the earliest
+ * one in the file.
  */
 final class Clock {
   private static final long NONE = RecordedOp.NONE;
@@ -41,34 +42,34 @@ final class Clock {
       boolean isDecimal = ops.isDecimalTime(at);
       double time = isDecimal ? Double.longBitsToDouble(ops.time(at)) : (double) ops.time(at);
       hasFractions |= isDecimal && time != Math.rint(time);
-      largest = Math.max(largest, time);
+      largest = Math.max(largest, Math.abs(time));
     }
     double fractionUnit = hasFractions ? SECOND : 0;
     while (fractionUnit > 1 && largest * fractionUnit > MOST_SECONDS * SECOND) {
       fractionUnit /= 1000;
     }
     long earliest = Long.MAX_VALUE;
-    long latest = NONE;
+    long latest = Long.MIN_VALUE;
     for (int at = 0; at < ops.size(); at++) {
       long time = whole(ops.time(at), ops.isDecimalTime(at), fractionUnit);
       ops.setTime(at, time);
       earliest = time == NONE ? earliest : Math.min(earliest, time);
-      latest = Math.max(latest, time);
+      latest = time == NONE ? latest : Math.max(latest, time);
     }
-    if (latest == NONE) {
+    if (latest < earliest) {
       return false;
     }
     long unit =
         hasFractions || areNanoseconds ? 1 : unit(earliest, (latest - earliest) / ops.size());
     boolean areDates = unit > 1 || earliest >= LONGEST;
-    for (int at = 0; areDates && at < ops.size(); at++) {
+    for (int at = 0; (areDates || earliest < 0) && at < ops.size(); at++) {
       ops.setTime(at, ops.time(at) == NONE ? NONE : (ops.time(at) - earliest) * unit);
     }
     return areDates;
   }
 
   private static long whole(long time, boolean isDecimal, double unit) {
-    if (time < 0) {
+    if (time == NONE) {
       return NONE;
     }
     double number = isDecimal ? Double.longBitsToDouble(time) : (double) time;

@@ -47,6 +47,7 @@ final class FieldMapping {
 
   private final ImportOptions options;
   private final Tape tape;
+  private final boolean isEndDuration;
   private final Map<String, Field> fields = new LinkedHashMap<>();
 
   /** The fields of the previous record, which the next one usually has in the same order. */
@@ -55,6 +56,9 @@ final class FieldMapping {
   /** Whether no two of them had the same meaning. */
   private boolean isUnambiguous;
 
+  /** The declared names that may lead into nested maps, such as {@code request.key}. */
+  private final List<String> paths = new ArrayList<>();
+
   private final int[] positions = new int[MEANINGS.length];
   private final @Nullable Field[] sources = new Field[MEANINGS.length];
   private final List<Field> unused = new ArrayList<>();
@@ -62,11 +66,24 @@ final class FieldMapping {
   FieldMapping(ImportOptions options, Tape tape) {
     this.options = options;
     this.tape = tape;
+    isEndDuration =
+        isDeclared(Meaning.END)
+            && FieldProfile.namesDuration(options.fields().getOrDefault("end", ""));
+    for (String name : options.fields().values()) {
+      if (name.indexOf('.') > 0) {
+        paths.add(name);
+      }
+    }
   }
 
   /** Returns whether an option says which field has this meaning, or that none has. */
   boolean isDeclared(Meaning meaning) {
     return options.fields().containsKey(meaning.word());
+  }
+
+  /** Returns whether an option declares a field as the end whose name is that of a duration. */
+  boolean isEndDuration() {
+    return isEndDuration;
   }
 
   /** Returns the meanings of a name, without recording that it occurs. */
@@ -105,6 +122,27 @@ final class FieldMapping {
     var field = new Field(name, meaningsOf(name), isPreferred, isDismissed);
     fields.put(name, field);
     return field;
+  }
+
+  /** Returns the position of a map in which the nested fields that options name are fields too. */
+  int flattened(int map) {
+    if (paths.isEmpty()) {
+      return map;
+    }
+    var flat = new LinkedHashMap<String, @Nullable Object>();
+    flatten("", tape.object(map), flat);
+    int at = tape.size();
+    tape.add(flat);
+    return at;
+  }
+
+  private void flatten(String path, @Nullable Object value, Map<String, @Nullable Object> flat) {
+    String prefix = path.isEmpty() ? "" : path + ".";
+    if (value instanceof Map<?, ?> map && paths.stream().anyMatch(one -> one.startsWith(prefix))) {
+      map.forEach((name, item) -> flatten(prefix + name, item, flat));
+    } else {
+      flat.put(path, value);
+    }
   }
 
   /** Makes the map at a position of the tape the current record. */

@@ -1,6 +1,7 @@
 package dev.ordeal.history.formats;
 
 import dev.ordeal.history.Op.Type;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -13,10 +14,12 @@ final class FieldProfile {
   private static final Set<String> DESCRIPTIVE =
       Set.of(
           ("node host hostname server replica peer endpoint region zone level logger latency"
-                  + " duration elapsed attempt attempts retries trace span exception debug")
+                  + " duration elapsed attempt attempts retries trace span debug")
               .split(" "));
 
-  private static final Set<String> IDENTIFYING = Set.of("id", "uuid", "seq", "row", "line");
+  private static final Set<String> IDENTIFYING =
+      Set.of("id", "uuid", "seq", "row", "line", "column", "unnamed");
+  private static final Set<String> DURATIONS = Set.of("latency", "duration", "elapsed");
 
   /** Whether values repeat is decided by this many operations. */
   private static final int SAMPLE = 10_000;
@@ -40,6 +43,7 @@ final class FieldProfile {
   private long first;
   private double latest = Double.NEGATIVE_INFINITY;
   private int booleans;
+  private int trueOrFalse;
   private boolean repeats;
   private boolean goesBack;
   private boolean goesBackInProcess;
@@ -52,11 +56,17 @@ final class FieldProfile {
 
   FieldProfile(String name) {
     this.name = name;
-    List<String> words =
-        List.of(
-            name.replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT).split("[^a-z]+"));
-    isDescriptive = words.stream().anyMatch(DESCRIPTIVE::contains);
-    isIdentifying = words.stream().anyMatch(IDENTIFYING::contains);
+    isDescriptive = !Collections.disjoint(words(name), DESCRIPTIVE);
+    isIdentifying = !Collections.disjoint(words(name), IDENTIFYING);
+  }
+
+  private static List<String> words(String name) {
+    return List.of(
+        name.replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT).split("[^a-z]+"));
+  }
+
+  static boolean namesDuration(String name) {
+    return !Collections.disjoint(words(name), DURATIONS);
   }
 
   /**
@@ -81,7 +91,10 @@ final class FieldProfile {
     changesInOperation |= !isInvocation && before != 0 && before != hash;
     if (op.type == Type.OK && before != hash) {
       outputs.add(op.f);
-      booleans |= tape.kind(at) == Tape.BOOLEAN ? 1 << (int) tape.number(at) : 0;
+      if (tape.kind(at) == Tape.BOOLEAN) {
+        booleans |= 1 << (int) tape.number(at);
+        trueOrFalse++;
+      }
     }
     if (isTime) {
       addTime(tape.kind(at) < Tape.LIST ? tape.object(at) : "", op.process);
@@ -108,14 +121,22 @@ final class FieldProfile {
     return isTime && goesBack && (isDate || (changesInOperation && !goesBackInProcess));
   }
 
-  /** Returns whether the values could name the objects that the operations work on. */
-  boolean couldBeKey() {
-    boolean isId = !repeats && (isIdentifying || sample.size() >= MANY);
-    return isScalar && !isDate && !changesInOperation && sample.size() > 1 && !isId;
+  /** Returns whether each operation has a value of its own, which only identifies it. */
+  boolean isId() {
+    return !repeats && sample.size() > 1 && (isIdentifying || sample.size() >= MANY);
   }
 
-  /** Returns whether successful completions have both true and false. */
-  boolean couldBeOutcome() {
-    return booleans == 3;
+  /** Returns whether the values could name the objects that the operations work on. */
+  boolean couldBeKey() {
+    return isScalar && !isDate && !changesInOperation && sample.size() > 1 && !isId();
+  }
+
+  /**
+   * Returns whether a boolean tells successful completions apart.
+   *
+   * @param successes the number of such completions of the {@link #outputs}
+   */
+  boolean couldBeOutcome(long successes) {
+    return booleans == 3 || (booleans != 0 && trueOrFalse < successes);
   }
 }

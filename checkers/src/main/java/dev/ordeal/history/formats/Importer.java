@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds a well-formed history from the ops of a file in any format. This class is mutable.
  *
- * <p>{@link LineOrder} determines the order of the ops. If an op's time is missing, negative or not
- * later than that of the previous op, the op is placed one nanosecond after the previous op. In a
- * file without any times, the distance is one millisecond. Two ops keep equal times only if their
- * order is unknown. If no order between clients is known at all, every op has the time 0.
+ * <p>{@link LineOrder} determines the order of the ops. If an op's time is missing or not later
+ * than that of the previous op, the op is placed one nanosecond after the previous op. In a file
+ * without any times, the distance is one millisecond. Two ops keep equal times only if their order
+ * is unknown. If no order between clients is known at all, every op has the time 0.
  *
  * <p>A process that continues after an {@code info} gets a new number, which is higher than all
  * numbers in the file. {@link ImportedNemesis} pairs the ops of the nemesis, and {@link
@@ -100,7 +100,7 @@ final class Importer {
       hasFaultsOfClients |= op.type == Type.INFO && FaultNames.isFault(op.f);
     }
     hasSpans |= op.beginsSpan;
-    timed += op.time < 0 ? 0 : 1;
+    timed += op.time == RecordedOp.NONE ? 0 : 1;
     ops.add(op);
   }
 

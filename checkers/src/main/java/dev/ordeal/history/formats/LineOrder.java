@@ -32,6 +32,9 @@ final class LineOrder {
   /** A client with this many operations in one block of lines may be a log of its own. */
   private static final int LONG_BLOCK = 10;
 
+  private static final int FORWARD = 1;
+  private static final int BACKWARD = 2;
+
   /** The criterion by which the ops were sorted. */
   enum By {
     INDEX("sorted by its indexes instead of its line order"),
@@ -71,21 +74,62 @@ final class LineOrder {
           "--order lines does not apply to operations with a start and an end: omit it");
     }
     for (int at = 0; at < ops.size(); at++) {
-      if (ops.end(at) < ops.start(at)) {
+      if (ops.start(at) == RecordedOp.NONE) {
         throw new MalformedHistoryException(
-            "line " + ops.line(at) + ": the operation ends before it starts");
+            "line " + ops.line(at) + ": this op has no time, but others have a start and an end");
+      } else if (ops.end(at) < ops.start(at)) {
+        throw new MalformedHistoryException(
+            "line "
+                + ops.line(at)
+                + ": the operation ends before it starts. If it never ended, leave its end empty");
       }
     }
     int back = firstBack();
     int line = back < 0 ? 0 : ops.line(back);
+    int directions = directions();
+    if (directions == BACKWARD) {
+      ops.sortBy(at -> -ops.line(at));
+    }
     // If a client's operation starts when its previous one ends, that end must come first.
     ops.sortBy(ops::end);
     ops.sortBy(ops::start);
+    if (directions != FORWARD && directions != BACKWARD) {
+      refuseSimultaneousOperations();
+    }
     byTime();
     if (back >= 0 && asked == Order.TOLD_BY_FILE) {
       refuseClocksFarApart(line);
     }
     return By.SPANS;
+  }
+
+  /** Returns in which directions the starts of each client's operations follow the lines. */
+  private int directions() {
+    var starts = new ByProcess(RecordedOp.NONE);
+    int directions = 0;
+    for (int at = 0; at < ops.size(); at++) {
+      long before = starts.put(ops.process(at), ops.start(at));
+      if (before != RecordedOp.NONE && before != ops.start(at)) {
+        directions |= before < ops.start(at) ? FORWARD : BACKWARD;
+      }
+    }
+    return directions;
+  }
+
+  /** Rejects times that are too coarse to order the operations of one client. */
+  private void refuseSimultaneousOperations() {
+    var ends = new ByProcess(RecordedOp.NONE);
+    for (int at = 0; at < ops.size(); at++) {
+      boolean isInstant = ops.type(at) == Op.Type.INVOKE && ops.start(at) == ops.end(at);
+      if (isInstant
+          && ends.put(ops.process(at), ops.end(at)) == ops.end(at)
+          && Clients.isClient(ops.process(at))) {
+        throw new MalformedHistoryException(
+            ("line %d: two operations of one client have the same start and end, and the lines are"
+                    + " not in the order of time: record finer times, or sort the lines")
+                .formatted(ops.line(at)));
+      }
+    }
   }
 
   /** Sorts the ops, and returns the criterion; empty if the order of the lines was kept. */

@@ -153,7 +153,7 @@ final class LogLine {
       }
       return false;
     }
-    if (!records.looksLikeOp(map)) {
+    if (!records.current().looksLikeOp(map)) {
       return false;
     }
     if (isJson) {

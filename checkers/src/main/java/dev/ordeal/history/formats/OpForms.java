@@ -116,7 +116,7 @@ final class OpForms implements EdnReader.Items {
 
   @Override
   public boolean takes(String field, int first) {
-    if (!records.fields().meaningsOf(field).isEmpty() || !records.looksLikeOp(first)) {
+    if (!records.fields().meaningsOf(field).isEmpty() || !records.current().looksLikeOp(first)) {
       return false;
     } else if (history != null) {
       throw new MalformedHistoryException(
@@ -157,7 +157,7 @@ final class OpForms implements EdnReader.Items {
   private void addMap(int line, int map) throws IOException {
     if (!records.fields().has(Meaning.F) && !records.fields().has(Meaning.TYPE)) {
       int message = tape.find(map, "message");
-      if (tape.kind(message) == Tape.STRING && !records.looksLikeOp(map)) {
+      if (tape.kind(message) == Tape.STRING && !records.current().looksLikeOp(map)) {
         // Jepsen can log JSON objects, most of which contain no op.
         messages = messages == null ? new LogLine(records) : messages;
         messages.add(line, tape.text(message));

@@ -5,15 +5,8 @@ import static dev.ordeal.history.formats.Tape.ABSENT;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.history.formats.FieldMapping.Field;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +14,7 @@ import org.jspecify.annotations.Nullable;
  * operation with its start and end. This class is mutable.
  */
 final class OpRecords {
-  private static final long NO_INVOCATION = -1;
-
-  /** Results that are more likely to be the type of a record that has none. */
-  private static final Set<String> OUTCOMES =
-      Set.of("fail", "failed", "failure", "info", "timeout", "error", "unknown", "success");
-
-  private static final Set<Meaning> TELLING =
-      Set.of(Meaning.PROCESS, Meaning.TYPE, Meaning.F, Meaning.START);
+  private static final int NO_INVOCATION = CurrentRecord.NO_INVOCATION;
 
   private final Tape tape = new Tape();
   private final RecordedOp op = new RecordedOp();
@@ -36,6 +22,7 @@ final class OpRecords {
   private final RecordedOps ops;
   private final OpTypes types;
   private final FieldMapping fields;
+  private final CurrentRecord current;
   private final UnusedFields unused;
   private final KeyedValues values;
 
@@ -49,7 +36,8 @@ final class OpRecords {
     ops = importer.ops();
     types = new OpTypes(options.types());
     fields = new FieldMapping(options, tape);
-    unused = new UnusedFields(fields, tape);
+    current = new CurrentRecord(tape, fields, types, ops);
+    unused = new UnusedFields(fields, tape, ops);
     values = new KeyedValues(tape, ops);
   }
 
@@ -60,6 +48,10 @@ final class OpRecords {
 
   Importer importer() {
     return importer;
+  }
+
+  CurrentRecord current() {
+    return current;
   }
 
   FieldMapping fields() {
@@ -74,38 +66,22 @@ final class OpRecords {
   }
 
   /**
-   * Returns whether a value is a map that is meant as an op, among other data. In doubt it is,
-   * because it is then rejected rather than skipped.
-   */
-  boolean looksLikeOp(int at) {
-    if (tape.kind(at) != Tape.MAP) {
-      return false;
-    }
-    int telling = 0;
-    for (int key = at + 1; key < tape.next(at); key = tape.next(key + 1)) {
-      List<Meaning> meanings = fields.meaningsOf(tape.text(key));
-      Type type = types.find(tape, key + 1);
-      boolean isType = meanings.contains(Meaning.TYPE);
-      // Loggers have the level info.
-      if (type != null && (isType || (type != Type.INFO && tape.count(at) > 3))) {
-        return true;
-      }
-      telling += Collections.disjoint(meanings, TELLING) ? 0 : 1;
-    }
-    return telling > 1;
-  }
-
-  /**
    * Adds the op or the operation in a map.
    *
    * @param logged the time at which the record was logged, which applies if it has no time itself
    */
   void addMap(int line, int map, @Nullable Number logged) {
+    int size = tape.size();
+    addFlat(line, fields.flattened(map), logged);
+    tape.truncate(size);
+  }
+
+  private void addFlat(int line, int map, @Nullable Number logged) {
     fields.read(map);
     int own = fields.at(Meaning.ORDEAL);
     int ownType = correction(own, "type");
-    Type type = ownType != ABSENT ? types.of(tape, ownType) : type(map);
-    String f = function(map);
+    Type type = ownType != ABSENT ? types.of(tape, ownType) : current.type(map);
+    String f = current.function(map);
     op.begin(line, process(line, type, f), type, f);
     int invocation = (int) pending.get(op.process);
     if (type != Type.INVOKE && !tape.isNil(fields.at(Meaning.START)) && !continues(invocation)) {
@@ -114,15 +90,15 @@ final class OpRecords {
     }
     setTime(type, logged);
     int ownIndex = correction(own, "index");
-    op.index = index(ownIndex != ABSENT ? ownIndex : fields.at(Meaning.INDEX));
+    op.index = current.index(ownIndex != ABSENT ? ownIndex : fields.at(Meaning.INDEX));
     op.isTied = tape.kind(fields.at(Meaning.TIED)) == Tape.BOOLEAN && isTrue(Meaning.TIED);
     int cause = fields.at(Meaning.CAUSE);
     if (tape.kind(cause) == Tape.STRING) {
       op.cause = FailureCause.ofKey(tape.text(cause)).orElse(null);
     }
     boolean isAlone = type != Type.INVOKE && invocation == NO_INVOCATION;
-    int input = type == Type.INVOKE || isAlone ? input(isAlone) : ABSENT;
-    int value = type == Type.INVOKE ? input : output(invocation);
+    int input = type == Type.INVOKE || isAlone ? current.input(isAlone) : ABSENT;
+    int value = type == Type.INVOKE ? input : current.output(op, invocation);
     if (Clients.isClient(op.process)) {
       unused.observe(op, isAlone, input, value);
     }
@@ -148,7 +124,7 @@ final class OpRecords {
     if (invocation == NO_INVOCATION) {
       return false;
     }
-    op.setTime(time(Meaning.START));
+    op.setTime(current.time(Meaning.START));
     return fields.has(Meaning.TIME)
         || ops.time(invocation) == RecordedOp.NONE
         || ops.time(invocation) == op.time;
@@ -156,22 +132,10 @@ final class OpRecords {
 
   private void addWhole(int map) {
     Type type = op.type;
-    int input = input(true);
-    int output = type == Type.OK ? output((int) NO_INVOCATION) : input;
-    Number start = time(Meaning.START);
-    Number end = time(Meaning.END);
-    if (end == null && type != Type.INFO) {
-      throw missing(
-          Meaning.END, "an op has a start but no end; its fields are " + names(map), null);
-    } else if (!fields.has(Meaning.TYPE) && isOutcome(fields.at(Meaning.OUTPUT))) {
-      String name = fields.nameOf(Meaning.OUTPUT);
-      throw new MalformedHistoryException(
-          "%s could be the type or the output: use %s or %s"
-              .formatted(
-                  RecordedOp.shown(name),
-                  FieldMapping.option(Meaning.TYPE, name),
-                  FieldMapping.option(Meaning.OUTPUT, name)));
-    }
+    int input = current.input(true);
+    int output = type == Type.OK ? current.output(op, NO_INVOCATION) : input;
+    Number start = current.time(Meaning.START);
+    Number end = current.end(type, map);
     if (Clients.isClient(op.process)) {
       unused.observe(op, true, input, output);
     }
@@ -185,97 +149,12 @@ final class OpRecords {
     add(fields.at(Meaning.KEY), output, fields.at(Meaning.ERROR), false);
   }
 
-  private boolean isOutcome(int at) {
-    return tape.kind(at) == Tape.STRING
-        && !fields.isDeclared(Meaning.OUTPUT)
-        && OUTCOMES.contains(tape.text(at).toLowerCase(Locale.ROOT));
-  }
-
   private void add(int key, int value, int error, boolean isInput) {
     op.value = ops.values().size();
     values.pack(op, key, value, isInput);
     tape.pack(error, ops.values());
     pending.put(op.process, op.type == Type.INVOKE ? ops.size() : NO_INVOCATION);
     importer.add(op);
-  }
-
-  private Type type(int map) {
-    int type = fields.at(Meaning.TYPE);
-    if (type != ABSENT) {
-      Type known = types.find(tape, type);
-      Field other = known == null ? unusedType() : null;
-      if (other != null) {
-        throw FieldMapping.ambiguous(Meaning.TYPE, fields.nameOf(Meaning.TYPE), other.name);
-      }
-      return known != null ? known : types.of(tape, type);
-    }
-    if (fields.at(Meaning.START) == ABSENT || fields.has(Meaning.TYPE)) {
-      throw missing(Meaning.TYPE, "an op has no type; its fields are " + names(map), unusedType());
-    } else if (!fields.isDeclared(Meaning.TYPE) && unusedType() != null) {
-      throw missing(Meaning.TYPE, "an op has no type", unusedType());
-    }
-    // Without a type, an error does not show whether the operation took effect.
-    boolean hasEnded = fields.at(Meaning.END) == ABSENT || !tape.isNil(fields.at(Meaning.END));
-    return hasEnded && tape.isNil(fields.at(Meaning.ERROR)) ? Type.OK : Type.INFO;
-  }
-
-  private @Nullable Field unusedType() {
-    return fields.unused().stream()
-        .filter(field -> types.find(tape, field.at) != null)
-        .findFirst()
-        .orElse(null);
-  }
-
-  private String names(int map) {
-    return FieldMapping.names(
-        Stream.iterate(map + 1, key -> key < tape.next(map), key -> tape.next(key + 1))
-            .map(tape::text));
-  }
-
-  private MalformedHistoryException missing(Meaning meaning, String what, @Nullable Field likely) {
-    return new MalformedHistoryException(
-        what
-            + ". Specify its field with "
-            + FieldMapping.option(meaning, likely == null ? "NAME" : likely.name));
-  }
-
-  private String function(int map) {
-    int f = fields.at(Meaning.F);
-    if (!tape.isNil(f)) {
-      return function(tape, f);
-    }
-    int value = fields.at(Meaning.VALUE);
-    // Elle's transactions may lack a function.
-    boolean isTransaction =
-        tape.kind(value) == Tape.LIST
-            && (tape.count(value) == 0 || tape.kind(value + 1) == Tape.LIST);
-    if (!isTransaction && f == ABSENT) {
-      Field likely =
-          fields.unused().stream()
-              .filter(field -> tape.kind(field.at) == Tape.STRING)
-              .filter(field -> tape.text(field.at).matches("[A-Za-z_-]+"))
-              .findFirst()
-              .orElse(null);
-      throw missing(Meaning.F, "an op has no function; its fields are " + names(map), likely);
-    }
-    return "txn";
-  }
-
-  /**
-   * Returns a function's name. {@code [:net :start]} of a composed nemesis becomes {@code
-   * net-start}.
-   */
-  static String function(Tape tape, int at) {
-    if (tape.kind(at) == Tape.STRING) {
-      return tape.text(at);
-    }
-    if (tape.object(at) instanceof List<?> parts
-        && !parts.isEmpty()
-        && parts.stream().allMatch(part -> part instanceof String || part instanceof Long)) {
-      return parts.stream().map(String::valueOf).collect(Collectors.joining("-"));
-    }
-    throw new MalformedHistoryException(
-        ":f " + RecordedOp.shown(tape.object(at)) + " is not a function name: write a keyword");
   }
 
   private int process(int at) {
@@ -298,59 +177,14 @@ final class OpRecords {
     return isPaired ? importer.clients().numbered(0) : importer.clients().another();
   }
 
-  private int input(boolean isAlone) {
-    int input = fields.at(Meaning.INPUT);
-    int value = fields.at(Meaning.VALUE);
-    if (input != ABSENT && (isAlone || fields.isDeclared(Meaning.INPUT))) {
-      return input;
-    } else if (!tape.isNil(input) && !tape.isNil(value) && tape.hash(input) != tape.hash(value)) {
-      throw ambiguous(Meaning.INPUT);
-    }
-    return tape.isNil(input) ? value : input;
-  }
-
-  /** Returns the value of a completion. The field {@code value} may only repeat its input. */
-  private int output(int invocation) {
-    int output = fields.at(Meaning.OUTPUT);
-    int value = fields.at(Meaning.VALUE);
-    if (op.type != Type.OK) {
-      return tape.isNil(value) && invocation != NO_INVOCATION ? output : value;
-    } else if (fields.isDeclared(Meaning.OUTPUT) && fields.has(Meaning.OUTPUT)) {
-      return output;
-    } else if (tape.isNil(output) || tape.isNil(value) || tape.hash(output) == tape.hash(value)) {
-      return tape.isNil(output) ? value : output;
-    }
-    boolean isInput =
-        invocation == NO_INVOCATION
-            ? tape.kind(value) >= Tape.LIST || !UnusedFields.WITHOUT_INPUT.contains(op.f)
-            : repeats(ops.op(invocation, 0).value(), tape.object(value));
-    if (!isInput) {
-      throw ambiguous(Meaning.OUTPUT);
-    }
-    return output;
-  }
-
-  private boolean repeats(@Nullable Object input, @Nullable Object value) {
-    if (tape.isNil(fields.at(Meaning.KEY)) || op.f.equals("txn")) {
-      return Objects.equals(input, value);
-    }
-    return input instanceof Map<?, ?> keyed
-        ? Objects.equals(keyed.get("value"), value)
-        : input instanceof List<?> pair && pair.size() == 2 && Objects.equals(pair.get(1), value);
-  }
-
-  private MalformedHistoryException ambiguous(Meaning meaning) {
-    return FieldMapping.ambiguous(meaning, fields.nameOf(Meaning.VALUE), fields.nameOf(meaning));
-  }
-
   private void setTime(Type type, @Nullable Number logged) {
     int time = fields.at(Meaning.TIME);
     if (tape.kind(time) == Tape.LONG) {
       op.time = tape.number(time);
     } else if (!tape.isNil(time)) {
-      op.setTime(time(Meaning.TIME));
+      op.setTime(current.time(Meaning.TIME));
     } else {
-      Number bound = time(type == Type.INVOKE ? Meaning.START : Meaning.END);
+      Number bound = current.time(type == Type.INVOKE ? Meaning.START : Meaning.END);
       op.setTime(bound == null ? logged : bound);
     }
     if (type == Type.INVOKE && !tape.isNil(fields.at(Meaning.END))) {
@@ -358,27 +192,6 @@ final class OpRecords {
       throw new MalformedHistoryException(
           "an invocation cannot have an end: remove it, or use --ignore-field " + end);
     }
-  }
-
-  private @Nullable Number time(Meaning meaning) {
-    Object form = tape.object(fields.at(meaning));
-    Number time = Timestamps.of(form);
-    if (form != null && time == null) {
-      String name = RecordedOp.shown(fields.nameOf(meaning));
-      throw new MalformedHistoryException(
-          ("%s %s must be a number or a date such as 2026-03-01T10:00:00.123+01:00. If this field"
-                  + " is no time, use --ignore-field %s")
-              .formatted(name, RecordedOp.shown(form), FieldMapping.quoted(name)));
-    }
-    return time;
-  }
-
-  private long index(int at) {
-    if (tape.kind(at) == Tape.LONG) {
-      return Math.max(RecordedOp.NONE, tape.number(at));
-    }
-    Long index = tape.isNil(at) ? null : WholeNumbers.whole(tape.object(at));
-    return index == null ? RecordedOp.NONE : Math.max(RecordedOp.NONE, index);
   }
 
   /**
@@ -395,7 +208,7 @@ final class OpRecords {
     int type = tape.next(tuple + 1);
     int f = tape.next(type);
     int value = items > 3 ? tape.next(f) : ABSENT;
-    op.begin(line, process(tuple + 1), types.of(tape, type), function(tape, f));
+    op.begin(line, process(tuple + 1), types.of(tape, type), CurrentRecord.function(tape, f));
     op.setTime(time);
     add(ABSENT, value, items > 4 ? tape.next(value) : ABSENT, false);
   }
@@ -418,6 +231,7 @@ final class OpRecords {
           "line " + lineWithoutProcess + ": this op has no process, but others have one");
     }
     values.finish();
+    current.note().ifPresent(importer::note);
     fields.note().ifPresent(importer::note);
     return importer.imported();
   }

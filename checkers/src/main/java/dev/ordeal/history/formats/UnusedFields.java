@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Rejects a file in which a meaning is missing while an unused field could have it, because
@@ -25,6 +26,7 @@ final class UnusedFields {
 
   private final FieldMapping mapping;
   private final Tape tape;
+  private final RecordedOps ops;
   private final Map<Field, FieldProfile> profiles = new LinkedHashMap<>();
   private final Set<String> withInput = new HashSet<>();
   private final Set<String> withResult = new HashSet<>();
@@ -33,7 +35,8 @@ final class UnusedFields {
   private boolean hasOtherThanTransactions;
   private int records;
 
-  UnusedFields(FieldMapping mapping, Tape tape) {
+  UnusedFields(FieldMapping mapping, Tape tape, RecordedOps ops) {
+    this.ops = ops;
     this.mapping = mapping;
     this.tape = tape;
   }
@@ -77,6 +80,7 @@ final class UnusedFields {
     var doubts = new ArrayList<String>();
     Set<Meaning> offered = EnumSet.noneOf(Meaning.class);
     for (FieldProfile field : profiles.values()) {
+      rejectDuration(field);
       List<Meaning> possible = meanings(field);
       if (!possible.isEmpty()) {
         names.add(field.name);
@@ -100,6 +104,23 @@ final class UnusedFields {
     }
   }
 
+  /** A time beside a duration is as often the start of an operation as it is the end. */
+  private void rejectDuration(FieldProfile field) {
+    if (!hasOwnInvocations
+        && !mapping.has(Meaning.START)
+        && mapping.has(Meaning.TIME)
+        && FieldProfile.namesDuration(field.name)) {
+      String time = mapping.nameOf(Meaning.TIME);
+      throw new MalformedHistoryException(
+          ("beside the duration %s, %s could be the start or the end. Add a field start or end that"
+                  + " is computed from both or, if it is the end, use %s")
+              .formatted(
+                  RecordedOp.shown(field.name),
+                  RecordedOp.shown(time),
+                  FieldMapping.option(Meaning.END, time)));
+    }
+  }
+
   /** Returns the missing meanings that a field could have, the likeliest first. */
   private List<Meaning> meanings(FieldProfile field) {
     var possible = new ArrayList<Meaning>();
@@ -117,7 +138,11 @@ final class UnusedFields {
     if (field.contradictsLines() && !mapping.has(Meaning.START)) {
       addIfMissing(possible, Meaning.TIME);
     }
-    if (isPlain && !field.isDate) {
+    boolean isPartial = field.count < records;
+    if (isPartial && !mapping.has(Meaning.TYPE) && !mapping.isDeclared(Meaning.TYPE)) {
+      addIfMissing(possible, Meaning.ERROR);
+    }
+    if (!field.isDate && (isPartial || (isPlain && !field.isId()))) {
       addIfMissing(possible, Meaning.TYPE);
     }
     if (!field.isDate) {
@@ -134,15 +159,23 @@ final class UnusedFields {
       if (!field.inputs.isEmpty() || !field.outputs.isEmpty()) {
         addIfMissing(possible, Meaning.VALUE);
       }
-    } else if (field.varies || field.count < records) {
+    } else if ((field.varies || field.count < records)
+        && !(field.isId() && field.count == records)) {
       if (lack(field.inputs, WITHOUT_INPUT, withInput) && !mapping.isDeclared(Meaning.INPUT)) {
         possible.add(Meaning.INPUT);
       }
-      if ((lack(field.outputs, WITHOUT_OUTPUT, withResult) || field.couldBeOutcome())
+      if ((lack(field.outputs, WITHOUT_OUTPUT, withResult)
+              || field.couldBeOutcome(successes(field.outputs)))
           && !mapping.isDeclared(Meaning.OUTPUT)) {
         possible.add(Meaning.OUTPUT);
       }
     }
+  }
+
+  private long successes(Set<String> functions) {
+    return IntStream.range(0, functions.isEmpty() ? 0 : ops.size())
+        .filter(at -> ops.type(at) == Type.OK && functions.contains(ops.f(at)))
+        .count();
   }
 
   /** Returns whether some of the functions need a value, and none of them has one. */

@@ -54,6 +54,11 @@ class FieldMappingTest {
           process,f,start,end,status / 0,lock,1,2,fail | --field type=status
           process,f,start,end,code / 0,lock,1,2,200 / 0,lock,3,4,500 | code (the type
           process,f,start,end,result / 0,lock,1,2,timeout | --field type=result
+          process,f,start,end,status / 0,lock,1,2, / 0,lock,3,4,timeout | status (the error or type
+          process,f,start,end,exception / 0,a,1,2, / 0,a,3,4,Timeout | --field error=exception
+          process,type,f,value,aborted / 0,ok,write,1,true / 0,ok,write,2, | aborted (the
+          process,type,f,time,latency_ms / 0,ok,read,5,1 | could be the start or the end
+          process,f,start,end / 0,a,2,2 / 0,a,1,1 / 0,a,2,2 | record finer times
           process,type,status / 0,write,ok | --field type=type or --field type=status
           client,thread,type,f / 1,2,invoke,read | --field process=client or --field process=thread
           process,type,f,value,result / 0,invoke,read,, / 0,ok,read,1,OK | --field output=value or
@@ -126,6 +131,36 @@ class FieldMappingTest {
   void an_operation_without_an_end_or_with_an_error_is_indeterminate() throws IOException {
     assertThat(ops("process,f,start,end,error / 0,a,1,, / 0,b,2,3,timeout"))
         .isEqualTo("p0 invoke a / p0 info a / p1 invoke b / p1 info b ! timeout");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "false", "0", "none", "-", "{}"})
+  void a_value_that_means_no_error_is_none(String error) throws IOException {
+    assertThat(ops("process,f,start,end,error / 0,a,1,2," + error)).contains("p0 ok a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "process,f,start,end / 0,c,2,2 / 0,b,1,1 / 0,a,1,1",
+        "process,f,start,end / 0,a,-9,-8 / 0,b,-2,3 / 0,c,4,5",
+        ",process,f,value,start,end / 0,0,a,,1,1 / 1,0,b,,1,1 / 2,0,c,,2,2"
+      })
+  void times_may_be_coarse_reversed_or_negative(String text) throws IOException {
+    assertThat(ops(text))
+        .isEqualTo("p0 invoke a / p0 ok a / p0 invoke b / p0 ok b / p0 invoke c / p0 ok c");
+  }
+
+  @Test
+  void an_option_may_name_a_nested_field() throws IOException {
+    var options = ImportOptions.standard().withField("f", "req.op").withField("key", "req.key");
+    String text =
+        "{'process': 0, 'type': 'invoke', 'value': null, 'req': {'op': 'read', 'key': '1.10', 'n':"
+            + " 1}}";
+    var imported = read(text, options);
+    assertThat(ops(imported.history())).isEqualTo("p0 invoke read [\"1.10\" nil]");
+    assertThat(imported.notes().get(0)).endsWith("unused: req.n");
+    assertThat(ops("process,type,f,key / 0,invoke,read,1.10")).isEqualTo(ops(imported.history()));
   }
 
   @Test

@@ -83,7 +83,7 @@ final class ProgressLine implements AutoCloseable {
     write(
         ops < 0
             ? "reading: " + bytes.get() / MEGABYTE + total + " MB, " + seconds + " s"
-            : String.format(Locale.ROOT, "checking %,d ops: %d s", ops, seconds));
+            : String.format(Locale.ROOT, "checking %,d events: %d s", ops, seconds));
   }
 
   private void write(String text) {

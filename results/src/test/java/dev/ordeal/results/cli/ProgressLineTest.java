@@ -21,7 +21,7 @@ class ProgressLineTest {
       line.show();
     }
     assertThat(out.toString())
-        .matches("\rreading: 2 of 5 MB, \\d+ s\r\rchecking 12,000 ops: \\d+ s *\r\r {24,}\r");
+        .matches("\rreading: 2 of 5 MB, \\d+ s\r\rchecking 12,000 events: \\d+ s *\r\r {24,}\r");
   }
 
   @Test

@@ -28,7 +28,7 @@ public record Txn(Operation operation, List<Step> steps) {
   }
 
   /**
-   * Returns the work that checking simple invariants may take, in the units of {@link Budget}. Some
+   * Returns the work that checking simple invariants may take, in the units of {@code Budget}. Some
    * take quadratic time, and the search for a serial order finds their violations too.
    */
   public static long workOfLaws(History history) {
