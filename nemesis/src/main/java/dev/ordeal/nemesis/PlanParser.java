@@ -45,6 +45,9 @@ final class PlanParser {
 
   private static final Pattern TIME = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)([a-z]*)");
 
+  private static final int MAX_DEPTH = 64;
+
+  private int depth;
   private final PlanScanner scanner;
   private final FaultParser faults;
 
@@ -96,6 +99,16 @@ final class PlanParser {
   }
 
   private Plan item() {
+    if (++depth > MAX_DEPTH) {
+      throw scanner.failure(
+          scanner.peek().at(), "the plan is nested more than " + MAX_DEPTH + " levels deep");
+    }
+    Plan plan = nested();
+    depth--;
+    return plan;
+  }
+
+  private Plan nested() {
     var first = scanner.peek();
     if (first.is("(")) {
       scanner.take();

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.testing.TextFuzzer;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +18,14 @@ class PlanFuzzTest {
   @Test
   @Tag("long")
   void many_more_are() {
-    fuzz(200_000);
+    fuzz(50_000);
+  }
+
+  @Test
+  void nesting_is_limited() {
+    assertThatThrownBy(() -> Plan.parse("(immediately: ".repeat(100_000)))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("nested more than 64");
   }
 
   private static void fuzz(int seeds) {

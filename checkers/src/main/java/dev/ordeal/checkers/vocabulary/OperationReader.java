@@ -126,4 +126,9 @@ final class OperationReader {
   List<Misunderstanding> misunderstandings() {
     return open.values().stream().map(doubt -> doubt.told.apply(doubt.operations)).toList();
   }
+
+  /** Returns the names of objects that operations had as their whole input. */
+  Set<Object> names() {
+    return names;
+  }
 }

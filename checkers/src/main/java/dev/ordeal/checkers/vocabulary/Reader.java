@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Validates all operations of a history, and converts them to the format that a checker expects.
@@ -82,6 +83,20 @@ final class Reader {
     boolean isTranslated = misunderstandings.isEmpty() && reader.isTranslated();
     History plain = isTranslated ? translated() : history;
     return new Reading(vocabulary, history, plain, misunderstandings);
+  }
+
+  /** Returns whether an operation names an object that is the key in another one's input. */
+  boolean namesKey() {
+    Set<Object> names = reader.names();
+    return !names.isEmpty()
+        && history
+            .invocations()
+            .mapToObj(history::value)
+            .anyMatch(
+                input ->
+                    input instanceof List<?> pair
+                        && pair.size() == 2
+                        && names.contains(pair.get(0)));
   }
 
   private Function function(String f, int at) {

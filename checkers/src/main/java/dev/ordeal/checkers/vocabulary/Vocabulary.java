@@ -211,8 +211,9 @@ public final class Vocabulary {
    * there is one.
    */
   public Reading read(History history) {
-    Reading reading = new Reader(history, this).read();
-    if (reading.isUnderstood() || otherwise == null) {
+    var reader = new Reader(history, this);
+    Reading reading = reader.read();
+    if (otherwise == null || (reading.isUnderstood() && !reader.namesKey())) {
       return reading;
     }
     Reading other = otherwise.read(history);

@@ -68,9 +68,23 @@ final class UnusedFields {
     }
     if (op.type == Type.OK
         && !tape.isNil(output)
-        && (tape.hash(output) != asked || WITHOUT_INPUT.contains(op.f) || op.f.equals("txn"))) {
+        && (tape.hash(output) != asked || hasReadValue(op.f, output))) {
       withResult.add(op.f);
     }
+  }
+
+  /** Returns whether a value holds more of a read than its key. */
+  private boolean hasReadValue(String f, int at) {
+    if (WITHOUT_INPUT.contains(f) || f.equals("r")) {
+      return !tape.isNil(tape.next(at) - 1);
+    }
+    for (int step = at + 1; f.equals("txn") && step < tape.next(at); step = tape.next(step)) {
+      boolean isStep = tape.kind(step) == Tape.LIST && tape.count(step) == 3;
+      if (isStep && tape.kind(step + 1) == Tape.STRING && hasReadValue(tape.text(step + 1), step)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Rejects the file if an unused field could have a meaning that is missing. */

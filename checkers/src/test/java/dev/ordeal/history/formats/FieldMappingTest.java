@@ -59,6 +59,8 @@ class FieldMappingTest {
           process,type,f,value,aborted / 0,ok,write,1,true / 0,ok,write,2, | aborted (the
           process,type,f,time,latency_ms / 0,ok,read,5,1 | could be the start or the end
           process,f,start,end / 0,a,2,2 / 0,a,1,1 / 0,a,2,2 | record finer times
+          process,type,f,value,reply / 0,ok,read,[1 nil],1 / 0,ok,read,[1 nil],2 | reply (the
+          process,type,f,value,reply / 0,ok,txn,[[r x nil]],[1] / 0,ok,txn,[[w x 1]], | reply (the
           process,type,status / 0,write,ok | --field type=type or --field type=status
           client,thread,type,f / 1,2,invoke,read | --field process=client or --field process=thread
           process,type,f,value,result / 0,invoke,read,, / 0,ok,read,1,OK | --field output=value or

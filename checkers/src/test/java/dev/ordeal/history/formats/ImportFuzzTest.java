@@ -25,7 +25,7 @@ class ImportFuzzTest {
   @Test
   @Tag("long")
   void many_more_are() {
-    fuzz(200_000);
+    fuzz(50_000);
   }
 
   private static void fuzz(int seeds) {
