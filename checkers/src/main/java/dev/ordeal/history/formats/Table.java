@@ -24,7 +24,8 @@ final class Table {
   /** Numbers such as 007 and 1.10 stay text, because they may differ from 7 and 1.1. */
   private static final Pattern NUMBER =
       Pattern.compile(
-          "-?(0|[1-9][0-9]{0,30})(\\.(0{1,30}|[0-9]{0,30}[1-9])|(\\.[0-9]{1,30})?[eE][-+]?[0-9]{1,3})?");
+          "-?(0|[1-9][0-9]{0,30})"
+              + "(\\.(0{1,30}|[0-9]{0,30}[1-9])|(\\.[0-9]{1,30})?[eE][-+]?[0-9]{1,3})?");
 
   /** Matches the lines that SQL clients print around the rows. */
   static final Pattern FRAME = Pattern.compile("[-+=|: ]*+|\\([0-9]++ rows?[a-z ]*+\\)");
