@@ -13,11 +13,15 @@ package dev.ordeal.checkers.transactions.internal.isolation;
  */
 final class LikelyCommits {
   /** If a key has more unread versions than this, they are not ordered against its readers. */
-  private static final int FEW = 8;
+  private static final int FEW = 64;
+
+  /** Limits the edges to unread versions, as an average over all reads and keys. */
+  private static final long EDGES_PER_READ = 8;
 
   private final Transactions txns;
   private final int[] writers;
   private final Dependencies dependencies;
+  private long spareEdges;
 
   /**
    * Prepares a guess for the given transactions.
@@ -28,6 +32,7 @@ final class LikelyCommits {
   LikelyCommits(Transactions txns, Rule rule) {
     this.txns = txns;
     writers = txns.writers();
+    spareEdges = EDGES_PER_READ * (txns.readKeys().length + txns.keys());
     var order = new VersionOrder(txns);
     for (int key = 0; key < txns.keys() && rule == Rule.SERIAL; key++) {
       order.set(key, txns.known()[key]);
@@ -74,8 +79,10 @@ final class LikelyCommits {
    * in {@code all}.
    */
   private void beforeRest(int txn, int[] known, int[] all) {
-    for (int i = known.length; i < all.length && all.length - known.length <= FEW; i++) {
-      before(txn, writers[all[i]]);
+    if (all.length - known.length <= FEW) {
+      for (int i = known.length; i < all.length && spareEdges-- > 0; i++) {
+        before(txn, writers[all[i]]);
+      }
     }
   }
 

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jgrapht.alg.util.UnionFind;
 
 /**
@@ -46,12 +45,7 @@ final class Search {
 
   static Decision decide(Transactions txns, Rule rule, Order known) {
     var likely = new LikelyOrder(txns);
-    // If reads of lists reveal the order of most versions, the graph is cheaper than a guess.
-    boolean isMostlyKnown =
-        2 * Stream.of(txns.known()).mapToLong(key -> key.length).sum() > txns.writeKeys().length;
-    if (isStrict(rule, known)
-        && !isMostlyKnown
-        && SerialReplay.isRight(txns, likely.commits(Rule.SERIAL))) {
+    if (isStrict(rule, known) && SerialReplay.isRight(txns, likely.commits(Rule.SERIAL))) {
       return Decision.replayed();
     }
     int[] commits = likely.commits(Rule.COMMITTED);
@@ -63,15 +57,8 @@ final class Search {
   }
 
   private Decision decide() {
-    for (boolean isFirst = true; ; isFirst = false) {
+    while (true) {
       var dependencies = Dependencies.of(txns, order, rule, known);
-      if (isFirst && isStrict(rule, known)) {
-        // Most histories have no cycle, which a complete order shows without a search for one.
-        int[] serial = dependencies.inOrder();
-        if (serial.length == txns.count()) {
-          return SerialReplay.isRight(txns, serial) ? Decision.replayed() : Decision.kept();
-        }
-      }
       List<DependencyCycle> cycles = cycles(dependencies);
       if (cycles.isEmpty()) {
         boolean isReplayed =

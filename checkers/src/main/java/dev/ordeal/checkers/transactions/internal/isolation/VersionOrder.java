@@ -22,6 +22,7 @@ final class VersionOrder {
     next = new int[txns.writeKeys().length];
     knownPlace = new int[next.length];
     Arrays.fill(first, NONE);
+    Arrays.fill(next, NONE);
     Arrays.fill(knownPlace, NONE);
     for (int[] known : txns.known()) {
       for (int i = 0; i < known.length; i++) {
