@@ -2,6 +2,7 @@ package dev.ordeal.history;
 
 import dev.ordeal.history.Op.Type;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,7 @@ public final class History implements Iterable<Op> {
   private final int[] fs;
   private final int[] partners;
   private final int[] values;
+  private final BitSet ofNemesis;
   private final Arena arena;
 
   History(
@@ -50,6 +52,7 @@ public final class History implements Iterable<Op> {
       int[] fs,
       int[] partners,
       int[] values,
+      BitSet ofNemesis,
       Arena arena) {
     this.times = times;
     this.processes = processes;
@@ -58,6 +61,7 @@ public final class History implements Iterable<Op> {
     this.fs = fs;
     this.partners = partners;
     this.values = values;
+    this.ofNemesis = ofNemesis;
     this.arena = arena;
   }
 
@@ -236,11 +240,8 @@ public final class History implements Iterable<Op> {
 
   /** Returns the position of the first op of the nemesis from a position on, or else the size. */
   public int nextOfNemesis(int from) {
-    int at = from;
-    while (at < processes.length && processes[at] != Op.NEMESIS) {
-      at++;
-    }
-    return at;
+    int at = ofNemesis.nextSetBit(from);
+    return at < 0 ? size() : at;
   }
 
   /** Returns the client operations in the order of their invocations. */

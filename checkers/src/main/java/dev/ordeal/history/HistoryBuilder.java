@@ -2,6 +2,7 @@ package dev.ordeal.history;
 
 import dev.ordeal.history.Op.Type;
 import java.util.Arrays;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ public final class HistoryBuilder {
 
   private final OpenInvocations open = new OpenInvocations();
   private final OpenNemesisOps nemesis = new OpenNemesisOps();
+  private final BitSet ofNemesis = new BitSet();
 
   private int size;
   private long[] times;
@@ -94,7 +96,9 @@ public final class HistoryBuilder {
 
   private void append(
       long time, int process, Type type, @Nullable FailureCause cause, int f, int partner, int at) {
-    if (process != Op.NEMESIS) {
+    if (process == Op.NEMESIS) {
+      ofNemesis.set(size);
+    } else {
       int after = type == Type.INFO ? OpenInvocations.RETIRED : OpenInvocations.FREE;
       open.put(process, type == Type.INVOKE ? size : after);
     }
@@ -198,13 +202,15 @@ public final class HistoryBuilder {
         Arrays.copyOf(fs, size),
         Arrays.copyOf(partners, size),
         Arrays.copyOf(values, size),
+        (BitSet) ofNemesis.clone(),
         arena.finish());
   }
 
   /** Returns the history, if possible without a copy. No op may be added afterwards. */
   History finish() {
     return size == times.length
-        ? new History(times, processes, types, causes, fs, partners, values, arena.finish())
+        ? new History(
+            times, processes, types, causes, fs, partners, values, ofNemesis, arena.finish())
         : build();
   }
 }

@@ -32,6 +32,13 @@ class HistoryTest {
   }
 
   @Test
+  void finds_the_next_op_of_the_nemesis() {
+    var history = History.parse("p0 invoke read\nnemesis invoke cut\np0 ok read 1");
+
+    assertThat(List.of(0, 1, 2, 3)).map(history::nextOfNemesis).containsExactly(1, 1, 3, 3);
+  }
+
+  @Test
   void time_never_goes_back() {
     refuses(
         "2s p0 invoke read\n1s p1 invoke read",

@@ -36,23 +36,11 @@ final class Clock {
    * @param areNanoseconds whether whole numbers are known to be nanoseconds
    */
   static boolean convert(RecordedOps ops, boolean areNanoseconds) {
-    boolean hasFractions = false;
-    double largest = 0;
-    for (int at = 0; at < ops.size(); at++) {
-      boolean isDecimal = ops.isDecimalTime(at);
-      double time = isDecimal ? Double.longBitsToDouble(ops.time(at)) : (double) ops.time(at);
-      hasFractions |= isDecimal && time != Math.rint(time);
-      largest = Math.max(largest, Math.abs(time));
-    }
-    double fractionUnit = hasFractions ? SECOND : 0;
-    while (fractionUnit > 1 && largest * fractionUnit > MOST_SECONDS * SECOND) {
-      fractionUnit /= 1000;
-    }
+    boolean hasFractions = ops.hasDecimalTimes() && makeWhole(ops);
     long earliest = Long.MAX_VALUE;
     long latest = Long.MIN_VALUE;
     for (int at = 0; at < ops.size(); at++) {
-      long time = whole(ops.time(at), ops.isDecimalTime(at), fractionUnit);
-      ops.setTime(at, time);
+      long time = ops.time(at);
       earliest = time == NONE ? earliest : Math.min(earliest, time);
       latest = time == NONE ? latest : Math.max(latest, time);
     }
@@ -66,6 +54,26 @@ final class Clock {
       ops.setTime(at, ops.time(at) == NONE ? NONE : (ops.time(at) - earliest) * unit);
     }
     return areDates;
+  }
+
+  /** Converts decimal times to whole numbers, and returns whether any had a fraction. */
+  private static boolean makeWhole(RecordedOps ops) {
+    boolean hasFractions = false;
+    double largest = 0;
+    for (int at = 0; at < ops.size(); at++) {
+      boolean isDecimal = ops.isDecimalTime(at);
+      double time = isDecimal ? Double.longBitsToDouble(ops.time(at)) : (double) ops.time(at);
+      hasFractions |= isDecimal && time != Math.rint(time);
+      largest = Math.max(largest, Math.abs(time));
+    }
+    double fractionUnit = hasFractions ? SECOND : 0;
+    while (fractionUnit > 1 && largest * fractionUnit > MOST_SECONDS * SECOND) {
+      fractionUnit /= 1000;
+    }
+    for (int at = 0; at < ops.size(); at++) {
+      ops.setTime(at, whole(ops.time(at), ops.isDecimalTime(at), fractionUnit));
+    }
+    return hasFractions;
   }
 
   private static long whole(long time, boolean isDecimal, double unit) {

@@ -43,9 +43,7 @@ final class EdnReader {
   private final EdnScanner in;
   private final boolean isJson;
   private Tape tape;
-  private final String[] keys = new String[FEW_KEYS];
-  private final byte[][] spellings = new byte[FEW_KEYS][];
-  private int expected;
+  private final KnownKeys knownKeys = new KnownKeys();
   private @Nullable Items taker;
 
   /** Creates a reader of UTF-8 bytes that rejects a form of more than {@code formBytes}. */
@@ -274,14 +272,16 @@ final class EdnReader {
     int opened = in.line();
     in.advance();
     int map = tape.open(Tape.MAP);
-    int count = depth == 0 && taker == null ? expectedEntries() : 0;
+    boolean isRecord = depth == 0 && taker == null;
+    int count = isRecord ? knownEntries() : 0;
     for (long from = in.position(); !closed('}', opened, depth); from = in.position()) {
       String key = key(depth);
       if (count < FEW_KEYS) {
         checkIsFresh(key, map);
       }
-      if (depth == 0) {
-        expect(count, key, in.line() == opened ? in.since(from) : null);
+      if (isRecord) {
+        byte[] spelling = in.line() == opened && count < FEW_KEYS ? in.since(from) : null;
+        knownKeys.learn(key, spelling, isJson);
       }
       count++;
       if (depth == 0 && taker != null) {
@@ -296,32 +296,15 @@ final class EdnReader {
     }
   }
 
-  /**
-   * Reads the entries whose keys are spelled as in the previous record, and returns their number.
-   * Comparing those bytes is much faster than parsing them.
-   */
-  private int expectedEntries() throws IOException {
+  /** Reads the entries whose keys are spelled as in an earlier record, and returns their number. */
+  private int knownEntries() throws IOException {
     int count = 0;
-    for (; count < expected && in.consume(spellings[count]); count++) {
-      tape.addText(keys[count]);
+    knownKeys.restart();
+    for (String key; (key = knownKeys.consume(in)) != null; count++) {
+      tape.addText(key);
       form(1);
     }
     return count;
-  }
-
-  /** Remembers the bytes from the end of the previous value to the beginning of a key's value. */
-  private void expect(int entry, String key, byte @Nullable [] spelling) {
-    expected = Math.min(expected, entry);
-    // Without a separator at its end, it could also be the beginning of a longer key.
-    if (entry == expected
-        && entry < FEW_KEYS
-        && spelling != null
-        && (spelling[spelling.length - 1] == ' '
-            || (isJson && spelling[spelling.length - 1] == ':'))) {
-      keys[entry] = key;
-      spellings[entry] = spelling;
-      expected++;
-    }
   }
 
   /** Reads a key and what separates it from its value. */

@@ -42,6 +42,8 @@ final class RecordedOps {
   /** The row of each position, unless they are equal. */
   private int @Nullable [] order;
 
+  private boolean hasDecimalTimes;
+
   ArenaWriter values() {
     return values;
   }
@@ -63,6 +65,7 @@ final class RecordedOps {
     contents.add((long) op.value << 32 | (long) number(op.f) << F_SHIFT | flags);
     linesAndProcesses.add((long) op.line << 32 | Integer.toUnsignedLong(op.process));
     times.add(op.time);
+    hasDecimalTimes |= op.isDecimalTime;
   }
 
   private int number(String f) {
@@ -118,6 +121,10 @@ final class RecordedOps {
 
   Op.Type type(int at) {
     return TYPES[content(at) & TYPE_MASK];
+  }
+
+  boolean hasDecimalTimes() {
+    return hasDecimalTimes;
   }
 
   boolean isDecimalTime(int at) {

@@ -8,7 +8,9 @@ import dev.ordeal.history.PlainData;
 import dev.ordeal.history.RandomHistories;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -26,6 +28,34 @@ class EdnReaderTest {
       return tape.object(new EdnReader(in, 1 << 20, EdnReader.Dialect.EDN, tape).next());
     } catch (IOException e) {
       throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void earlier_records_do_not_change_how_a_record_is_read() throws IOException {
+    for (long seed = 0; seed < 20; seed++) {
+      var random = new Random(seed);
+      var keys = new ArrayList<>(List.of("a", "ab", "b", "c", "d", "e", "f", "g", "h", "i", "j"));
+      var lines = new ArrayList<String>();
+      for (int line = 0; line < 5_000; line++) {
+        Collections.swap(keys, random.nextInt(keys.size()), random.nextInt(keys.size()));
+        var text = new StringBuilder("{");
+        for (String key : keys.subList(0, random.nextInt(6))) {
+          text.append(':')
+              .append(key)
+              .append(List.of(" 1, ", "  2 ", "[3]").get(random.nextInt(3)));
+        }
+        lines.add(text.append('}').toString());
+      }
+      var tape = new Tape();
+      var in = new Utf8Bytes(new StringReader(String.join("\n", lines) + "{:a 1, :a 1}"));
+      var reader = new EdnReader(in, 1 << 20, EdnReader.Dialect.EDN, tape);
+      for (String line : lines) {
+        assertThat(tape.object(reader.next()))
+            .as("seed %d: %s", seed, line)
+            .isEqualTo(JepsenEdn.value(line));
+      }
+      assertThatThrownBy(reader::next).hasMessageContaining("occurs twice");
     }
   }
 

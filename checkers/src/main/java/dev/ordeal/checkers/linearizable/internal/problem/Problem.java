@@ -28,6 +28,8 @@ public final class Problem {
   /** Calls are cached only for problems with at most this many operations. */
   private static final int FEW = 10_000;
 
+  private static final long MOVES_PER_END = 8;
+
   private final History history;
 
   /** The cached calls, filled on demand. */
@@ -102,7 +104,7 @@ public final class Problem {
         ends[filled++] = (long) intervals.end()[some[i]] << 32 | i;
       }
     }
-    Arrays.sort(ends, 0, filled);
+    sortNearlySorted(ends, filled);
     int[] begin = new int[some.length];
     int[] end = new int[some.length];
     Arrays.fill(end, Intervals.NEVER);
@@ -119,6 +121,24 @@ public final class Problem {
       end[(int) ends[ended]] = some.length + ended;
     }
     return new Intervals(begin, end);
+  }
+
+  /** Sorts by insertion, which is linear if few operations overlap, unless many do. */
+  private static void sortNearlySorted(long[] ends, int length) {
+    long moves = 0;
+    for (int i = 1; i < length; i++) {
+      long end = ends[i];
+      int at = i;
+      for (; at > 0 && ends[at - 1] > end; at--) {
+        ends[at] = ends[at - 1];
+      }
+      ends[at] = end;
+      moves += i - at;
+      if (moves > MOVES_PER_END * length) {
+        Arrays.sort(ends, 0, length);
+        return;
+      }
+    }
   }
 
   /**
