@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,12 +54,18 @@ class LauncherIT {
     var result = run(launcher, "check", "my history.edn", "--model", "register");
     assertThat(result.output()).contains("INVALID");
     assertThat(result.code()).isEqualTo(1);
-    if (!OS.WINDOWS.isCurrentOs()) {
-      // The first check has stored an archive, which works with any collector.
-      environment.put("JAVA_OPTS", "-Xshare:on -XX:+UseParallelGC -Xlog:class+load");
-      assertThat(run(launcher, "--version").output())
-          .contains("dev.ordeal.results.cli.Main source: shared objects file");
-    }
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void the_first_check_stores_an_archive_that_works_with_any_collector() throws Exception {
+    // Java 17 archives no classes of a jar whose path has a space.
+    Path plain = copy(launcher, temp.resolve("plain").resolve(NAME));
+    copy(JAR, plain.resolveSibling("ordeal.jar"));
+    run(plain, "check", "--help");
+    environment.put("JAVA_OPTS", "-Xshare:on -XX:+UseParallelGC -Xlog:class+load");
+    assertThat(run(plain, "--version").output().lines().filter(line -> line.contains("cli.Main ")))
+        .anyMatch(line -> line.endsWith("source: shared objects file"));
   }
 
   @Test
