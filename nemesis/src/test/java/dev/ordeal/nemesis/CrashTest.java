@@ -136,13 +136,11 @@ class CrashTest {
   }
 
   @Test
-  @Tag("long")
   void the_final_heal_starts_a_node_that_crashed() throws IOException {
     assertSurvivedCrash(processes("", WORK));
   }
 
   @Test
-  @Tag("long")
   void a_first_crash_in_the_final_phase_is_followed_by_a_start() throws IOException {
     assertSurvivedCrash(processes("", FINISH));
   }
@@ -156,7 +154,6 @@ class CrashTest {
 
   /** A port error in the node's own log must not be mistaken for a harness failure. */
   @Test
-  @Tag("long")
   void a_node_that_cannot_start_after_its_crash_failed_its_restart() {
     String words = "backup: Address already in use";
     assertThat(failedRestart(processes("echo " + words + "; exit 1;", WORK))).endsWith(words);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.testing.TextFuzzer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The damaged text of a plan is parsed or rejected: no other exception, and no hang. */
@@ -16,19 +15,13 @@ class PlanFuzzTest {
   }
 
   @Test
-  @Tag("long")
-  void many_more_are() {
-    fuzz(50_000);
-  }
-
-  @Test
   void nesting_is_limited() {
     assertThatThrownBy(() -> Plan.parse("(immediately: ".repeat(100_000)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("nested more than 64");
   }
 
-  private static void fuzz(int seeds) {
+  static void fuzz(int seeds) {
     int rejected =
         TextFuzzer.run(
             seeds,

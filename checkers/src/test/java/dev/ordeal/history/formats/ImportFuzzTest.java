@@ -11,7 +11,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A damaged file in any format is read or rejected: no other exception, and no hang. */
@@ -22,13 +21,7 @@ class ImportFuzzTest {
     fuzz(2_000);
   }
 
-  @Test
-  @Tag("long")
-  void many_more_are() {
-    fuzz(50_000);
-  }
-
-  private static void fuzz(int seeds) {
+  static void fuzz(int seeds) {
     int rejected =
         TextFuzzer.run(
             seeds, ImportFuzzTest::sample, ImportFuzzTest::read, MalformedHistoryException.class);

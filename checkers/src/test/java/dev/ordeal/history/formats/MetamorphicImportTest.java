@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,13 +33,7 @@ class MetamorphicImportTest {
     check(0, 600);
   }
 
-  @Test
-  @Tag("long")
-  void many_more_histories_do() throws IOException {
-    check(600, 30_000);
-  }
-
-  private static void check(long from, long to) throws IOException {
+  static void check(long from, long to) throws IOException {
     var outcomes = new HashSet<Object>();
     for (long seed = from; seed < to; seed++) {
       var random = new Random(seed * 0x9E3779B97F4A7C15L);
