@@ -17,6 +17,13 @@ import java.util.stream.Stream;
 final class Saturation implements Visibility.Teller {
   private static final int NOBODY = -1;
   private static final long BYTES_PER_EDGE = 20;
+
+  /**
+   * The edges that count as an index of the history, and not towards the memory bound. Causality
+   * adds up to one per read and client, so their number may be quadratic.
+   */
+  private static final long EDGES_PER_READ = 20;
+
   private static final int SEEN = Dependency.WR.bit() | Dependency.SAME_CLIENT.bit();
 
   private final Transactions txns;
@@ -78,8 +85,8 @@ final class Saturation implements Visibility.Teller {
     int version = txns.readVersions()[read];
     if (version != Transactions.INITIAL) {
       add(other, writers[version], Dependency.WW, reader);
-      // Inferred edges may be quadratic in number. A few per read are part of the history's index.
-      Budget.hold(BYTES_PER_EDGE * (graph.edges() - 4L * txns.readKeys().length - txns.count()));
+      long index = EDGES_PER_READ * txns.readKeys().length + txns.count();
+      Budget.hold(BYTES_PER_EDGE * (graph.edges() - index));
     } else if (blind.size() < Levels.PROOFS) {
       blind.add(new Blind(reader, other));
     }
