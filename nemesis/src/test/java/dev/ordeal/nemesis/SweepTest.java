@@ -125,7 +125,7 @@ class SweepTest {
     var points = new ArrayList<String>();
     boolean isPaused = false;
     for (Op op : run.history()) {
-      if (op.isNemesis() && op.type().completes()) {
+      if (op.isNemesis() && op.type().completes() && !op.f().equals("watch")) {
         if (isPaused) {
           assertThat(op.f()).isEqualTo("kill");
           points.add(String.valueOf(((Map<?, ?>) op.value()).get("at")));

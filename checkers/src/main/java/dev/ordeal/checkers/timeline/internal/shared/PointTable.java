@@ -85,6 +85,12 @@ public record PointTable(
     return event.value() instanceof Map<?, ?> hit && ISOLATED.equals(hit.get(TIMING));
   }
 
+  /** Returns whether the event ends the isolation that a hit has begun. */
+  public static boolean endsIsolation(Op event) {
+    // A point may be hit before the op that armed it has completed.
+    return event.isNemesis() && event.type().completes() && !event.f().equals(PlanMarks.WATCH);
+  }
+
   /** Returns the table, unless the run had no sweep. */
   public static Optional<PointTable> of(FaultTimeline timeline) {
     History history = timeline.history();
