@@ -37,7 +37,7 @@ record UntilFaultsEnd(Generator faults, Generator workload, boolean isPaused) im
 
   @Override
   public Generator update(Context context, Op event) {
-    boolean pauses = PointTable.endsIsolation(event) ? PointTable.isIsolated(event) : isPaused;
+    boolean pauses = PointTable.affectsIsolation(event) ? PointTable.isIsolated(event) : isPaused;
     return new UntilFaultsEnd(
         faults.update(context, event), workload.update(context, event), pauses);
   }

@@ -28,6 +28,7 @@ public final class Problem {
   /** Calls are cached only for problems with at most this many operations. */
   private static final int FEW = 10_000;
 
+  /** The average number of moves per element after which insertion sort is abandoned. */
   private static final long MOVES_PER_END = 8;
 
   private final History history;
@@ -123,7 +124,10 @@ public final class Problem {
     return new Intervals(begin, end);
   }
 
-  /** Sorts by insertion, which is linear if few operations overlap, unless many do. */
+  /**
+   * Sorts by insertion, which takes linear time if few operations overlap. Falls back to the
+   * library's sort if many do.
+   */
   private static void sortNearlySorted(long[] ends, int length) {
     long moves = 0;
     for (int i = 1; i < length; i++) {

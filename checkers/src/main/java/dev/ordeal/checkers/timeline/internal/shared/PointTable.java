@@ -85,8 +85,8 @@ public record PointTable(
     return event.value() instanceof Map<?, ?> hit && ISOLATED.equals(hit.get(TIMING));
   }
 
-  /** Returns whether the event ends the isolation that a hit has begun. */
-  public static boolean endsIsolation(Op event) {
+  /** Returns whether the event can begin or end the clients' pause before an isolated crash. */
+  public static boolean affectsIsolation(Op event) {
     // A point may be hit before the op that armed it has completed.
     return event.isNemesis() && event.type().completes() && !event.f().equals(PlanMarks.WATCH);
   }

@@ -19,8 +19,8 @@ final class Saturation implements Visibility.Teller {
   private static final long BYTES_PER_EDGE = 20;
 
   /**
-   * The edges that count as an index of the history, and not towards the memory bound. Causality
-   * adds up to one per read and client, so their number may be quadratic.
+   * This many edges per read are exempt from the memory bound. Causal consistency infers up to one
+   * edge per read and client, so only histories with more clients can reach the bound.
    */
   private static final long EDGES_PER_READ = 20;
 
