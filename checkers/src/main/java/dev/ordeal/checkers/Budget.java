@@ -95,6 +95,7 @@ public final class Budget {
         limit -> {
           Deadline deadline = Deadline.current();
           return Verdict.unknown(
+              Gap.Cause.CHECK_GAVE_UP,
               "the check gave up after " + limit.cause(deadline) + ": " + limit.fix(deadline));
         });
   }

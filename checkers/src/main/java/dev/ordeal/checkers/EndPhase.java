@@ -108,6 +108,7 @@ public final class EndPhase {
    */
   public static Verdict untold(String what) {
     return Verdict.unknown(
+        Gap.Cause.FINAL_STATE_UNKNOWN,
         what
             + " can only be decided after the final heal, but the history ends before it: let the"
             + " trial run to its end");

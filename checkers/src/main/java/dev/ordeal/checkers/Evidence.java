@@ -18,8 +18,9 @@ import java.util.Optional;
  * @param gaps what the run failed to show, one sentence each. A gap makes an otherwise valid run
  *     inconclusive
  * @param notes remarks that do not affect the verdict, one sentence each
- * @param causes the machine-readable causes of the gaps; a gap need not have one
+ * @param causes the findings: the causes of the gaps, and of the checks that are undecided
  * @param noteKinds the category of each note that has one; the notes are sorted by category
+ * @param obligations what the run had to show, and whether it did
  */
 public record Evidence(
     Map<String, Tally> operations,
@@ -27,7 +28,8 @@ public record Evidence(
     List<String> gaps,
     List<String> notes,
     List<Gap> causes,
-    Map<String, NoteKind> noteKinds) {
+    Map<String, NoteKind> noteKinds,
+    List<Obligation> obligations) {
   /**
    * The category of a note, which is a remark in a verdict that does not affect the result. The
    * constants are declared from most to least important.
@@ -56,6 +58,18 @@ public record Evidence(
     notes = notes.stream().sorted(Comparator.comparing(note -> kindIn(kinds, note))).toList();
     causes = List.copyOf(causes);
     noteKinds = kinds;
+    obligations = List.copyOf(obligations);
+  }
+
+  /** Creates evidence without obligations. */
+  public Evidence(
+      Map<String, Tally> operations,
+      Map<String, FaultTally> faults,
+      List<String> gaps,
+      List<String> notes,
+      List<Gap> causes,
+      Map<String, NoteKind> noteKinds) {
+    this(operations, faults, gaps, notes, causes, noteKinds, List.of());
   }
 
   /** Creates the evidence for a verdict, with all notes in the default category. */
@@ -117,7 +131,17 @@ public record Evidence(
     return new Evidence(Map.of(), Map.of(), gaps.stream().map(Gap::text).toList(), List.of(), gaps);
   }
 
-  /** Returns a copy of this evidence without its gaps. */
+  /** Returns evidence that consists of one gap. */
+  public static Evidence missing(Gap.Cause cause, String subject, String text) {
+    return missing(List.of(Gap.of(cause, subject, text)));
+  }
+
+  /** Returns evidence that declares or meets these obligations. */
+  public static Evidence of(List<Obligation> obligations) {
+    return new Evidence(Map.of(), Map.of(), List.of(), List.of(), List.of(), Map.of(), obligations);
+  }
+
+  /** Returns a copy of this evidence without its gaps and obligations. */
   public Evidence withoutGaps() {
     return new Evidence(operations, faults, List.of(), notes, List.of(), noteKinds);
   }
@@ -139,7 +163,8 @@ public record Evidence(
         both(gaps, more.gaps),
         both(notes, more.notes),
         both(causes, more.causes),
-        allKinds);
+        allKinds,
+        both(obligations, more.obligations));
   }
 
   private static <T> List<T> both(List<T> some, List<T> more) {

@@ -125,7 +125,9 @@ public final class EvidenceOf {
     var timeline = FaultTimeline.of(history, faultKinds);
     var responses = new NodeResponses(timeline, nodes, expected.exempt());
     var unasked =
-        UnaskedNodes.gap(history, nodes).map(text -> new Gap(Gap.Cause.OTHER, text)).stream()
+        UnaskedNodes.gap(history, nodes)
+            .map(text -> new Gap(Gap.Cause.NODES_BYPASSED, text))
+            .stream()
             .toList();
     var observed =
         verdict

@@ -120,7 +120,8 @@ public final class Progress implements Checker {
     Op heal = history.get(begin.getAsInt());
     var failure = NemesisValue.of(heal.value()).failure();
     if (failure.isPresent()) {
-      return Verdict.unknown("the final heal failed: " + failure.get());
+      return Verdict.unknown(
+          Gap.Cause.FINAL_STATE_UNKNOWN, "the final heal failed: " + failure.get());
     }
     return judge(history, heal);
   }
@@ -165,7 +166,9 @@ public final class Progress implements Checker {
     stats.put("late", late);
     if (!anomalies.isEmpty()) {
       return wasNeverReached(history)
-          ? Verdict.unknown("no client could ever connect to request " + what).withStats(stats)
+          ? Verdict.unknown(
+                  Gap.Cause.NODE_NOT_REACHED, "no client could ever connect to request " + what)
+              .withStats(stats)
           : Verdict.of(anomalies).withStats(stats);
     }
     if (satisfied == 0) {
@@ -173,7 +176,7 @@ public final class Progress implements Checker {
           attempts.isEmpty()
               ? "no process invoked " + f + " in the final phase"
               : "every " + f + " that was invoked early enough in the final phase is indeterminate";
-      return Verdict.unknown(why).withStats(stats);
+      return Verdict.unknown(Gap.Cause.FINAL_STATE_UNKNOWN, why).withStats(stats);
     }
     String reason = satisfied + " processes completed " + f + " in the final phase";
     var evidence = new Evidence(Map.of(), Map.of(), List.of(), notes);

@@ -23,13 +23,13 @@ record ReadingChecker(Vocabulary vocabulary, Function<Reading, Verdict> judge) i
     Reading reading = vocabulary.read(history);
     var objection = reading.objection();
     if (objection.isPresent()) {
-      return Verdict.unknown(objection.get());
+      return Verdict.unknown(Gap.Cause.UNREADABLE_HISTORY, objection.get());
     }
     Verdict verdict = judge.apply(reading);
     if (verdict.validity() == Validity.INVALID) {
       var unparsed = reading.unparsed(witnesses(verdict));
       if (unparsed.isPresent()) {
-        return Verdict.unknown(unparsed.get().text());
+        return Verdict.unknown(Gap.Cause.UNREADABLE_HISTORY, unparsed.get().text());
       }
       var rejections = Rejections.in(reading);
       if (!rejections.isEmpty()) {
@@ -46,7 +46,7 @@ record ReadingChecker(Vocabulary vocabulary, Function<Reading, Verdict> judge) i
     boolean isInWitness = rejections.areIn(witnesses(verdict));
     Misunderstanding doubt = rejections.description();
     if (other.validity() == Validity.VALID || other.validity() == Validity.UNKNOWN && isInWitness) {
-      return Verdict.unknown(doubt.text());
+      return Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubt.text());
     }
     if (!isInWitness) {
       return recorded(verdict, reading);

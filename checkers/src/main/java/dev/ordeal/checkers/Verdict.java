@@ -131,6 +131,18 @@ public record Verdict(
     return new Verdict(Validity.UNKNOWN, List.of(), reason, Evidence.none(), Map.of(), Map.of());
   }
 
+  /** Returns a verdict that states that the checker could not decide, with a coded cause. */
+  public static Verdict unknown(Gap.Cause cause, String reason) {
+    return unknown(cause, "", reason);
+  }
+
+  /** Returns an undecided verdict whose cause concerns a subject, such as an observer or a node. */
+  public static Verdict unknown(Gap.Cause cause, String subject, String reason) {
+    var causes = List.of(Gap.of(cause, subject, reason));
+    return unknown(reason)
+        .withEvidence(new Evidence(Map.of(), Map.of(), List.of(), List.of(), causes));
+  }
+
   /** Returns an invalid verdict with the given anomalies, or a valid one if the list is empty. */
   public static Verdict of(List<Anomaly> anomalies) {
     var validity = anomalies.isEmpty() ? Validity.VALID : Validity.INVALID;

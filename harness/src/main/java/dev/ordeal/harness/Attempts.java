@@ -15,7 +15,12 @@ import java.util.function.Predicate;
 record Attempts(int limit, Predicate<Run> isRepeatable) {
   /** The causes of the gap that a fault leaves if it was not applied, confirmed or exercised. */
   private static final Set<Gap.Cause> OF_FAULTS =
-      EnumSet.of(Gap.Cause.NO_TARGET, Gap.Cause.OVERLAPPING_FAULT, Gap.Cause.OTHER);
+      EnumSet.of(
+          Gap.Cause.NO_TARGET,
+          Gap.Cause.OVERLAPPING_FAULT,
+          Gap.Cause.FAULT_NOT_APPLIED,
+          Gap.Cause.FAULT_UNCONFIRMED,
+          Gap.Cause.FAULT_WITHOUT_LOAD);
 
   /** For a test that expects an anomaly: repeats every run without a violation. */
   static Attempts atAnomaly(int limit) {

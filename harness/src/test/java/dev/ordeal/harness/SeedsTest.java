@@ -33,7 +33,8 @@ import org.opentest4j.TestAbortedException;
  * trial across them.
  */
 class SeedsTest {
-  private static final Gap UNCONFIRMED = new Gap(Gap.Cause.OTHER, "The kill was not confirmed.");
+  private static final Gap UNCONFIRMED =
+      new Gap(Gap.Cause.FAULT_UNCONFIRMED, "The kill was not confirmed.");
 
   @TempDir private Path store;
 

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import java.util.LinkedHashMap;
@@ -24,7 +25,7 @@ public final class ActionCheckers {
     var run = new ActionHistory(history);
     var objection = run.objection();
     if (objection.isPresent()) {
-      return Verdict.unknown(objection.get());
+      return Verdict.unknown(Gap.Cause.UNREADABLE_HISTORY, objection.get());
     }
     var parts = new LinkedHashMap<String, Verdict>();
     parts.put("observers", observers(run));
@@ -45,7 +46,8 @@ public final class ActionCheckers {
   private static Verdict observers(ActionHistory run) {
     for (Observed observer : run.observers()) {
       if (observer.results().isEmpty()) {
-        return Verdict.unknown(observer.declared().neverSucceeded(observer.lastError()));
+        return Verdict.unknown(
+            Gap.Cause.OBSERVER_FAILED, observer.declared().neverSucceeded(observer.lastError()));
       }
     }
     if (run.end().isEmpty()) {
@@ -57,6 +59,7 @@ public final class ActionCheckers {
         .map(
             observer ->
                 Verdict.unknown(
+                    Gap.Cause.OBSERVER_FAILED,
                     ("the observer %s did not succeed after the final heal: %s. Check that what it"
                             + " reads has restarted, or raise the recovery time")
                         .formatted(observer.declared().name(), observer.lastError())))

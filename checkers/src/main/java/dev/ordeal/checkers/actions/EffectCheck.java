@@ -3,6 +3,7 @@ package dev.ordeal.checkers.actions;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.ActionHistory.Action;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
@@ -85,7 +86,7 @@ final class EffectCheck {
                     end));
     Verdict verdict =
         findings.isEmpty() && !doubts.isEmpty()
-            ? Verdict.unknown(doubts.get(0))
+            ? Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubts.get(0))
             : findings.verdict();
     return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
   }

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
@@ -39,7 +40,7 @@ final class InvariantCheck {
       }
     }
     return findings.isEmpty() && !doubts.isEmpty()
-        ? Verdict.unknown(doubts.get(0))
+        ? Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubts.get(0))
         : findings.verdict();
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.EndPhase;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.ActionHistory.Action;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
@@ -36,7 +37,8 @@ final class ProgressCheck {
 
   Verdict verdict() {
     if (run.actions().isEmpty()) {
-      return Verdict.unknown("no action was invoked: raise the time of the trial");
+      return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK, "no action was invoked: raise the time of the trial");
     }
     Ending end = run.end().orElse(null);
     if (end == null) {
@@ -53,7 +55,7 @@ final class ProgressCheck {
         .filter(one -> !byKind.containsKey(one.subject()))
         .forEach(one -> doubts.add("no " + one.subject() + " was invoked: raise its rate"));
     return findings.isEmpty() && !doubts.isEmpty()
-        ? Verdict.unknown(doubts.get(0))
+        ? Verdict.unknown(Gap.Cause.FINAL_STATE_UNKNOWN, doubts.get(0))
         : findings.verdict();
   }
 

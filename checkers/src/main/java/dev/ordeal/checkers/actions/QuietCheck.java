@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.actions;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
@@ -39,6 +40,7 @@ final class QuietCheck {
       return Verdict.valid();
     }
     return Verdict.unknown(
+        Gap.Cause.FINAL_STATE_UNKNOWN,
         ("the results were seen unchanged for only %s s of the quietPeriod of %s s, so a late"
                 + " duplicate may have been missed. Raise .recovery(...) from %s s to well above"
                 + " %s s, to cover both the time to settle and the quiet period")

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.detectors;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.EndPhase;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.history.Op;
@@ -53,6 +54,7 @@ record Accuracy(long within) {
 
   private Verdict unasked(String observer) {
     return Verdict.unknown(
+        Gap.Cause.FINAL_STATE_UNKNOWN,
         ("%s did not respond more than %s s after the final heal: raise Trial.recovery")
             .formatted(observer, within / 1e9));
   }

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.detectors;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
@@ -38,6 +39,7 @@ record Completeness(long within) {
     }
     return judged == 0
         ? Verdict.unknown(
+            Gap.Cause.NOTHING_TO_CHECK,
             ("no node was down for more than %s s while other nodes responded: kill nodes for"
                     + " longer")
                 .formatted(within / 1e9))

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.detectors;
 
 import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.vocabulary.Reading;
@@ -61,12 +62,14 @@ public final class DetectorCheckers {
     List<Answer> answers = Answer.in(reading);
     if (answers.isEmpty()) {
       return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK,
           "no request for the nodes that a failure detector suspects ever succeeded");
     }
     var seen = Observations.of(reading.plain(), answers);
     var stranger = seen.stranger();
     if (stranger.isPresent()) {
       return Verdict.unknown(
+          Gap.Cause.CHECK_UNDECIDED,
           stranger.get()
               + " is suspected, but no node of that name ever responded: use a client for each"
               + " node, and the cluster's node names");

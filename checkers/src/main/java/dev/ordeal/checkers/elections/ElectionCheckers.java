@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.elections;
 
 import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.vocabulary.Reading;
@@ -101,7 +102,8 @@ public final class ElectionCheckers {
       Reading reading, long within, Function<List<Answer>, Verdict> safety) {
     List<Answer> answers = Answer.in(reading);
     if (answers.isEmpty()) {
-      return Verdict.unknown("no request for the current leader ever succeeded");
+      return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK, "no request for the current leader ever succeeded");
     }
     var parts = new LinkedHashMap<String, Verdict>();
     parts.put("safety", safety.apply(answers));

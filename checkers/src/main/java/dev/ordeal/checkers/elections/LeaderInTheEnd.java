@@ -3,6 +3,7 @@ package dev.ordeal.checkers.elections;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
@@ -48,6 +49,7 @@ record LeaderInTheEnd(long within) {
       // With fewer clients than nodes, a client may have moved to the leader only then.
       return FinalHeal.in(history).filter(recorded -> recorded.nodes().isEmpty()).isPresent()
           ? Verdict.unknown(
+              Gap.Cause.FINAL_STATE_UNKNOWN,
               ("no client reached the leader within %s after the final heal: use a client for each"
                       + " node")
                   .formatted(seconds()))
@@ -70,6 +72,7 @@ record LeaderInTheEnd(long within) {
     }
     nodes.removeAll(late);
     return Verdict.unknown(
+        Gap.Cause.FINAL_STATE_UNKNOWN,
         ("the nodes have not yet agreed on a leader, and there is no response from %s more than %s"
                 + " after the final heal")
             .formatted(nodes.isEmpty() ? "any node" : String.join(", ", nodes), seconds()));
@@ -126,6 +129,7 @@ record LeaderInTheEnd(long within) {
         .map(
             answer ->
                 Verdict.unknown(
+                    Gap.Cause.CHECK_UNDECIDED,
                     ("%s reports %s as leader, but no node of that name responded: use a client"
                                 + " for")
                             .formatted(answer.node(), answer.leader())

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.elections;
 
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.NodeFault.How;
 import dev.ordeal.history.History;
@@ -36,7 +37,7 @@ final class LeadersMet {
             .toList();
     return faults.isEmpty() || faults.stream().anyMatch(met::tookLeader)
         ? Evidence.none()
-        : new Evidence(Map.of(), Map.of(), List.of(GAP));
+        : Evidence.missing(Gap.Cause.FAULT_TOO_WEAK, "leader", GAP);
   }
 
   /** Returns whether the node reported itself as leader in its last response before the fault. */

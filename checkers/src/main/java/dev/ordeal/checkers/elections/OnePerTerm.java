@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.elections;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ final class OnePerTerm {
       if (answer.isClaim()) {
         if (answer.term() == null) {
           return Verdict.unknown(
+              Gap.Cause.UNREADABLE_HISTORY,
               answer.node()
                   + " reports itself as leader without a term: return {node, leader, term}");
         }

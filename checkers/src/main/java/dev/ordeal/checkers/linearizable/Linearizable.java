@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.Verdict;
@@ -132,7 +133,7 @@ public final class Linearizable<S> implements Checker {
   public Verdict judge(Reading reading) {
     var lacking = model.lackingIn(reading.plain());
     if (lacking.isPresent()) {
-      return Verdict.unknown(lacking.get());
+      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, lacking.get());
     }
     if (!reading.vocabulary().isKeyed() || model.vocabulary().isKeyed()) {
       return until(Deadline.current()).judge(reading.plain());
@@ -173,6 +174,7 @@ public final class Linearizable<S> implements Checker {
     }
     if (objection.isPresent()) {
       return Verdict.unknown(
+              Gap.Cause.CHECKER_DEFECT,
               "the order that was found fails verification: "
                   + objection.get()
                   + "; correct the model's declarations, or report this as a bug")
@@ -304,6 +306,7 @@ public final class Linearizable<S> implements Checker {
     }
     if (linearized == 0) {
       return Verdict.unknown(
+              Gap.Cause.NOTHING_TO_CHECK,
               "no operation that the model " + model.name() + " supports completed successfully")
           .withStats(stats);
     }
@@ -330,7 +333,7 @@ public final class Linearizable<S> implements Checker {
     } else if (isOutOfMemory(first)) {
       fix = Budget.Limit.MEMORY.fix(deadline);
     }
-    return Verdict.unknown(where + why + ": " + fix).withStats(stats);
+    return Verdict.unknown(Gap.Cause.CHECK_GAVE_UP, where + why + ": " + fix).withStats(stats);
   }
 
   private Verdict invalid(

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.lock;
 
 import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
@@ -40,7 +41,10 @@ record OrphanedLock(Checker progress) implements Checker {
                 op -> op.cause() == FailureCause.NOT_SENT || op.cause() == FailureCause.ERROR);
     return orphan(history)
         .filter(orphan -> !isUnavailable && !wasStuckBefore(history, orphan))
-        .map(orphan -> Verdict.unknown(explanation(orphan)).withStats(verdict.stats()))
+        .map(
+            orphan ->
+                Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, explanation(orphan))
+                    .withStats(verdict.stats()))
         .orElse(verdict);
   }
 

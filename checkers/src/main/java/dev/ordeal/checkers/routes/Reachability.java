@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.routes;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
@@ -76,6 +77,7 @@ record Reachability(Mesh mesh, long within) {
     }
     return isDoubtful
         ? Verdict.unknown(
+            Gap.Cause.CHECK_UNDECIDED,
             ("some attempts to reach a node failed after routes should have converged, but too few"
                     + " to distinguish from the %.1f %% that fail at random: use longer faults")
                 .formatted(100 * loss))
@@ -97,6 +99,7 @@ record Reachability(Mesh mesh, long within) {
         rests.stream().filter(rest -> !rest.faults().isEmpty() && isTested(rest, attempts)).count();
     return changes == 0
         ? Verdict.unknown(
+            Gap.Cause.NOTHING_TO_CHECK,
             "no fault lasted more than %s s without another change: cut".formatted(within / 1e9)
                 + " links for longer")
         : Verdict.valid().withStats(Map.of("changes", changes));

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.routes;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.vocabulary.Reading;
@@ -68,7 +69,7 @@ public final class RouteCheckers {
             .flatMap(Optional::stream)
             .toList();
     if (attempts.stream().noneMatch(Attempt::isReached)) {
-      return Verdict.unknown("no node ever reached another node");
+      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, "no node ever reached another node");
     }
     Optional<String> stranger =
         attempts.stream()
@@ -77,6 +78,7 @@ public final class RouteCheckers {
             .findFirst();
     if (stranger.isPresent()) {
       return Verdict.unknown(
+          Gap.Cause.UNREADABLE_HISTORY,
           ("node %s is in none of the links, which connect %s: use the cluster's node names")
               .formatted(stranger.get(), reachability.mesh().neighbours().keySet()));
     }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.shared.FinalReads;
@@ -50,6 +51,7 @@ final class Agreement {
     }
     return findings.isEmpty() && !isAskedTwice
         ? Verdict.unknown(
+            Gap.Cause.NOTHING_TO_CHECK,
             "the decided value of a slot was never returned twice, so agreement was not tested")
         : findings.verdict();
   }

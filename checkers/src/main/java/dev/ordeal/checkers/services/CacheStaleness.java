@@ -2,6 +2,7 @@ package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
@@ -43,6 +44,7 @@ record CacheStaleness(long most) {
     }
     if (tried == 0) {
       return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK,
           ("no key was read more than %s s after it was written: run the trial for longer")
               .formatted(most / 1e9));
     }

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Role;
 import dev.ordeal.checkers.Verdict;
@@ -64,7 +65,7 @@ record Counting(boolean isOfTheEnd) {
   private Verdict withinBounds(Map<Object, Tally> tallies, FinalReads finals, Verdict order) {
     var updated = tallies.values().stream().filter(Tally::isAcknowledged).toList();
     if (updated.isEmpty()) {
-      return Verdict.unknown("no increment was ever acknowledged");
+      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, "no increment was ever acknowledged");
     }
     var unread =
         updated.stream()

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.vocabulary.Reading;
@@ -18,7 +19,9 @@ final class Idempotence {
   static Verdict judge(Reading reading) {
     var requests = new Sources(ClientOperation.in(reading, "request"));
     if (requests.all().values().stream().noneMatch(Idempotence::isRepeated)) {
-      return Verdict.unknown("no request was ever repeated, so idempotence was not tested");
+      return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK,
+          "no request was ever repeated, so idempotence was not tested");
     }
     var findings = new Findings();
     requests.all().forEach((value, same) -> compare(value, same, findings));

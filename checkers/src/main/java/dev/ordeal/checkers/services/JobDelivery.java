@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.shared.Acknowledgements;
@@ -46,7 +47,7 @@ record JobDelivery(OptionalLong again, boolean isOnce) {
       return findings.verdict();
     }
     return puts.stream().noneMatch(ClientOperation::isOk)
-        ? Verdict.unknown("no enqueue was ever acknowledged")
+        ? Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, "no enqueue was ever acknowledged")
         : kept.withStats(Map.of("jobs", (long) sources.all().size()));
   }
 

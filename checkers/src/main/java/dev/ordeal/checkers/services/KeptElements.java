@@ -2,6 +2,7 @@ package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
@@ -62,7 +63,7 @@ record KeptElements(
       return isPartial ? Findings.asLowerBounds(findings.verdict()) : findings.verdict();
     }
     if (adds.stream().noneMatch(ClientOperation::isOk)) {
-      return Verdict.unknown("no " + add + " was ever acknowledged");
+      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, "no " + add + " was ever acknowledged");
     }
     if (unread.isPresent()) {
       var deciding = unread.get().finalState.deciding();

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
@@ -81,6 +82,7 @@ final class LostJobs {
       var undrained = undrained(overdue, unseen, empty.get());
       if (undrained.isPresent()) {
         return Verdict.unknown(
+            Gap.Cause.FINAL_STATE_UNKNOWN,
             ("cannot decide %s: the jobs may still be queued on %s, which was not drained after the"
                     + " final heal")
                 .formatted(question(outstanding.size()), undrained.get()));
@@ -98,6 +100,7 @@ final class LostJobs {
     long plausible = indeterminate().filter(this::isBeforeDrained).count();
     if (outstanding > plausible) {
       return Verdict.unknown(
+          Gap.Cause.CHECK_UNDECIDED,
           ("%d jobs were never delivered, and only dequeues that timed out on an empty queue can"
                   + " have taken them: find out why these time out after the final heal")
               .formatted(outstanding));

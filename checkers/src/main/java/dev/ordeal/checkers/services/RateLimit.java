@@ -3,6 +3,7 @@ package dev.ordeal.checkers.services;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.vocabulary.Reading;
@@ -35,7 +36,7 @@ record RateLimit(long limit, long window) {
     var requests = ClientOperation.in(reading, "request");
     var passed = requests.stream().filter(ClientOperation::isOk).toList();
     if (passed.isEmpty()) {
-      return Verdict.unknown("no request was ever admitted");
+      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, "no request was ever admitted");
     }
     var most = most(passed);
     if (most.size() > limit) {
@@ -48,7 +49,7 @@ record RateLimit(long limit, long window) {
     }
     var missing = untested(requests).or(() -> unrecovered(reading.plain(), requests));
     if (missing.isPresent()) {
-      return Verdict.unknown(missing.get());
+      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, missing.get());
     }
     String reason =
         ("at most %d requests were definitely admitted in one window; the limit is %d")

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.sessions;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.anomalies.Diagnosis;
@@ -115,6 +116,7 @@ public final class SequentialConsistency extends RegisterChecker {
     if (decision.order().isEmpty()) {
       boolean isLate = deadline.isOver();
       return Verdict.unknown(
+              Gap.Cause.CHECK_GAVE_UP,
               ("the search for an order of the %d operations gave up after %s: check a shorter"
                       + " history, or %s")
                   .formatted(
@@ -129,16 +131,18 @@ public final class SequentialConsistency extends RegisterChecker {
   private Verdict valid(
       RegisterObservations observed, int[] order, Map<String, @Nullable Object> stats) {
     if (observed.doubt().isPresent()) {
-      return Verdict.unknown(observed.doubt().get()).withStats(stats);
+      return Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, observed.doubt().get()).withStats(stats);
     }
     if (observed.reads() == 0) {
-      return Verdict.unknown("no read succeeded, so the writes were never observed")
+      return Verdict.unknown(
+              Gap.Cause.NOTHING_TO_CHECK, "no read succeeded, so the writes were never observed")
           .withStats(stats);
     }
     int[] invocations = IntStream.of(order).map(at -> observed.invocation()[at]).toArray();
     var objection = SequentialReplay.objection(observed.history(), isKeyed, invocations);
     if (objection.isPresent()) {
       return Verdict.unknown(
+              Gap.Cause.CHECKER_DEFECT,
               "the order that was found fails verification; please report this as a bug: "
                   + objection.get())
           .withStats(stats);

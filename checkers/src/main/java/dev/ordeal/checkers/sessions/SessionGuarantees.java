@@ -2,6 +2,7 @@ package dev.ordeal.checkers.sessions;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.anomalies.Diagnosis;
@@ -114,6 +115,7 @@ public final class SessionGuarantees extends RegisterChecker {
         var objection = SessionReplay.objection(observed, key, order.get(), guarantees);
         if (objection.isPresent()) {
           return Verdict.unknown(
+                  Gap.Cause.CHECKER_DEFECT,
                   "the version order that was found fails verification; please report this as a"
                       + " bug: "
                       + objection.get())
@@ -131,10 +133,11 @@ public final class SessionGuarantees extends RegisterChecker {
   private static Verdict holds(
       RegisterObservations observed, List<int[]> orders, Map<String, @Nullable Object> stats) {
     if (observed.doubt().isPresent()) {
-      return Verdict.unknown(observed.doubt().get()).withStats(stats);
+      return Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, observed.doubt().get()).withStats(stats);
     }
     if (observed.reads() == 0) {
-      return Verdict.unknown("no read succeeded, so the writes were never observed")
+      return Verdict.unknown(
+              Gap.Cause.NOTHING_TO_CHECK, "no read succeeded, so the writes were never observed")
           .withStats(stats);
     }
     if (observed.versions() <= SHOWN_VERSIONS) {

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
@@ -72,6 +73,7 @@ public final class Convergence implements Checker {
         .forEach(holding -> last.put(holding.node, holding));
     if (last.isEmpty()) {
       return Verdict.unknown(
+          Gap.Cause.FINAL_STATE_UNKNOWN,
           "no request for a replica's contents (holds) succeeded after the final heal");
     }
     var stats = new LinkedHashMap<String, @Nullable Object>();

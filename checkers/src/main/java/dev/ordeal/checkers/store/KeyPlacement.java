@@ -3,6 +3,7 @@ package dev.ordeal.checkers.store;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
@@ -121,7 +122,9 @@ final class KeyPlacement implements Checker {
   public Verdict check(History history) {
     var views = history.oks("placement").flatMap(op -> ReportedRing.of(op).stream()).toList();
     if (views.isEmpty()) {
-      return Verdict.unknown("no request for the placement of keys on nodes ever succeeded");
+      return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK,
+          "no request for the placement of keys on nodes ever succeeded");
     }
     var changes = changes(views).filter(Change::isJudged).toList();
     var stats = new LinkedHashMap<String, @Nullable Object>();

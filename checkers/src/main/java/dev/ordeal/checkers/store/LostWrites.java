@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
@@ -61,7 +62,7 @@ final class LostWrites implements Checker {
     var keys = KeyUpdates.of(history);
     keys.values().removeIf(key -> key.acknowledged().isEmpty());
     if (keys.isEmpty()) {
-      return Verdict.unknown("no write was ever acknowledged");
+      return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, "no write was ever acknowledged");
     }
     var finals = new FinalReads(history, -1);
     boolean isHealed = EndPhase.begin(history).isPresent();

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.transactions;
 
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.transactions.internal.RepeatedWrites;
@@ -33,7 +34,9 @@ final class AmbiguousReads {
       History history, BiFunction<History, IsolationJudge, Verdict> check) {
     var judge = new IsolationJudge(history);
     return judge.isAmbiguous()
-        ? Verdict.unknown("some reads cannot be traced to one write: write each value only once")
+        ? Verdict.unknown(
+            Gap.Cause.CHECK_UNDECIDED,
+            "some reads cannot be traced to one write: write each value only once")
         : check.apply(history, judge);
   }
 
@@ -48,7 +51,8 @@ final class AmbiguousReads {
           .withEvidence(Evidence.noting("Some reads were not checked: " + ambiguity.get() + "."));
     }
     if (rest.validity() == Validity.UNKNOWN) {
-      return Verdict.unknown(rest.reason() + "; also, " + ambiguity.get());
+      return Verdict.unknown(
+          Gap.Cause.CHECK_UNDECIDED, rest.reason() + "; also, " + ambiguity.get());
     }
     if (writes.isAttributable()) {
       for (Attribution attribution : List.of(Attribution.LATEST, Attribution.EARLIER)) {
@@ -58,7 +62,8 @@ final class AmbiguousReads {
         }
       }
     }
-    return Verdict.unknown(ambiguity.get() + "; the other reads show no violation");
+    return Verdict.unknown(
+        Gap.Cause.CHECK_UNDECIDED, ambiguity.get() + "; the other reads show no violation");
   }
 
   /** Replaces the levels of a verdict by those that two verdicts prove for the original history. */

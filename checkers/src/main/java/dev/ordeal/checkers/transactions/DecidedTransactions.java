@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.shared.FinalReads;
@@ -58,6 +59,7 @@ final class DecidedTransactions implements Checker {
     var last = heardAfter(history, heal.index());
     if (last.isEmpty()) {
       return Verdict.unknown(
+          Gap.Cause.FINAL_STATE_UNKNOWN,
           "no query for in-doubt transactions (doubts) succeeded after the final heal");
     }
     return judge(history, heal, last);
@@ -136,7 +138,9 @@ final class DecidedTransactions implements Checker {
       return Verdict.of(anomalies).withStats(stats);
     }
     if (undecided > 0) {
-      return Verdict.unknown(undecided + " transactions were still in doubt when the run ended")
+      return Verdict.unknown(
+              Gap.Cause.FINAL_STATE_UNKNOWN,
+              undecided + " transactions were still in doubt when the run ended")
           .withStats(stats);
     }
     String reason = last.size() + " nodes or clients report no transaction in doubt";

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Budget.Limit;
 import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.models.TransactionStore;
@@ -51,7 +52,8 @@ final class IsolationChecker {
   /** Returns the verdict for a history with unique writes. */
   static Verdict judge(IsolationJudge judge, Isolation promised) {
     if (judge.transactions() == 0) {
-      return Verdict.unknown("no operation succeeded, so there is nothing to check");
+      return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK, "no operation succeeded, so there is nothing to check");
     }
     Verdict verdict = new IsolationChecker(promised, judge).verdict();
     boolean isOrdered =
@@ -63,6 +65,7 @@ final class IsolationChecker {
   private static Verdict replayed(IsolationJudge judge, Verdict verdict) {
     if (!judge.isReplayed()) {
       return Verdict.unknown(
+          Gap.Cause.CHECKER_DEFECT,
           "a serial order was found but could not be replayed; this is a bug in the checker");
     }
     var stats = new LinkedHashMap<String, @Nullable Object>(verdict.stats());

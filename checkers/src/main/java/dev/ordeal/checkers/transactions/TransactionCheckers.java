@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
@@ -138,7 +139,10 @@ public final class TransactionCheckers {
                     ? BankLaws.allowingStaleReads(history, ledger, total)
                     : new BankLaws(history, ledger, total))
         .map(laws -> Verdict.of(laws.brokenAtAnyTime()))
-        .orElseGet(() -> Verdict.unknown("the initial total of the accounts is unknown"));
+        .orElseGet(
+            () ->
+                Verdict.unknown(
+                    Gap.Cause.NOTHING_TO_CHECK, "the initial total of the accounts is unknown"));
   }
 
   private static Verdict bankVerdict(History history) {
@@ -146,6 +150,7 @@ public final class TransactionCheckers {
     Optional<Long> total = ledger.total();
     if (total.isEmpty()) {
       return Verdict.unknown(
+          Gap.Cause.NOTHING_TO_CHECK,
           ledger.isOpened()
               ? "the expected total is unknown, because the accounts were not always opened with"
                   + " the same total"

@@ -2,6 +2,7 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.results.Deadlines;
@@ -55,6 +56,7 @@ final class CheckerRunner {
       return check.get(within.plus(grace).toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
       return Verdict.unknown(
+          Gap.Cause.CHECK_GAVE_UP,
           "the check gave up after "
               + deadline
               + ": check a shorter history, or allow more time with --within");
@@ -62,7 +64,7 @@ final class CheckerRunner {
       throw new BrokenChecker(Objects.requireNonNullElse(broken.getCause(), broken));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return Verdict.unknown("the check was interrupted: run it again");
+      return Verdict.unknown(Gap.Cause.CHECK_GAVE_UP, "the check was interrupted: run it again");
     } finally {
       check.cancel(true);
     }

@@ -144,7 +144,7 @@ final class EvidenceText {
                       + " configure .leader(...) on the backend");
       case FAILED_STEP ->
           Optional.of("fix the injection or heal that failed; the plan cannot continue without it");
-      case INTERRUPTED, OTHER -> Optional.empty();
+      default -> Optional.empty();
     };
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.results.run;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Phase.Part;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.Op;
@@ -127,7 +128,7 @@ final class ConclusionJson {
     json.put("operations", operations);
     json.put("faults", faults);
     json.put("gaps", evidence.gaps());
-    if (!evidence.gaps().isEmpty()) {
+    if (!evidence.gaps().isEmpty() || !evidence.causes().isEmpty()) {
       json.put("gap_causes", evidence.causes().stream().map(ConclusionJson::plain).toList());
     }
     if (!evidence.notes().isEmpty()) {
@@ -140,12 +141,26 @@ final class ConclusionJson {
           .forEach(note -> kinds.put(note, word(evidence.kindOf(note)).replace('_', '-')));
       json.put("note_kinds", kinds);
     }
+    if (!evidence.obligations().isEmpty()) {
+      json.put("obligations", evidence.obligations().stream().map(ConclusionJson::plain).toList());
+    }
     return json;
   }
 
-  private static Map<String, Object> plain(Gap gap) {
+  static Map<String, Object> plain(Obligation obligation) {
     var json = new LinkedHashMap<String, Object>();
-    json.put("cause", word(gap.cause()).replace('_', '-'));
+    json.put("kind", word(obligation.kind()));
+    json.put("subject", obligation.subject());
+    json.put("status", word(obligation.status()).replace('_', '-'));
+    json.put("detail", obligation.detail());
+    json.put("codes", obligation.codes());
+    return json;
+  }
+
+  static Map<String, Object> plain(Gap gap) {
+    var json = new LinkedHashMap<String, Object>();
+    json.put("cause", gap.cause().code());
+    json.put("subject", gap.subject());
     json.put("function", gap.function());
     json.put("part", word(gap.part()));
     json.put("text", gap.text());
@@ -232,15 +247,28 @@ final class ConclusionJson {
         fields.plain("note_kinds") == null
             ? Map.of()
             : fields.entries(
-                "note_kinds", (all, note) -> all.constant(note, Evidence.NoteKind.class)));
+                "note_kinds", (all, note) -> all.constant(note, Evidence.NoteKind.class)),
+        fields.plain("obligations") == null
+            ? List.of()
+            : fields.objects("obligations", ConclusionJson::obligation));
   }
 
-  private static Gap gap(JsonFields fields) {
+  static Obligation obligation(JsonFields fields) {
+    return new Obligation(
+        fields.constant("kind", Obligation.Kind.class),
+        fields.text("subject"),
+        fields.constant("status", Obligation.Status.class),
+        fields.text("detail"),
+        fields.texts("codes"));
+  }
+
+  static Gap gap(JsonFields fields) {
     return new Gap(
         fields.constant("cause", Gap.Cause.class),
         fields.text("function"),
         fields.constant("part", Part.class),
-        fields.text("text"));
+        fields.text("text"),
+        fields.text(fields.plain("subject") == null ? "function" : "subject"));
   }
 
   private static Evidence.Tally tally(JsonFields fields) {

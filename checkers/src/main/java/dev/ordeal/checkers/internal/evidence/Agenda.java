@@ -49,7 +49,7 @@ record Agenda(Map<String, List<AppliedFault>> injections) {
     if (!missing.isEmpty()) {
       gaps.add(
           new Gap(
-              Gap.Cause.OTHER,
+              Gap.Cause.FAULT_NOT_APPLIED,
               "The trial ended before every link and node had met its faults; not injected: %s."
                   .formatted(listed(missing))));
     }
@@ -57,7 +57,7 @@ record Agenda(Map<String, List<AppliedFault>> injections) {
     if (!untested.isEmpty()) {
       gaps.add(
           new Gap(
-              Gap.Cause.OTHER,
+              Gap.Cause.LINK_UNTESTED,
               ("No fault was confirmed between %s. Does the service use the address that Ordeal"
                       + " gave it? If it is idle on purpose, use exempting(...) on the plan.")
                   .formatted(listed(untested))));

@@ -75,12 +75,12 @@ final class FaultTallies {
     }
     if (tally.bit() == 0) {
       String text = fault + " was never confirmed to take effect" + lastObservation(kind);
-      return Optional.of(new Gap(Gap.Cause.OTHER, FaultNotes.sentence(text)));
+      return Optional.of(new Gap(Gap.Cause.FAULT_UNCONFIRMED, FaultNotes.sentence(text)));
     }
     return tally.inFlight() == 0
         ? Optional.of(
             new Gap(
-                Gap.Cause.OTHER,
+                Gap.Cause.FAULT_WITHOUT_LOAD,
                 fault + " took effect, but no client operation was in flight while it was active."))
         : Optional.empty();
   }
@@ -90,7 +90,7 @@ final class FaultTallies {
       return Gap.Cause.NO_TARGET;
     }
     boolean hasFailed = !kind.failures().isEmpty() || !timeline.failedHeals().isEmpty();
-    return hasFailed ? Gap.Cause.FAILED_STEP : Gap.Cause.OTHER;
+    return hasFailed ? Gap.Cause.FAILED_STEP : Gap.Cause.FAULT_NOT_APPLIED;
   }
 
   private static String lastFailure(List<FailedStep> failures) {

@@ -194,7 +194,7 @@ public final class Holders {
       return Evidence.none();
     }
     return isTooShort()
-        ? Evidence.missing(List.of(new Gap(Gap.Cause.OTHER, gap())))
+        ? Evidence.missing(Gap.Cause.FAULT_TOO_WEAK, "lease", gap())
         : new Evidence(Map.of(), Map.of(), List.of(), note().stream().toList());
   }
 

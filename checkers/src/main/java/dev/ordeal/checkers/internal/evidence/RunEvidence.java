@@ -23,7 +23,7 @@ import java.util.Set;
 /** Collects the evidence of a history: which operations clients ran, and under which faults. */
 public final class RunEvidence {
   private static final Gap NO_OPERATIONS =
-      new Gap(Gap.Cause.OTHER, "The history contains no client operations.");
+      new Gap(Gap.Cause.NO_OPERATIONS, "The history contains no client operations.");
   private static final int TYPES = Op.Type.values().length;
 
   private RunEvidence() {}
@@ -88,7 +88,10 @@ public final class RunEvidence {
     String text = "The trigger \"%s\" never fired, so this part of the plan did not run: %s.";
     return TriggersOf.history(history).stream()
         .filter(trigger -> trigger.hits().isEmpty())
-        .map(trigger -> new Gap(Gap.Cause.OTHER, text.formatted(trigger.when(), trigger.plan())))
+        .map(
+            trigger ->
+                new Gap(
+                    Gap.Cause.TRIGGER_NOT_FIRED, text.formatted(trigger.when(), trigger.plan())))
         .toList();
   }
 
@@ -133,6 +136,6 @@ public final class RunEvidence {
           "The sweep misses points, because hooks of the Java agent do not work: %s."
               .formatted(String.join(", ", table.brokenHooks())));
     }
-    return texts.stream().map(text -> new Gap(Gap.Cause.OTHER, text)).toList();
+    return texts.stream().map(text -> new Gap(Gap.Cause.SWEEP_INCOMPLETE, text)).toList();
   }
 }

@@ -59,7 +59,7 @@ public final class FailedRestarts {
       String text =
           ("%s cannot start again, but it may depend on nodes that are also down (%s): it %s")
               .formatted(start.node(), String.join(", ", others), reasonAndLog(start));
-      evidence = evidence.and(Evidence.missing(List.of(new Gap(Gap.Cause.OTHER, text))));
+      evidence = evidence.and(Evidence.missing(Gap.Cause.NODE_NOT_RECOVERED, start.node(), text));
     } else if (!start.exited() && failed.stream().anyMatch(FailedStart::exited)) {
       note(start, "perhaps because it needs another node, which exits on startup");
     } else {

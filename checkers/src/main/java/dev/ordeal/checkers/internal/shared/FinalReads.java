@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.internal.shared;
 
 import dev.ordeal.checkers.EndPhase;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.History;
@@ -70,6 +71,7 @@ public final class FinalReads {
     public Verdict undecided(String question, String missing) {
       return isOutdated
           ? Verdict.unknown(
+              Gap.Cause.FINAL_STATE_UNKNOWN,
               "cannot decide %s: the recovery time ended before an incomplete read was repeated;"
                       .formatted(question)
                   + " raise Trial.recovery")
@@ -246,6 +248,7 @@ public final class FinalReads {
             : lastFault >= 0 ? "the last update and the last fault" : "the last update";
     String fix = recorded.isPresent() ? "; if the system is slow, raise Trial.recovery" : "";
     return Verdict.unknown(
+        Gap.Cause.FINAL_STATE_UNKNOWN,
         "cannot decide %s: no %s after %s%s".formatted(question, missing, after, fix));
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.transactions.internal;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.transactions.internal.Txn.Step;
@@ -58,6 +59,7 @@ public final class InitialValue {
   private Verdict judge(Checker checker, Reading reading) {
     if (!lists.isEmpty() && !isEmptyList() && (initial instanceof List || registers.isEmpty())) {
       return Verdict.unknown(
+          Gap.Cause.UNREADABLE_HISTORY,
           ("the initial value %s applies only to registers, and lists always start empty: omit it,"
                   + " and record the first elements of each list as a transaction of appends")
               .formatted(initial));

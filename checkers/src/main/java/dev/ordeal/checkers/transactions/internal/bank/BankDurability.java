@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Count;
 import dev.ordeal.checkers.internal.shared.FinalReads;
@@ -73,12 +74,14 @@ public final class BankDurability {
     var indeterminate = possible(reads.get(0)).indeterminate();
     if (indeterminate.areMany() && Deadline.current().isOver()) {
       return Verdict.unknown(
+          Gap.Cause.CHECK_GAVE_UP,
           ("cannot decide %s: the search among %d indeterminate transfers had not ended after %s;"
                   + " use Appends or a shorter trial, or allow more time")
               .formatted(QUESTION, indeterminate.size(), Deadline.current()));
     }
     if (!reads.stream().allMatch(this::isExplained)) {
       return Verdict.unknown(
+          Gap.Cause.CHECK_UNDECIDED,
           ("cannot decide %s: the search found no subset of %d indeterminate transfers that"
                   + " explains the final balances; use Appends, or a shorter trial")
               .formatted(QUESTION, indeterminate.size()));
@@ -110,6 +113,7 @@ public final class BankDurability {
           .orElseGet(
               () ->
                   Verdict.unknown(
+                      Gap.Cause.CHECK_UNDECIDED,
                       "cannot decide %s: the transfers do not explain the final balances, but an"
                               .formatted(QUESTION)
                           + " indeterminate open may have reset them"));
