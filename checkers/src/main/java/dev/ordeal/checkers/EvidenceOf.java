@@ -1,16 +1,11 @@
 package dev.ordeal.checkers;
 
-import dev.ordeal.checkers.internal.NodeAssertions;
-import dev.ordeal.checkers.internal.evidence.Holders;
+import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
+import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.checkers.internal.evidence.RunEvidence;
-import dev.ordeal.checkers.internal.evidence.UnaskedNodes;
-import dev.ordeal.checkers.internal.liveness.NodeLiveness;
-import dev.ordeal.checkers.internal.liveness.NodeResponses;
-import dev.ordeal.checkers.internal.recovery.NodeRecovery;
-import dev.ordeal.checkers.internal.recovery.RecoveryMeter;
-import dev.ordeal.checkers.internal.restarts.FailedRestarts;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.RecordedFaults;
+import dev.ordeal.checkers.verdict.internal.shared.Judge;
 import dev.ordeal.history.History;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +49,13 @@ public final class EvidenceOf {
    */
   public static Evidence history(
       History history, Map<String, String> faultKinds, Expectations expected) {
-    return RunEvidence.planned(FaultTimeline.of(history, faultKinds), expected);
+    return Judge.coverage(
+        new RunFacts(
+            FaultTimeline.of(history, faultKinds),
+            expected,
+            List.of(),
+            Duration.ZERO,
+            RecordedFacts.NONE));
   }
 
   /**
@@ -123,29 +124,7 @@ public final class EvidenceOf {
       List<String> nodes,
       Duration recovery) {
     var timeline = FaultTimeline.of(history, faultKinds);
-    var responses = new NodeResponses(timeline, nodes, expected.exempt());
-    var unasked =
-        UnaskedNodes.gap(history, nodes)
-            .map(text -> new Gap(Gap.Cause.NODES_BYPASSED, text))
-            .stream()
-            .toList();
-    var observed =
-        verdict
-            .withEvidence(RunEvidence.planned(timeline, expected))
-            .withEvidence(Evidence.missing(unasked));
-    var complete =
-        RecoveryMeter.measure(timeline, nodes.size() > 1)
-            .withNodes(NodeRecovery.of(timeline, responses))
-            .addedTo(
-                NodeAssertions.addedTo(
-                    NodeLiveness.addedTo(
-                        FailedRestarts.addedTo(observed, timeline), timeline, responses, recovery),
-                    history));
-    return expected
-        .lease()
-        .filter(any -> !nodes.isEmpty())
-        .map(lease -> Holders.of(timeline, lease, nodes))
-        .map(holders -> complete.withEvidence(holders.evidence()))
-        .orElse(complete);
+    return Judge.verdict(
+        verdict, new RunFacts(timeline, expected, nodes, recovery, RecordedFacts.NONE));
   }
 }

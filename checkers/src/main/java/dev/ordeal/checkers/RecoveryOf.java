@@ -1,5 +1,8 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.facts.internal.shared.RunFacts;
+import dev.ordeal.checkers.internal.liveness.NodeResponses;
+import dev.ordeal.checkers.internal.recovery.NodeRecovery;
 import dev.ordeal.checkers.internal.recovery.RecoveryMeter;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
@@ -22,5 +25,13 @@ public final class RecoveryOf {
    */
   public static Recovery history(History history, Map<String, String> faultKinds) {
     return RecoveryMeter.measure(FaultTimeline.of(history, faultKinds), false);
+  }
+
+  /** Returns the verdict with the recovery metrics of the cluster and of each node added. */
+  public static Verdict addedTo(Verdict verdict, RunFacts facts) {
+    var responses = new NodeResponses(facts.timeline(), facts.nodes(), facts.expected().exempt());
+    return RecoveryMeter.measure(facts.timeline(), facts.nodes().size() > 1)
+        .withNodes(NodeRecovery.of(facts.timeline(), responses))
+        .addedTo(verdict);
   }
 }

@@ -1,15 +1,16 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.checkers.AvailabilityOf;
-import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
 import dev.ordeal.checkers.timeline.internal.shared.Crash;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
+import dev.ordeal.harness.internal.run.TrialRun;
+import dev.ordeal.harness.internal.run.judge.RecoveryClaims;
+import dev.ordeal.harness.internal.run.store.RunOutput;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Op;
-import dev.ordeal.history.internal.shared.FinalHeal;
 import dev.ordeal.results.run.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,8 +34,7 @@ public final class Run {
   private final History history;
   private final Verdict verdict;
   private final Outcome outcome;
-  private final RunOutput.Report report;
-  private final boolean areCrashesRecorded;
+  private final TrialRun.Result result;
   private final Assertions assertions;
 
   /** What the test has asserted so far. */
@@ -43,40 +43,29 @@ public final class Run {
     volatile boolean expectedAnomaly;
   }
 
-  Run(
-      Trial trial,
-      History history,
-      Verdict verdict,
-      Outcome outcome,
-      RunOutput.Report report,
-      boolean areCrashesRecorded) {
-    this(trial, history, verdict, outcome, report, areCrashesRecorded, new Assertions());
+  Run(Trial trial, TrialRun.Result result) {
+    this(
+        result.faults() == trial.faults() ? trial : trial.under(result.faults()),
+        result,
+        new Assertions());
   }
 
-  private Run(
-      Trial trial,
-      History history,
-      Verdict verdict,
-      Outcome outcome,
-      RunOutput.Report report,
-      boolean areCrashesRecorded,
-      Assertions assertions) {
-    this.areCrashesRecorded = areCrashesRecorded;
-    this.assertions = assertions;
+  private Run(Trial trial, TrialRun.Result result, Assertions assertions) {
     this.trial = trial;
-    this.history = history;
-    this.verdict = verdict;
-    this.outcome = outcome;
-    this.report = report;
+    this.result = result;
+    this.assertions = assertions;
+    this.history = result.execution().history();
+    this.verdict = result.verdict();
+    this.outcome = Outcome.of(verdict);
   }
 
   /** Returns a copy with another verdict text. Asserting either run counts for both. */
   Run told(RunOutput.Report newReport) {
-    return new Run(trial, history, verdict, outcome, newReport, areCrashesRecorded, assertions);
+    return newReport == result.report() ? this : new Run(trial, result.with(newReport), assertions);
   }
 
-  RunOutput.Report report() {
-    return report;
+  TrialRun.Result result() {
+    return result;
   }
 
   /** Returns the trial that was run. */
@@ -104,12 +93,12 @@ public final class Run {
 
   /** Returns the directory in which this run is stored. */
   public Path directory() {
-    return report.directory();
+    return result.report().directory();
   }
 
   /** Returns the verdict as a short text, as stored in {@code verdict.txt}. */
   public String text() {
-    return report.text();
+    return result.report().text();
   }
 
   /**
@@ -289,7 +278,7 @@ public final class Run {
       String found = String.join("\n", crashes);
       throw new ViolationError("expected no crashes, but " + found + "\n" + text());
     }
-    if (!areCrashesRecorded) {
+    if (!result.execution().areCrashesRecorded()) {
       throw new InconclusiveError(
           "crashes were not recorded: the backend cannot detect them, or the trial was aborted\n"
               + text());
@@ -318,19 +307,12 @@ public final class Run {
    *
    * @throws ViolationError if the run is invalid
    * @throws InconclusiveError if the checker could not decide, no operation succeeded, the plan
-   *     never began, or the system was not seen to work after the final heal
+   *     never began, clients or nodes bypassed the faults, or the system was not seen to work after
+   *     the final heal
    */
   public Run assertNoViolation() {
     assertions.any = true;
     var timeline = FaultTimeline.of(history, trial.faults().kinds());
-    boolean hasBegun =
-        timeline.kinds().isEmpty() || !timeline.faults().isEmpty() || !timeline.watches().isEmpty();
-    boolean isUsed = history.stream().anyMatch(op -> op.type() == Op.Type.OK);
-    boolean hasRecovered =
-        verdict.evidence().causes().stream().noneMatch(Gap::isOfRecovery)
-            && !FinalHeal.isFollowedByOutage(history);
-    return hasBegun && isUsed && hasRecovered && verdict.validity() == Verdict.Validity.VALID
-        ? this
-        : assertValid();
+    return VerdictPolicy.showsNoViolation(verdict, timeline) ? this : assertValid();
   }
 }

@@ -23,7 +23,8 @@ final class SeedSweep {
   private static final int LISTED = 50;
 
   private final Trial trial;
-  private final Attempts attempts;
+  private final int attempts;
+  private final Predicate<Run> isRepeatable;
   private final String expected;
   private final Predicate<Run> isExpected;
   private final Map<String, Integer> counts = new TreeMap<>();
@@ -36,10 +37,17 @@ final class SeedSweep {
   /**
    * Creates a sweep.
    *
+   * @param attempts how often a seed is run at most
+   * @param isRepeatable whether a run with an unexpected outcome may be repeated
    * @param expected the expected outcome, for messages: "valid" or the names of anomalies
    */
-  SeedSweep(Trial trial, Attempts attempts, String expected, Predicate<Run> isExpected) {
-    if (attempts.limit() > 1 && trial.cluster().isPresent()) {
+  SeedSweep(
+      Trial trial,
+      int attempts,
+      Predicate<Run> isRepeatable,
+      String expected,
+      Predicate<Run> isExpected) {
+    if (attempts > 1 && trial.cluster().isPresent()) {
       throw new IllegalStateException(
           "several attempts need a fresh cluster each, but trial "
               + trial.name()
@@ -47,6 +55,7 @@ final class SeedSweep {
     }
     this.trial = trial;
     this.attempts = attempts;
+    this.isRepeatable = isRepeatable;
     this.expected = expected;
     this.isExpected = isExpected;
   }
@@ -119,18 +128,18 @@ final class SeedSweep {
 
   private Run lastAttempt(Trial seeded) {
     Run run = seeded.run();
-    for (int attempt = 2; attempt <= attempts.limit() && isRepeated(run); attempt++) {
+    for (int attempt = 2; attempt <= attempts && isRepeated(run); attempt++) {
       repeats++;
       System.out.printf(
           "%s seed %d: %s; attempt %d of %d%n",
-          trial.name(), seeded.seed(), words(run), attempt, attempts.limit());
+          trial.name(), seeded.seed(), words(run), attempt, attempts);
       run = seeded.run();
     }
     return run;
   }
 
   private boolean isRepeated(Run run) {
-    return !isExpected.test(run) && attempts.isRepeatable().test(run);
+    return !isExpected.test(run) && isRepeatable.test(run);
   }
 
   private String surprise(long seed, String what, String text) {

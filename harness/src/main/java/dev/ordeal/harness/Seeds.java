@@ -1,5 +1,6 @@
 package dev.ordeal.harness;
 
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
 import dev.ordeal.results.Settings;
 import dev.ordeal.results.run.Outcome;
 import java.util.ArrayList;
@@ -209,7 +210,7 @@ public final class Seeds {
    *
    * <p>{@code assertAnomaly} repeats a run that found no violation. {@link #assertValid} repeats an
    * inconclusive run only if all that it lacks is the effect of a fault. An invalid run is final,
-   * and so is one in which the system did not recover. The trial must start its own cluster.
+   * and so is one that is undecided or did not recover. The trial must start its own cluster.
    *
    * @throws IllegalArgumentException if {@code attempts} is less than 1
    */
@@ -233,7 +234,11 @@ public final class Seeds {
    */
   public void assertValid(Trial trial) {
     new SeedSweep(
-            trial, Attempts.atValidRun(attempts), "valid", run -> run.outcome() == Outcome.VALID)
+            trial,
+            attempts,
+            run -> VerdictPolicy.isRepeatable(run.verdict()),
+            "valid",
+            run -> run.outcome() == Outcome.VALID)
         .run(seeds)
         .demand(0);
   }
@@ -320,7 +325,12 @@ public final class Seeds {
 
   private void assertFound(Trial trial, ExpectedAnomalies expected, double share) {
     int tolerated = toleratedMisses(share);
-    new SeedSweep(trial, Attempts.atAnomaly(attempts), expected.text(), expected::areMetBy)
+    new SeedSweep(
+            trial,
+            attempts,
+            run -> run.outcome() != Outcome.INVALID,
+            expected.text(),
+            expected::areMetBy)
         .run(seeds)
         .demand(tolerated);
   }

@@ -1,11 +1,16 @@
 package dev.ordeal.harness;
 
+import dev.ordeal.checkers.verdict.internal.shared.Waivers;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.internal.AccessMode;
+import dev.ordeal.harness.internal.run.TrialRun;
+import dev.ordeal.harness.internal.run.configure.NoFaults;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.run.store.StoredOutput;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.Settings;
@@ -16,9 +21,11 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -74,6 +81,8 @@ public final class Trial {
   /** The system property that sets the default seed. */
   public static final String SEED_PROPERTY = "ordeal.seed";
 
+  private static final Duration DEFAULT_RECOVERY = Duration.ofSeconds(20);
+
   private String name;
   private @Nullable Workload workload;
   private @Nullable Backend backend;
@@ -85,7 +94,7 @@ public final class Trial {
   private int concurrency = 10;
   private Load load = Load.UNCHANGED;
   private Duration time = Duration.ofSeconds(20);
-  private Duration recovery = Duration.ofSeconds(20);
+  private Optional<Duration> recovery = Optional.empty();
   private Duration stepTimeout = Duration.ofMinutes(10);
   private Optional<Duration> checkerLimit = Optional.empty();
   private long seed = seedFromProperty().orElseGet(() -> freshSeed());
@@ -95,6 +104,7 @@ public final class Trial {
   private Observer observer = Observer.NONE;
   private List<SetupHook> hooks = List.of();
   private Optional<List<String>> fragileNodes = Optional.empty();
+  private List<String> waivers = List.of();
 
   private Trial(String name) {
     this.name = name;
@@ -124,6 +134,7 @@ public final class Trial {
     observer = other.observer;
     hooks = other.hooks;
     fragileNodes = other.fragileNodes;
+    waivers = other.waivers;
   }
 
   /**
@@ -215,6 +226,20 @@ public final class Trial {
   }
 
   /**
+   * Returns a copy of this trial that can be valid despite the given findings. The verdict lists
+   * the obligations that were waived. By default, every finding makes a run inconclusive.
+   *
+   * @param codes codes from the {@code findings:} line of a verdict, such as {@code
+   *     fault-unconfirmed:pause}; without the colon and the subject, a code covers all subjects
+   * @throws IllegalArgumentException if a code is unknown, or means that the run was not checked
+   */
+  public Trial waive(String... codes) {
+    Stream.of(codes).forEach(Waivers::requireWaivable);
+    return with(
+        trial -> trial.waivers = Stream.concat(waivers.stream(), Stream.of(codes)).toList());
+  }
+
+  /**
    * Returns a copy of this trial with the given number of concurrent clients. The default is 10.
    *
    * @throws IllegalArgumentException if {@code clients} is less than 1
@@ -262,7 +287,7 @@ public final class Trial {
    * which a ready-made workload checks that writes work again may follow later.
    */
   public Trial recovery(Duration newRecovery) {
-    return with(trial -> trial.recovery = newRecovery);
+    return with(trial -> trial.recovery = Optional.of(newRecovery));
   }
 
   /**
@@ -347,11 +372,39 @@ public final class Trial {
    *     that case
    */
   public Run run() {
-    workload();
-    if (cluster == null) {
-      requiredBackend();
-    }
-    return new TrialRun(this, problems -> new StoredOutput(this, Instant.now(), problems)).run();
+    TrialSettings settings = settings();
+    var run =
+        new TrialRun(settings, problems -> new StoredOutput(settings, Instant.now(), problems));
+    var observed = new AtomicReference<Run>();
+    var result =
+        run.run(stored -> observer.ended(observed.updateAndGet(none -> new Run(this, stored))));
+    return Objects.requireNonNull(observed.get()).told(result.report());
+  }
+
+  /** Returns the settings of a run, and throws if the trial has no workload or no cluster. */
+  TrialSettings settings() {
+    return new TrialSettings(
+        name,
+        seed,
+        workload(),
+        faults(),
+        cluster == null ? Optional.of(requiredBackend()) : Optional.empty(),
+        cluster(),
+        Optional.ofNullable(folder),
+        concurrency,
+        load,
+        time,
+        recovery.orElse(DEFAULT_RECOVERY),
+        recovery.isPresent(),
+        stepTimeout,
+        checkerLimit.filter(limit -> limit.compareTo(stepTimeout) < 0).orElse(stepTimeout),
+        hooks.stream().<TrialSettings.Hook>map(hook -> hook::run).toList(),
+        fragileNodes,
+        waivers,
+        store,
+        quiet,
+        this::again,
+        observer::began);
   }
 
   /** Returns the name under which the runs of this trial are stored. */
@@ -391,10 +444,6 @@ public final class Trial {
     return Optional.ofNullable(cluster);
   }
 
-  Optional<RunFolder> folder() {
-    return Optional.ofNullable(folder);
-  }
-
   FaultPlan faults() {
     return replay.orElse(faults);
   }
@@ -406,15 +455,6 @@ public final class Trial {
           trial.faults = plan;
           trial.replay = Optional.empty();
         });
-  }
-
-  List<SetupHook> hooks() {
-    return hooks;
-  }
-
-  /** Returns the argument of {@link #expectsFailedRestarts}, if that was called. */
-  Optional<List<String>> fragileNodes() {
-    return fragileNodes;
   }
 
   Load load() {
@@ -429,17 +469,9 @@ public final class Trial {
     return time;
   }
 
-  Duration recovery() {
-    return recovery;
-  }
-
   /** Returns a copy whose checker gives up after this time, even if the step timeout is longer. */
   Trial checkedWithin(Duration limit) {
     return with(trial -> trial.checkerLimit = Optional.of(limit));
-  }
-
-  Duration checkerTime() {
-    return checkerLimit.filter(limit -> limit.compareTo(stepTimeout) < 0).orElse(stepTimeout);
   }
 
   Duration stepTimeout() {

@@ -1,6 +1,7 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.harness.generator.Load;
+import dev.ordeal.harness.internal.run.execute.Bounded;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,9 @@ package dev.ordeal.harness;
 
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.run.TrialRun;
+import dev.ordeal.harness.internal.run.store.NoOutput;
+import dev.ordeal.harness.internal.run.store.StoredOutput;
 import dev.ordeal.results.Journal;
 import java.util.ArrayList;
 import org.apiguardian.api.API;
@@ -39,7 +42,10 @@ public final class UnstoredRuns {
               + " must be stored, because it does not open a simulated cluster of its own: add"
               + " .on(SimulatedBackend.of(...)), or call Trial.run");
     }
-    return new TrialRun(trial, problems -> new NoOutput(trial, problems)).run();
+    var settings = trial.settings();
+    return new Run(
+        trial,
+        new TrialRun(settings, problems -> new NoOutput(settings, problems)).run(result -> {}));
   }
 
   /**
@@ -51,17 +57,21 @@ public final class UnstoredRuns {
    * @throws SetupFailure if the store cannot be written
    */
   public static Run store(Run unstored) {
-    if (!(unstored.report() instanceof NoOutput.Unstored kept)) {
+    if (!(unstored.result().report() instanceof NoOutput.Unstored kept)) {
       throw new IllegalArgumentException("the run is already stored in " + unstored.directory());
     }
     var problems = new ArrayList<>(kept.conclusion().suppressed());
-    var output = new StoredOutput(kept.trial(), kept.started(), problems);
+    var output = new StoredOutput(kept.settings(), kept.started(), problems);
     output.begin();
-    output.describe(kept.trial(), kept.cluster());
+    output.describe(kept.settings(), kept.cluster());
     output.dropData();
     try (Journal journal = output.journal().orElseThrow()) {
       kept.history().forEach(journal::add);
     }
-    return output.finish(kept.conclusion(), kept.history(), unstored::told);
+    output.record(unstored.result().execution().facts());
+    var observer = unstored.trial().observer();
+    return unstored.told(
+        output.finish(
+            kept.conclusion(), kept.history(), report -> observer.ended(unstored.told(report))));
   }
 }

@@ -15,6 +15,10 @@ import dev.ordeal.checkers.AvailabilityOf;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.EvidenceOf;
 import dev.ordeal.checkers.RecoveryOf;
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialAccess;
+import dev.ordeal.harness.UnstoredRuns;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,6 +61,13 @@ class ArchitectureTest {
           "nemesis", List.of("checkers", "results", "harness", "agent"),
           "workloads", List.of("checkers", "results", "harness"),
           "systems", List.of());
+
+  /**
+   * The entry points of the harness. They call the stages, which use other types of their package.
+   */
+  private static final DescribedPredicate<JavaClass> FACADES =
+      JavaClass.Predicates.belongToAnyOf(
+          Trial.class, Run.class, TrialAccess.class, UnstoredRuns.class);
 
   @ParameterizedTest
   @MethodSource("modules")
@@ -205,8 +216,18 @@ class ArchitectureTest {
 
   @Test
   void the_packages_of_the_harness_form_no_cycle_but_for_that_of_its_public_types() {
-    var harness = CLASSES.that(resideIn(packages("harness")));
+    var harness = CLASSES.that(resideIn(packages("harness"))).that(DescribedPredicate.not(FACADES));
     slices().assignedFrom(new HarnessPackages()).should().beFreeOfCycles().check(harness);
+  }
+
+  @Test
+  void the_stages_of_a_run_read_nothing_back_from_the_trial() {
+    ArchRuleDefinition.noClasses()
+        .that()
+        .resideInAPackage("dev.ordeal.harness.internal..")
+        .should()
+        .dependOnClassesThat(FACADES)
+        .check(CLASSES);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.internal;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.internal.shared.FailedAssertion;
@@ -18,10 +19,11 @@ public final class NodeAssertions {
 
   private NodeAssertions() {}
 
-  /** Returns the verdict with what the recorded assertions add; unchanged if there are none. */
-  public static Verdict addedTo(Verdict verdict, History history) {
+  /** Returns the anomalies and notes about the recorded assertions. */
+  public static Verdict check(RunFacts facts) {
+    History history = facts.history();
     var anomalies = FailedAssertion.in(history).stream().map(NodeAssertions::anomaly).toList();
-    var checked = NodeAnomalies.addedTo(verdict, anomalies);
+    var checked = Verdict.of(anomalies);
     var names = FailedAssertion.notCovered(history);
     return names.isEmpty()
         ? checked

@@ -2,14 +2,13 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
-import dev.ordeal.checkers.EndPhase;
-import dev.ordeal.checkers.Evidence;
-import dev.ordeal.checkers.EvidenceOf;
-import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.facts.internal.shared.RunFacts;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.verdict.internal.shared.Judge;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Reading;
+import dev.ordeal.results.StoredFacts;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.report.VerdictText;
 import dev.ordeal.results.run.Conclusion;
@@ -89,18 +88,14 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
 
   /** Checks the history. If the run was interrupted, the result can be invalid but not valid. */
   private Verdict judge(StoredRun run, RunInfo info, Checker checker, History history) {
-    boolean isWhole = run.interruption().isEmpty();
-    Verdict verdict =
-        EvidenceOf.complete(
-            runner.by(checker, isWhole ? history : EndPhase.brokenOff(history)),
-            history,
-            info.faults().kinds(),
+    var facts =
+        new RunFacts(
+            FaultTimeline.of(history, info.faults().kinds()),
             info.expected(),
             info.cluster().clientsAt(),
-            isWhole ? recovery(info) : Duration.ZERO);
-    return verdict.validity() == Validity.INVALID
-        ? verdict
-        : run.interruption().map(RecheckCommand::gap).map(verdict::withEvidence).orElse(verdict);
+            recovery(info),
+            StoredFacts.read(run));
+    return Judge.verdict(runner.by(checker, facts.historyToCheck()), facts);
   }
 
   /** Returns the recovery time of the trial; zero if the run does not state it. */
@@ -110,10 +105,6 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     } catch (DateTimeParseException unreadable) {
       return Duration.ZERO;
     }
-  }
-
-  private static Evidence gap(String missing) {
-    return Evidence.missing(List.of(new Gap(Gap.Cause.INTERRUPTED, missing)));
   }
 
   /**

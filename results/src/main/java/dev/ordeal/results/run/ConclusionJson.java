@@ -264,7 +264,9 @@ final class ConclusionJson {
 
   static Gap gap(JsonFields fields) {
     return new Gap(
-        fields.constant("cause", Gap.Cause.class),
+        fields.text("cause").equals("other")
+            ? Gap.Cause.CHECKER_REQUIREMENT
+            : fields.constant("cause", Gap.Cause.class),
         fields.text("function"),
         fields.constant("part", Part.class),
         fields.text("text"),

@@ -1,6 +1,7 @@
 package dev.ordeal.results.run;
 
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
 import java.util.Locale;
 
 /** The outcome of a run. Only {@link #VALID} passes the test. */
@@ -20,10 +21,10 @@ public enum Outcome {
 
   /** Returns the outcome for a verdict. A valid verdict with an evidence gap is inconclusive. */
   public static Outcome of(Verdict verdict) {
-    return switch (verdict.validity()) {
+    return switch (VerdictPolicy.outcome(verdict)) {
       case INVALID -> INVALID;
       case UNKNOWN -> INCONCLUSIVE;
-      case VALID -> verdict.evidence().gaps().isEmpty() ? VALID : INCONCLUSIVE;
+      case VALID -> VALID;
     };
   }
 

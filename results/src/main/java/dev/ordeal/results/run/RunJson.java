@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class RunJson {
   /**
    * The format version of the run directory. Version 2 lets nemesis ops overlap, version 3 adds
-   * node crashes and the kinds of notes, version 4 adds services, and version 5 adds assertions and
-   * the sequence diagram.
+   * node crashes and the kinds of notes, version 4 adds services, version 5 adds assertions and the
+   * sequence diagram, and version 6 adds the recorded facts, obligations and the subjects of
+   * findings.
    */
-  static final int VERSION = 5;
+  static final int VERSION = 6;
 
   private static final int INFO_BYTES = 4 << 20;
   private static final int CONCLUSION_BYTES = 64 << 20;

@@ -100,7 +100,7 @@ class EarlierRunsTest {
     assertThat(ordeal("show", run)).isZero();
     assertThat(out.toString()).contains("Unsynced writes were not tested", "was in force");
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
-    assertThat(verdict).content().contains("\"version\": 5,", "note_kinds");
+    assertThat(verdict).content().contains("\"version\": 6,", "note_kinds");
     assertThat(ordeal("report", run)).isZero();
   }
 
@@ -119,7 +119,7 @@ class EarlierRunsTest {
     String run = "lock/2026-12-26T12.37.25.830Z";
 
     assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(1);
-    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 5,");
+    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 6,");
     ordeal("report", run);
     assertThat(store.resolve(run).resolve("report.html"))
         .content()
@@ -135,9 +135,9 @@ class EarlierRunsTest {
     Files.writeString(file, stored.replace("\"version\": 1,", ""));
     assertThat(ordeal("show", SOUND)).isZero();
 
-    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 6,"));
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 7,"));
     assertThat(ordeal("show", SOUND)).isGreaterThan(1);
-    assertThat(out.toString()).contains("its version is 6", "versions 1 to 5: use a newer Ordeal");
+    assertThat(out.toString()).contains("its version is 7", "versions 1 to 6: use a newer Ordeal");
   }
 
   private int ordeal(String command, String... args) {

@@ -54,7 +54,7 @@ final class FaultOverlaps {
                 kind.kind(),
                 byKind.size() == 1 ? "such as " : "most often ",
                 describe(mostOften.get(0)));
-    return Optional.of(new Gap(Gap.Cause.OVERLAPPING_FAULT, text));
+    return Optional.of(Gap.of(Gap.Cause.OVERLAPPING_FAULT, kind.kind(), text));
   }
 
   private static boolean disables(AppliedFault fault) {

@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.ordeal.checkers.Evidence.FaultTally;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.Obligation.Kind;
 import dev.ordeal.checkers.internal.recovery.Spans;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FailedStep;
@@ -46,6 +48,21 @@ final class FaultTallies {
     return all;
   }
 
+  /** Returns the obligations of the kinds that took effect under load. */
+  List<Obligation> met() {
+    var met = new ArrayList<Obligation>();
+    all.forEach(
+        (kind, tally) -> {
+          if (tally.bit() > 0 && tally.inFlight() > 0) {
+            String confirmed = tally.bit() + " of " + tally.applied() + " confirmed";
+            met.add(
+                Obligation.open(Kind.FAULT, kind)
+                    .met(confirmed + ", with " + tally.inFlight() + " operations in flight"));
+          }
+        });
+    return met;
+  }
+
   List<Gap> gaps() {
     var gaps = new ArrayList<Gap>();
     all.forEach(
@@ -71,16 +88,18 @@ final class FaultTallies {
     String fault = "The fault " + kind.kind();
     if (tally.applied() == 0) {
       String text = fault + " was planned but never applied" + lastFailure(kind.failures());
-      return Optional.of(new Gap(whyUnapplied(kind), FaultNotes.sentence(text)));
+      return Optional.of(Gap.of(whyUnapplied(kind), kind.kind(), FaultNotes.sentence(text)));
     }
     if (tally.bit() == 0) {
       String text = fault + " was never confirmed to take effect" + lastObservation(kind);
-      return Optional.of(new Gap(Gap.Cause.FAULT_UNCONFIRMED, FaultNotes.sentence(text)));
+      return Optional.of(
+          Gap.of(Gap.Cause.FAULT_UNCONFIRMED, kind.kind(), FaultNotes.sentence(text)));
     }
     return tally.inFlight() == 0
         ? Optional.of(
-            new Gap(
+            Gap.of(
                 Gap.Cause.FAULT_WITHOUT_LOAD,
+                kind.kind(),
                 fault + " took effect, but no client operation was in flight while it was active."))
         : Optional.empty();
   }

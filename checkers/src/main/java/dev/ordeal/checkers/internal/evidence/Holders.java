@@ -3,6 +3,7 @@ package dev.ordeal.checkers.internal.evidence;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Lease;
+import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
@@ -183,6 +184,16 @@ public final class Holders {
         longestHeld.merge(away.how, until - Math.max(since, away.from), Math::max);
       }
     }
+  }
+
+  /** Returns the evidence about the lease that clients hold, if any. */
+  public static Evidence check(RunFacts facts) {
+    return facts
+        .expected()
+        .lease()
+        .filter(any -> !facts.nodes().isEmpty())
+        .map(lease -> of(facts.timeline(), lease, facts.nodes()).evidence())
+        .orElse(Evidence.none());
   }
 
   /**

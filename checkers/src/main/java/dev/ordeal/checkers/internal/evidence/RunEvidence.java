@@ -5,11 +5,13 @@ import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.Evidence.Tally;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.Obligation.Kind;
 import dev.ordeal.checkers.SuspiciousEndings;
 import dev.ordeal.checkers.TriggersOf;
+import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.checkers.internal.recovery.AvailabilityMeter;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
-import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.checkers.timeline.internal.shared.RecordedFaults;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -29,7 +31,9 @@ public final class RunEvidence {
   private RunEvidence() {}
 
   /** Returns the evidence of a run whose plan is known. */
-  public static Evidence planned(FaultTimeline timeline, Expectations expected) {
+  public static Evidence planned(RunFacts facts) {
+    FaultTimeline timeline = facts.timeline();
+    Expectations expected = facts.expected();
     History history = timeline.history();
     var tallies = tallies(history);
     var gaps = new ArrayList<Gap>();
@@ -39,19 +43,39 @@ public final class RunEvidence {
     gaps.addAll(Successes.of(timeline).gaps(tallies, expected));
     var faults = new FaultTallies(timeline, true);
     gaps.addAll(faults.gaps());
-    gaps.addAll(missedTriggers(history));
-    var agenda = Agenda.of(timeline);
-    gaps.addAll(agenda.gaps());
-    PointTable.of(timeline).ifPresent(table -> gaps.addAll(missedPoints(table)));
+
     var standstills = new Standstills(AvailabilityMeter.measure(timeline, expected.exempt()));
     gaps.addAll(standstills.gaps());
     gaps.addAll(Exercise.gaps(timeline, expected.exempt()));
     return new Evidence(tallies, faults.all(), List.of())
-        .and(Evidence.noting(NoteKind.UNTESTED, agenda.notes()))
+        .and(Evidence.of(served(tallies, expected)))
+        .and(Evidence.of(faults.met()))
+        .and(Evidence.noting(NoteKind.UNTESTED, facts.recorded().omissions()))
         .and(FaultNotes.of(timeline))
         .and(SuspiciousEndings.evidence(history))
         .and(Evidence.noting(NoteKind.OBSERVATION, standstills.notes()))
-        .and(Evidence.missing(gaps));
+        .and(Evidence.missing(gaps))
+        .and(triggers(history));
+  }
+
+  private static List<Obligation> served(Map<String, Tally> tallies, Expectations expected) {
+    var all = new ArrayList<Obligation>();
+    long invoked = tallies.values().stream().mapToLong(Tally::invoked).sum();
+    if (invoked > 0) {
+      all.add(Obligation.open(Kind.RUN, "").met("ended after " + invoked + " operations"));
+    }
+    tallies.forEach(
+        (f, tally) -> {
+          var open = Obligation.open(Kind.OPERATION, f);
+          if (tally.ok() > 0) {
+            all.add(open.met(tally.ok() + " of " + tally.invoked() + " succeeded"));
+          } else if (expected.exempt().contains(f)) {
+            all.add(open.notApplicable("it never succeeded, which the workload allows"));
+          } else {
+            all.add(open);
+          }
+        });
+    return all;
   }
 
   /** Returns the evidence of a history without a plan, such as an imported one. */
@@ -84,15 +108,18 @@ public final class RunEvidence {
         .and(Evidence.missing(gaps));
   }
 
-  private static List<Gap> missedTriggers(History history) {
+  private static Evidence triggers(History history) {
     String text = "The trigger \"%s\" never fired, so this part of the plan did not run: %s.";
-    return TriggersOf.history(history).stream()
-        .filter(trigger -> trigger.hits().isEmpty())
-        .map(
-            trigger ->
-                new Gap(
-                    Gap.Cause.TRIGGER_NOT_FIRED, text.formatted(trigger.when(), trigger.plan())))
-        .toList();
+    return Evidence.missing(
+        TriggersOf.history(history).stream()
+            .filter(trigger -> trigger.hits().isEmpty())
+            .map(
+                one ->
+                    Gap.of(
+                        Gap.Cause.TRIGGER_NOT_FIRED,
+                        one.when(),
+                        text.formatted(one.when(), one.plan())))
+            .toList());
   }
 
   private static Map<String, Tally> tallies(History history) {
@@ -117,25 +144,5 @@ public final class RunEvidence {
           tallies.put(f, new Tally(ok + fail + info, ok, fail, info));
         });
     return tallies;
-  }
-
-  private static List<Gap> missedPoints(PointTable table) {
-    var texts = new ArrayList<String>();
-    if (!table.hasEnded()) {
-      texts.add(
-          "The time ended before the sweep did, with %s: raise Trial.time, or narrow the sweep."
-              .formatted(table.summary()));
-    }
-    if (!table.down().isEmpty()) {
-      texts.add(
-          "The sweep ended with %s, because these nodes stayed down: %s."
-              .formatted(table.summary(), String.join(", ", table.down())));
-    }
-    if (!table.brokenHooks().isEmpty()) {
-      texts.add(
-          "The sweep misses points, because hooks of the Java agent do not work: %s."
-              .formatted(String.join(", ", table.brokenHooks())));
-    }
-    return texts.stream().map(text -> new Gap(Gap.Cause.SWEEP_INCOMPLETE, text)).toList();
   }
 }

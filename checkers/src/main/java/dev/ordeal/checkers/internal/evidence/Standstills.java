@@ -56,8 +56,9 @@ final class Standstills {
   }
 
   private static Gap gap(String kind, Spell spell, String so) {
-    return new Gap(
+    return Gap.of(
         Gap.Cause.NOTHING_AFTER_FAULT,
+        spell.kind(),
         NOTHING_SHOWN + kind + " " + words(spell.span()) + ", " + so + error(spell) + ".");
   }
 

@@ -1,7 +1,10 @@
 package dev.ordeal.checkers.internal.evidence;
 
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.NodeFault.How;
+import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.Observers;
@@ -37,6 +40,13 @@ public final class UnaskedNodes {
     boolean contains(long begin, long end) {
       return from <= begin && end <= to;
     }
+  }
+
+  /** Returns a finding if clients do not use the nodes. */
+  public static Evidence check(RunFacts facts) {
+    return gap(facts.history(), facts.nodes())
+        .map(text -> Evidence.missing(Gap.Cause.NODES_BYPASSED, "", text))
+        .orElse(Evidence.none());
   }
 
   /**

@@ -5,7 +5,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.internal.NodeAnomalies;
+import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.Crash;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
@@ -43,14 +43,14 @@ public final class FailedRestarts {
     this.failed = FailedStart.in(timeline.history());
   }
 
-  /** Returns the verdict with what the failed starts add; unchanged if there are none. */
-  public static Verdict addedTo(Verdict verdict, FaultTimeline timeline) {
-    var restarts = new FailedRestarts(timeline);
-    restarts.failed.forEach(restarts::check);
-    return NodeAnomalies.addedTo(verdict, restarts.anomalies).withEvidence(restarts.evidence);
+  /** Returns the anomalies and findings about failed starts. */
+  public static Verdict check(RunFacts facts) {
+    var restarts = new FailedRestarts(facts.timeline());
+    restarts.failed.forEach(restarts::classify);
+    return Verdict.of(restarts.anomalies).withEvidence(restarts.evidence);
   }
 
-  private void check(FailedStart start) {
+  private void classify(FailedStart start) {
     var excuse = excuse(start);
     var others = mayDependOn(start);
     if (excuse.isPresent()) {

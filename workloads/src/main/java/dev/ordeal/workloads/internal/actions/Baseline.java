@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.internal.actions;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
@@ -62,7 +63,8 @@ public record Baseline(
     if (event.type() == Op.Type.OK) {
       List<?> items = ObservedIds.items(event.value());
       if (observer.rule() == Rule.ALWAYS && !items.isEmpty()) {
-        throw new CannotDecide(observer.violatedInitially(ObservedIds.excerpt(items)));
+        throw new CannotDecide(
+            Gap.Cause.OBSERVER_MISMATCH, observer.violatedInitially(ObservedIds.excerpt(items)));
       }
       var all = new HashSet<>(existing);
       all.addAll(ObservedIds.counts(items).keySet());
@@ -74,7 +76,8 @@ public record Baseline(
     }
     long first = failures == 0 ? event.time() : since;
     if (failures + 1 >= ATTEMPTS && event.time() - first >= RETRY_TIME) {
-      throw new CannotDecide(observer.neverSucceeded(String.valueOf(event.error())));
+      throw new CannotDecide(
+          Gap.Cause.OBSERVER_MISMATCH, observer.neverSucceeded(String.valueOf(event.error())));
     }
     return new Baseline(
         kinds, observers, existing, done, failures + 1, first, event.time() + PAUSE);

@@ -1,0 +1,94 @@
+package dev.ordeal.checkers.verdict.internal.shared;
+
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.history.internal.shared.FinalHeal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The table that decides what follows from the findings of a run. A violation makes a run invalid.
+ * Otherwise any finding makes it inconclusive.
+ */
+public final class VerdictPolicy {
+  /** How an exploration treats a run without a violation. */
+  public enum InExploration {
+    /** The run counts as evidence. */
+    COUNTS,
+    /** The run shows nothing, but other runs can. */
+    IGNORED,
+    /** The whole exploration is inconclusive. */
+    INCONCLUSIVE
+  }
+
+  private record Row(
+      boolean isWaivable,
+      boolean isRepeatable,
+      boolean showsNoViolation,
+      InExploration exploration) {}
+
+  private VerdictPolicy() {}
+
+  private static Row row(Gap finding) {
+    return switch (finding.category()) {
+      case INCOMPLETE -> new Row(false, false, false, InExploration.INCONCLUSIVE);
+      case MISWIRED, NOT_RECOVERED -> new Row(true, false, false, InExploration.INCONCLUSIVE);
+      case UNDECIDED -> new Row(true, false, false, InExploration.IGNORED);
+      case UNEXERCISED -> new Row(true, false, true, InExploration.IGNORED);
+      case FAULT_MISSED -> new Row(true, true, true, InExploration.COUNTS);
+    };
+  }
+
+  /** Returns all findings that are not waived, the most serious first. */
+  public static List<Gap> findings(Verdict verdict) {
+    var all = new ArrayList<>(Obligations.reported(verdict));
+    all.addAll(Obligations.unmeasured(verdict));
+    all.sort(Comparator.comparing(Gap::category));
+    return all;
+  }
+
+  /** Returns the outcome, in which {@code UNKNOWN} stands for inconclusive. */
+  public static Validity outcome(Verdict verdict) {
+    return verdict.validity() == Validity.VALID && !findings(verdict).isEmpty()
+        ? Validity.UNKNOWN
+        : verdict.validity();
+  }
+
+  /** Returns whether a user may accept this finding. */
+  public static boolean isWaivable(Gap finding) {
+    return row(finding).isWaivable();
+  }
+
+  /** Returns whether another run may replace this one without hiding a defect. */
+  public static boolean isRepeatable(Verdict verdict) {
+    return allows(verdict, Row::isRepeatable);
+  }
+
+  /**
+   * Returns whether a run was checked, and has no violation. Unless it is valid, the plan must have
+   * begun, and the system must have served clients, also after the final heal.
+   */
+  public static boolean showsNoViolation(Verdict verdict, FaultTimeline timeline) {
+    boolean hasBegun =
+        timeline.kinds().isEmpty() || !timeline.faults().isEmpty() || !timeline.watches().isEmpty();
+    boolean hasServed =
+        verdict.evidence().operations().values().stream().anyMatch(tally -> tally.ok() > 0)
+            && !FinalHeal.isFollowedByOutage(timeline.history());
+    return outcome(verdict) == Validity.VALID
+        || (hasBegun && hasServed && allows(verdict, Row::showsNoViolation));
+  }
+
+  /** Returns how an exploration treats a run whose most serious finding is this one. */
+  public static InExploration inExploration(Gap finding) {
+    return row(finding).exploration();
+  }
+
+  private static boolean allows(Verdict verdict, Predicate<Row> column) {
+    return verdict.validity() == Validity.VALID
+        && findings(verdict).stream().map(VerdictPolicy::row).allMatch(column);
+  }
+}

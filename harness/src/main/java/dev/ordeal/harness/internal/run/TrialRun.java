@@ -1,0 +1,242 @@
+package dev.ordeal.harness.internal.run;
+
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.harness.FaultPlan;
+import dev.ordeal.harness.HarnessFailure;
+import dev.ordeal.harness.Nemesis;
+import dev.ordeal.harness.cluster.Backend;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Machines;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.run.execute.Bounded;
+import dev.ordeal.harness.internal.run.execute.Execution;
+import dev.ordeal.harness.internal.run.execute.Executor;
+import dev.ordeal.harness.internal.run.judge.Checking;
+import dev.ordeal.harness.internal.run.store.Describe;
+import dev.ordeal.harness.internal.run.store.FailureDiagram;
+import dev.ordeal.harness.internal.run.store.RunOutput;
+import dev.ordeal.history.History;
+import dev.ordeal.results.run.Conclusion;
+import dev.ordeal.results.run.RunInfo.ClusterInfo;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Takes one run through its stages: opens the cluster and fits the plan to it, executes the
+ * workload and the faults, judges the facts, and stores the result.
+ *
+ * <p>Errors are classified as follows. A cluster that cannot start is a setup failure. A violation
+ * is still reported if an error aborts the trial afterwards. Any other error is a harness failure.
+ * A resource that cannot be closed is reported as a problem next to the verdict.
+ */
+public final class TrialRun {
+  private static final String CHECK_AGAIN =
+      "; the history is kept: recheck the run with more memory (java -Xmx and -Xss)";
+  private static final History NOTHING = History.of(List.of());
+
+  private TrialSettings settings;
+  private Nemesis nemesis;
+  private final RunOutput output;
+  private final List<String> problems = new CopyOnWriteArrayList<>();
+  private final List<String> leftOut = new ArrayList<>();
+
+  private List<String> clientsAt = List.of();
+
+  /**
+   * A run that has a verdict.
+   *
+   * @param faults the plan as it was fitted to the cluster
+   */
+  public record Result(
+      FaultPlan faults, Execution execution, Verdict verdict, RunOutput.Report report) {
+    /** Returns a copy with another report. */
+    public Result with(RunOutput.Report newReport) {
+      return new Result(faults, execution, verdict, newReport);
+    }
+  }
+
+  /** Creates a run whose output is made from the list of the run's problems. */
+  public TrialRun(TrialSettings settings, Function<List<String>, RunOutput> output) {
+    this.settings = settings;
+    this.nemesis = settings.faults().nemesis();
+    this.output = output.apply(problems);
+  }
+
+  /**
+   * Runs all stages.
+   *
+   * @param observer receives the result once it is stored; if it throws, that is only a problem
+   */
+  public Result run(Consumer<Result> observer) {
+    output.begin();
+    Cluster cluster = open();
+    Execution execution;
+    FailureDiagram diagram;
+    FutureTask<Verdict> judged;
+    try {
+      execution = new Executor(settings, cluster, output, problems).execute(nemesis, leftOut);
+      output.record(execution.facts());
+      diagram = new FailureDiagram(cluster);
+      // A failure of the checker is held back, so that its message has the problems of closing.
+      judged = new FutureTask<>(() -> Checking.verdict(settings, execution, clientsAt));
+      judged.run();
+    } finally {
+      close(cluster);
+    }
+    try {
+      return store(execution, verdict(judged, execution), diagram, observer);
+    } finally {
+      if (execution.error().orElse(null) instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private Cluster open() {
+    try {
+      if (settings.cluster().isPresent()) {
+        Cluster open = settings.cluster().get();
+        fitFaultsTo(open);
+        describe(Describe.open(open, open.backend()));
+        return open;
+      }
+      Backend backend = settings.backend().orElseThrow();
+      describe(Describe.planned(backend));
+      var open = backend.open(output.site().wanting(settings.faults().wanted()));
+      return described(open, backend);
+    } catch (SetupFailure failure) {
+      output.dropData();
+      throw concluded(failure);
+    } catch (HarnessFailure failure) {
+      output.dropData();
+      throw failure;
+    } catch (Throwable failure) {
+      output.dropData();
+      throw harnessFailure("the backend failed", failure, NOTHING);
+    }
+  }
+
+  private Cluster described(Cluster open, Backend backend) {
+    try {
+      fitFaultsTo(open);
+      describe(Describe.open(open, backend.describe()));
+      open.capability(Machines.class).map(Machines::down).stream()
+          .flatMap(List::stream)
+          .map(machine -> "machine " + machine + " was down, so no node ran on it")
+          .forEach(problems::add);
+      return open;
+    } catch (Throwable failure) {
+      close(open);
+      throw harnessFailure(
+          "the metadata of the run (its cluster, faults and settings) could not be recorded",
+          failure,
+          NOTHING);
+    }
+  }
+
+  /** Removes unsupported optional faults, so that the stored plan does not list them either. */
+  private void fitFaultsTo(Cluster cluster) {
+    FaultPlan fitted = settings.faults().fittedTo(cluster, leftOut::add);
+    if (fitted != settings.faults()) {
+      settings = settings.under(fitted);
+      nemesis = fitted.nemesis();
+    }
+  }
+
+  private void describe(ClusterInfo cluster) {
+    clientsAt = cluster.clientsAt();
+    output.describe(settings, cluster);
+  }
+
+  private SetupFailure concluded(SetupFailure failure) {
+    var message = String.valueOf(failure.getMessage());
+    output.conclude(Conclusion.setupFailure(message, Instant.now()), NOTHING);
+    return new SetupFailure(message + whereAndAgain(), failure);
+  }
+
+  private void close(Cluster cluster) {
+    if (settings.cluster().isPresent()) {
+      return;
+    }
+    try {
+      Bounded.undisturbed("Cluster.close", settings.stepTimeout(), cluster::close);
+    } catch (Throwable failure) {
+      problems.add("the cluster could not be closed: " + failure);
+    }
+  }
+
+  /**
+   * Returns the verdict, unless the checker failed or an error aborted a run without a violation.
+   */
+  private Verdict verdict(FutureTask<Verdict> judged, Execution execution) {
+    History history = execution.history();
+    Throwable error = execution.error().orElse(null);
+    if (error instanceof SetupFailure failure && history.size() == 0) {
+      throw concluded(failure);
+    }
+    Verdict verdict;
+    try {
+      verdict = judged.get();
+    } catch (ExecutionException | InterruptedException wrapper) {
+      Throwable failure = Objects.requireNonNullElse(wrapper.getCause(), wrapper);
+      if (error != null && error != failure) {
+        failure.addSuppressed(error);
+      }
+      var kept = failure instanceof VirtualMachineError ? CHECK_AGAIN : "";
+      throw harnessFailure(
+          "the checker failed on the history: " + failure + kept, true, failure, history);
+    }
+    boolean isInvalid = verdict.validity() == Validity.INVALID;
+    if (error != null && !isInvalid) {
+      throw harnessFailure("the trial was aborted", error, history);
+    } else if (error != null) {
+      problems.add("the trial was aborted after the violation: " + error);
+    } else if (isInvalid) {
+      execution.facts().interruption().ifPresent(why -> problems.add("later, " + why.text()));
+    }
+    return verdict;
+  }
+
+  private Result store(
+      Execution execution, Verdict verdict, FailureDiagram diagram, Consumer<Result> observer) {
+    History history = execution.history();
+    output
+        .directory()
+        .flatMap(folder -> diagram.store(folder, history, settings.faults().kinds(), verdict))
+        .ifPresent(problems::add);
+    Function<RunOutput.Report, Result> result =
+        report -> new Result(settings.faults(), execution, verdict, report);
+    return result.apply(
+        output.finish(
+            Conclusion.of(verdict, Instant.now()),
+            history,
+            report -> observer.accept(result.apply(report))));
+  }
+
+  private HarnessFailure harnessFailure(String what, Throwable cause, History history) {
+    return harnessFailure(what + ": " + cause, false, cause, history);
+  }
+
+  private HarnessFailure harnessFailure(
+      String message, boolean ofChecker, Throwable cause, History history) {
+    output.conclude(
+        Conclusion.harnessFailure(message, Instant.now()).withBrokenChecker(ofChecker), history);
+    return new HarnessFailure(message + whereAndAgain(), cause);
+  }
+
+  private String whereAndAgain() {
+    var text = new StringBuilder();
+    problems.forEach(problem -> text.append("\n  problem: ").append(problem));
+    output.directory().ifPresent(directory -> text.append("\n  run: ").append(directory));
+    return text + "\n  reproduce: " + settings.again();
+  }
+}

@@ -1,0 +1,91 @@
+package dev.ordeal.harness.internal.run.configure;
+
+import dev.ordeal.harness.FaultPlan;
+import dev.ordeal.harness.Workload;
+import dev.ordeal.harness.cluster.Backend;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.generator.Load;
+import dev.ordeal.results.RunFolder;
+import dev.ordeal.results.RunStore;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The settings of one run. The stages read these, and never the trial that they came from.
+ *
+ * @param cluster an open cluster to run on, instead of starting the backend
+ * @param folder the run folder to which that cluster writes its logs
+ * @param time the duration of the main phase
+ * @param recovery the time that the system has to recover after the final heal
+ * @param hasDeadline whether the user has set the recovery time
+ * @param stepTimeout the limit for the setup, one nemesis operation, or closing the cluster
+ * @param checkerTime the time after which the checker gives up
+ * @param fragileNodes the nodes that may fail to restart; an empty list stands for all
+ * @param waivers the codes of the findings that the user accepts
+ * @param command builds the command that reruns the trial
+ * @param onStart receives the directory of the run when it starts
+ */
+public record TrialSettings(
+    String name,
+    long seed,
+    Workload workload,
+    FaultPlan faults,
+    Optional<Backend> backend,
+    Optional<Cluster> cluster,
+    Optional<RunFolder> folder,
+    int concurrency,
+    Load load,
+    Duration time,
+    Duration recovery,
+    boolean hasDeadline,
+    Duration stepTimeout,
+    Duration checkerTime,
+    List<Hook> hooks,
+    Optional<List<String>> fragileNodes,
+    List<String> waivers,
+    RunStore store,
+    boolean isQuiet,
+    Supplier<String> command,
+    Consumer<Path> onStart) {
+  /** Prepares a cluster whose nodes are all ready. */
+  public interface Hook {
+    /** Prepares these nodes. */
+    void run(List<Node> nodes) throws Exception;
+  }
+
+  /** Returns the command that reruns the trial. */
+  public String again() {
+    return command.get();
+  }
+
+  /** Returns a copy with another plan. */
+  public TrialSettings under(FaultPlan plan) {
+    return new TrialSettings(
+        name,
+        seed,
+        workload,
+        plan,
+        backend,
+        cluster,
+        folder,
+        concurrency,
+        load,
+        time,
+        recovery,
+        hasDeadline,
+        stepTimeout,
+        checkerTime,
+        hooks,
+        fragileNodes,
+        waivers,
+        store,
+        isQuiet,
+        command,
+        onStart);
+  }
+}

@@ -1,0 +1,379 @@
+package dev.ordeal.harness.internal.run.execute;
+
+import dev.ordeal.harness.Nemesis;
+import dev.ordeal.harness.RunConnector;
+import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Deaths;
+import dev.ordeal.harness.cluster.Machines;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.Tracing;
+import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.run.store.RunOutput;
+import dev.ordeal.harness.interpreter.Interpreter;
+import dev.ordeal.harness.interpreter.Setup;
+import dev.ordeal.history.History;
+import dev.ordeal.history.HistoryBuilder;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.FinalHeal;
+import dev.ordeal.results.Journal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drives the clients and the nemesis through the phases of a trial, and records the history. The
+ * phases are the main phase with faults, the final heal, and the final phase.
+ */
+final class Driver {
+  /** How long a failed trial waits for the nemesis to become free for the final heal. */
+  private static final Duration HEALING = Duration.ofSeconds(5);
+
+  private static final Duration LOOK = Duration.ofMillis(200);
+
+  private final TrialSettings settings;
+  private final RunOutput output;
+  private final Cluster cluster;
+  private final Nemesis nemesis;
+  private final HistoryBuilder history = History.builder();
+  private final List<String> problems = new ArrayList<>();
+  private final Optional<Machines> machines;
+  private final NodeWatch nodes;
+  private final BoundedThread injections = new BoundedThread();
+  private long began;
+  private boolean isLossTold;
+  private volatile boolean isSettled;
+  private volatile Map<String, Object> lateReport = Map.of();
+  private boolean areCrashesRecorded;
+  private @Nullable Journal journal;
+  private @Nullable Interpreter used;
+  private @Nullable HangGuard guard;
+  private volatile Bounded.@Nullable Hang hang;
+
+  Driver(TrialSettings settings, Nemesis nemesis, RunOutput output, Cluster cluster) {
+    this.settings = settings;
+    this.output = output;
+    this.cluster = cluster;
+    this.nemesis = nemesis;
+    this.machines = cluster.capability(Machines.class);
+    this.nodes = new NodeWatch(settings, cluster);
+  }
+
+  void drive() throws InterruptedException {
+    nemesis.requireSupport(cluster);
+    nodes.requireKnown(cluster.nodes());
+    nodes.begin();
+    setUp();
+    try (nodes;
+        injections;
+        Journal opened = journal = output.journal().orElse(null);
+        Interpreter interpreter = used = interpreter(opened);
+        var line = ProgressLine.of(settings, interpreter::progress)) {
+      if (output.showsProgress()) {
+        line.start();
+      }
+      try {
+        phases(interpreter);
+      } catch (Throwable broken) {
+        healAfter(broken, interpreter);
+        throw broken;
+      }
+    }
+  }
+
+  private void setUp() throws InterruptedException {
+    for (TrialSettings.Hook hook : settings.hooks()) {
+      try {
+        Bounded.interruptibly(
+            "the setup hook",
+            settings.stepTimeout(),
+            () -> {
+              hook.run(cluster.nodes());
+              return true;
+            });
+      } catch (InterruptedException interrupt) {
+        throw interrupt;
+      } catch (Exception | AssertionError failure) {
+        var cause = failure.getCause() == null ? "" : ", caused by " + failure.getCause();
+        throw new SetupFailure("the setup hook failed: " + failure + cause, failure);
+      }
+    }
+  }
+
+  /**
+   * Returns a {@link MachineLost} if a lost machine explains the failure, or else the failure
+   * itself. Losing a machine causes other errors before the loss is confirmed, so this method waits
+   * until every machine either responds or is declared lost.
+   */
+  Throwable explained(Throwable broke) {
+    var there = machines.orElse(null);
+    if (there == null || isLossTold) {
+      return broke;
+    }
+    while (!there.areAllThere() && there.lost().isEmpty()) {
+      Waiting.pause(LOOK);
+    }
+    return there.lost().<Throwable>map(this::lost).orElse(broke);
+  }
+
+  private void phases(Interpreter interpreter) throws InterruptedException {
+    try (var hangs = HangGuard.over(settings.stepTimeout(), interpreter::progress)) {
+      if (cluster.capability(VirtualTime.class).isPresent()) {
+        guard = hangs;
+        hangs.start();
+      }
+      try {
+        nemesis.connect(interpreter.signals());
+        // Heal before waiting for operations in flight: no fault may outlast the trial's time.
+        interpreter.run(Generators.sequence(main(), Healing.whole(finalHeal().input())));
+        requireHealed();
+        interpreter.runFinalPhase(
+            settings.workload().finalGenerator().onClients(), history.build(), settings.recovery());
+        reportLateCrashes(interpreter);
+      } catch (InterruptedException interrupt) {
+        throw hangs.explained(interrupt);
+      }
+    }
+  }
+
+  /**
+   * Returns the history so far. If writing the journal failed, returns only the events that reached
+   * it, because only those are stored.
+   */
+  History history() {
+    var whole = history.build();
+    var kept = journal;
+    return kept == null || kept.written() >= whole.size()
+        ? whole
+        : History.of(whole.stream().limit(kept.written()).toList());
+  }
+
+  /**
+   * Records the nodes that crashed in the final phase. If none did, the history gets no extra op.
+   */
+  private void reportLateCrashes(Interpreter interpreter) throws InterruptedException {
+    report(nodes.lateReport(), interpreter);
+    areCrashesRecorded = nodes.seesCrashes();
+  }
+
+  private void report(Map<String, Object> findings, Interpreter interpreter)
+      throws InterruptedException {
+    lateReport = findings;
+    if (!findings.isEmpty()) {
+      var report = Generators.invoke(FinalHeal.LATE_REPORT).onNemesis();
+      interpreter.run(Generators.sequence(report, new Healing()));
+    }
+  }
+
+  /** Returns whether the history has every crash of a node. */
+  boolean areCrashesRecorded() {
+    return areCrashesRecorded;
+  }
+
+  /** Returns the problems that occurred during the run but did not abort it. */
+  List<String> problems() {
+    var all = new ArrayList<>(problems);
+    if (used != null) {
+      all.addAll(used.problems());
+    }
+    return all;
+  }
+
+  private Interpreter interpreter(@Nullable Journal journal) {
+    began = System.nanoTime();
+    cluster.capability(Tracing.class).ifPresent(tracing -> tracing.begin(history::size));
+    var setup =
+        Setup.of(
+                connector(),
+                Roles.serving(cluster),
+                settings.concurrency(),
+                settings.seed(),
+                new Recorder(
+                    journal,
+                    history,
+                    this::checkProgress,
+                    settings.workload().checker().vocabulary().listen()))
+            .withNemesis(new Injector());
+    return cluster
+        .capability(VirtualTime.class)
+        .map(time -> Interpreter.inVirtualTime(setup, time))
+        .orElseGet(() -> Interpreter.inRealTime(setup));
+  }
+
+  private Client.Connector connector() {
+    var connector = settings.workload().connector();
+    return connector instanceof RunConnector shared ? shared.forRun() : connector;
+  }
+
+  private Generator main() {
+    var load = settings.load().applyTo(settings.workload().generator()).onClients();
+    var faults =
+        new IgnoringObservers(settings.faults().schedule(cluster, settings.time()))
+            .onNemesisHearingAll();
+    var work =
+        settings.faults().endsTrial()
+            ? new UntilFaultsEnd(faults, load, false)
+            : Generators.any(load, faults);
+    boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
+    return isReal && !settings.faults().kinds().isEmpty()
+        ? new TimeFromFirstSuccess(work, settings.time())
+        : work.timeLimit(settings.time());
+  }
+
+  private FinalHeal finalHeal() {
+    var names = Roles.serving(cluster).stream().map(Node::name).toList();
+    return new FinalHeal(
+        settings.concurrency() < names.size() ? List.of() : names, settings.recovery());
+  }
+
+  private void checkProgress() {
+    if (guard != null) {
+      guard.check();
+    }
+    if (!isLossTold) {
+      var lost = machines.flatMap(Machines::lost);
+      isLossTold = lost.isPresent();
+      if (lost.isPresent()) {
+        throw lost(lost.get());
+      }
+    }
+  }
+
+  private MachineLost lost(Machines.Lost lost) {
+    var nodes = machines.orElseThrow().nodes().getOrDefault(lost.machine(), Set.of());
+    return MachineLost.of(lost, nodes, began);
+  }
+
+  /** Runs the ops of the nemesis. A simulation has one thread, and so one op at a time. */
+  private final class Injector implements Setup.NemesisCall {
+    @Override
+    public @Nullable Object invoke(Op op) throws Exception {
+      if (op.f().equals(FinalHeal.LATE_REPORT)) {
+        return lateReport;
+      }
+      nodes.begins(op);
+      if (op.f().equals(Healing.HEAL)) {
+        return heal(FinalHeal.isInput(op.value()));
+      }
+      var what = "the nemesis operation " + op.f();
+      Callable<@Nullable Object> work = () -> nemesis.invoke(op, cluster);
+      // Only a simulation has a guard, and only there do ops never overlap.
+      Object result =
+          guard == null
+              ? Bounded.interruptibly(what, settings.stepTimeout(), work)
+              : guard.resting(() -> injections.interruptibly(what, settings.stepTimeout(), work));
+      nodes.ended(op, result);
+      return result;
+    }
+
+    @Override
+    public boolean isConcurrent(Op op) {
+      return cluster.capability(VirtualTime.class).isEmpty()
+          && !op.f().equals(Healing.HEAL)
+          && !op.f().equals(FinalHeal.LATE_REPORT)
+          && settings.faults().isConcurrent(op);
+    }
+  }
+
+  private @Nullable Object unguarded(Callable<@Nullable Object> bounded) throws Exception {
+    return guard == null ? bounded.call() : guard.resting(bounded);
+  }
+
+  private @Nullable Object healAndSettle() throws Exception {
+    nodes.beginFinalHeal(settings.recovery());
+    Object result = nodes.settled(nemesis.healAndTell(cluster));
+    isSettled = true;
+    return result;
+  }
+
+  /**
+   * Heals all faults. A heal that has hung is not attempted again, because its thread may hold a
+   * lock that the next attempt would wait for.
+   */
+  private @Nullable Object heal(boolean isFinal) throws Exception {
+    if (hang != null) {
+      throw hang;
+    }
+    try {
+      var told = new AtomicReference<@Nullable Object>();
+      return unguarded(
+          () -> {
+            Bounded.undisturbed(
+                "healing the faults",
+                settings.stepTimeout(),
+                () -> told.set(isFinal ? healAndSettle() : nemesis.healAndTell(cluster)));
+            return told.get();
+          });
+    } catch (Bounded.Hang hangs) {
+      hang = hangs;
+      throw hangs;
+    }
+  }
+
+  /**
+   * Heals again, which has no effect unless the first heal failed.
+   *
+   * @throws IllegalStateException if healing fails or the test infrastructure has failed; what
+   *     clients observe under a fault that should be gone proves nothing about the system
+   */
+  private void requireHealed() {
+    try {
+      // A failed start that the final heal could not record must not count as healed.
+      if (heal(!isSettled) instanceof Map<?, ?> late && late.containsKey(FailedStart.KEY)) {
+        throw new IllegalStateException("a node cannot start: " + late.get(FailedStart.KEY));
+      }
+    } catch (Exception failure) {
+      throw new IllegalStateException("the nemesis could not heal the faults: " + failure, failure);
+    }
+    cluster
+        .capability(Deaths.class)
+        .flatMap(Deaths::broken)
+        .ifPresent(
+            what -> {
+              throw new IllegalStateException(what);
+            });
+  }
+
+  /**
+   * Heals all faults after the trial has failed, and records the heal in the history if possible.
+   * Without that marker, the last operations of the clients could be mistaken for a final phase
+   * that never ran.
+   */
+  private void healAfter(Throwable broken, Interpreter interpreter) {
+    try {
+      nodes.beginFinalHeal(Duration.ZERO);
+    } catch (RuntimeException unreachable) {
+      problems.add(
+          "could not determine which nodes were running before the final heal: " + unreachable);
+    }
+    // If the simulation is stalled, running the interpreter again would stall too.
+    if (guard == null || !guard.hasFired()) {
+      try {
+        interpreter.run(Healing.whole().timeLimit(HEALING));
+        report(nodes.failedAssertions(), interpreter);
+      } catch (Throwable again) {
+        if (again != broken) {
+          broken.addSuppressed(again);
+        }
+      }
+    }
+    try {
+      heal(false);
+    } catch (Throwable failure) {
+      problems.add("the nemesis could not heal the faults: " + failure);
+    }
+  }
+}

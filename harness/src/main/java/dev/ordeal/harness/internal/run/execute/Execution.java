@@ -1,0 +1,21 @@
+package dev.ordeal.harness.internal.run.execute;
+
+import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
+import dev.ordeal.history.History;
+import dev.ordeal.results.run.JudgedPart;
+import java.util.Optional;
+
+/**
+ * What happened when the workload and the faults ran on a cluster.
+ *
+ * @param facts what was recorded beside the history
+ * @param trusted the part of the history that can be checked, if a machine was lost
+ * @param error the failure of the test itself that aborted the run, if any
+ * @param areCrashesRecorded whether the history has every crash of a node
+ */
+public record Execution(
+    History history,
+    RecordedFacts facts,
+    Optional<JudgedPart> trusted,
+    Optional<Throwable> error,
+    boolean areCrashesRecorded) {}

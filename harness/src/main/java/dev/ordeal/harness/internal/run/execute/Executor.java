@@ -1,0 +1,105 @@
+package dev.ordeal.harness.internal.run.execute;
+
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
+import dev.ordeal.harness.Nemesis;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Deaths;
+import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.run.store.RunOutput;
+import dev.ordeal.harness.internal.shared.CannotDecide;
+import dev.ordeal.history.History;
+import dev.ordeal.results.run.JudgedPart;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the workload and the faults on an open cluster, and collects the facts of the run. */
+public final class Executor {
+  private final TrialSettings settings;
+  private final Cluster cluster;
+  private final RunOutput output;
+  private final List<String> problems;
+
+  /** Creates an executor that adds to {@code problems} whatever fails without aborting the run. */
+  public Executor(
+      TrialSettings settings, Cluster cluster, RunOutput output, List<String> problems) {
+    this.settings = settings;
+    this.cluster = cluster;
+    this.output = output;
+    this.problems = problems;
+  }
+
+  /**
+   * Executes the run. An error that aborts it is part of the result.
+   *
+   * @param omissions the parts of the plan that do not apply to the cluster
+   */
+  public Execution execute(Nemesis nemesis, List<String> omissions) {
+    var driver = new Driver(settings, nemesis, output, cluster);
+    var facts = RecordedFacts.NONE;
+    Throwable failure = null;
+    try (var links = new LinkAudit(settings, cluster)) {
+      facts =
+          new RecordedFacts(
+              links.obligations(), settings.waivers(), omissions, Map.of(), Optional.empty());
+      if (cluster.capability(VirtualTime.class).isEmpty()) {
+        output.markStart();
+      }
+      driver.drive();
+      facts = measured(facts, links, driver.history());
+    } catch (Throwable thrown) {
+      failure = driver.explained(thrown);
+    }
+    problems.addAll(driver.problems());
+    if (!driver.areCrashesRecorded()) {
+      reportDeaths();
+    }
+    return ended(driver, facts, failure);
+  }
+
+  private static Execution ended(Driver driver, RecordedFacts facts, @Nullable Throwable failure) {
+    History history = driver.history();
+    Optional<JudgedPart> trusted = Optional.empty();
+    Optional<Throwable> error = Optional.empty();
+    if (failure instanceof CannotDecide early) {
+      facts = facts.interruptedBy(early.finding());
+    } else if (failure instanceof MachineLost lost) {
+      facts = facts.interruptedBy(lost.finding(history));
+      trusted = Optional.of(lost.trusted());
+    } else if (failure != null) {
+      facts =
+          facts.interruptedBy(new Gap(Gap.Cause.INTERRUPTED, "the trial was aborted: " + failure));
+      error = Optional.of(failure);
+    }
+    return new Execution(history, facts, trusted, error, driver.areCrashesRecorded());
+  }
+
+  /** If the measurement fails, the obligations of the links stay open. */
+  private RecordedFacts measured(RecordedFacts facts, LinkAudit links, History history) {
+    try {
+      return Bounded.interruptibly(
+          "the check of the links", settings.stepTimeout(), () -> links.addedTo(facts, history));
+    } catch (Throwable failure) {
+      problems.add("could not check the links at the end of the run: " + failure);
+      return facts;
+    }
+  }
+
+  /** Reports the nodes that died by themselves, where the history does not have them. */
+  private void reportDeaths() {
+    try {
+      Bounded.undisturbed(
+          "the check for crashed nodes",
+          settings.stepTimeout(),
+          () ->
+              cluster
+                  .capability(Deaths.class)
+                  .ifPresent(deaths -> problems.addAll(deaths.unasked())));
+    } catch (Throwable failure) {
+      problems.add("could not determine whether any node crashed: " + failure);
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package dev.ordeal.harness.internal.run.execute;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.Services;
+import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.harness.internal.shared.Assertions;
+import dev.ordeal.harness.internal.supervision.Supervision;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.ids.internal.shared.NemesisIds;
+import dev.ordeal.history.internal.shared.FailedAssertion;
+import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.NodeCrash;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks node crashes and failed restarts during one run. It notifies the cluster's node supervisor
+ * whether any fault is active, and records the nodes that crashed or cannot start.
+ */
+final class NodeWatch implements AutoCloseable {
+
+  private final Map<String, String> heals;
+  private final Optional<Supervision> supervision;
+  private final Optional<Assertions> assertions;
+
+  /** The injections whose heal has not begun. */
+  private final Optional<List<String>> fragile;
+
+  private final List<Op> active = new ArrayList<>();
+
+  NodeWatch(TrialSettings settings, Cluster cluster) {
+    this.fragile =
+        settings
+            .fragileNodes()
+            .map(
+                all ->
+                    all.stream()
+                        .flatMap(name -> Services.nodesNamed(cluster, name).stream())
+                        .toList());
+    this.heals = settings.faults().kinds();
+    this.supervision = cluster.capability(Supervision.class);
+    this.assertions = cluster.capability(Assertions.class);
+  }
+
+  /**
+   * Records a nemesis op before it runs. A fault stops counting as active when its heal begins, so
+   * that it does not delay its own restart.
+   */
+  synchronized void begins(Op op) {
+    active.removeIf(injection -> isHealOf(op, injection));
+    if (heals.containsKey(op.f())) {
+      active.add(op);
+    }
+    report();
+  }
+
+  /** Notes the result of an op. An injection that found no target may never be healed. */
+  synchronized void ended(Op op, @Nullable Object result) {
+    if (result instanceof Map<?, ?> done && List.of().equals(done.get("nodes"))) {
+      active.remove(op);
+      report();
+    }
+  }
+
+  private boolean isHealOf(Op op, Op injection) {
+    return op.f().equals(Healing.HEAL)
+        || (op.f().equals(heals.get(injection.f()))
+            && (NemesisIds.in(op.value()) == null
+                || Objects.equals(NemesisIds.in(op.value()), NemesisIds.in(injection.value()))));
+  }
+
+  private void report() {
+    supervision.ifPresent(nodes -> nodes.faultsActive(!active.isEmpty()));
+  }
+
+  /** See {@link Supervision#beginFinalHeal}. */
+  void beginFinalHeal(Duration recovery) {
+    supervision.ifPresent(nodes -> nodes.beginFinalHeal(recovery));
+  }
+
+  /** Discards crashes from before this run, in case several runs share the cluster. */
+  void begin() {
+    supervision.ifPresent(Supervision::newCrashes);
+  }
+
+  /** Returns whether the backend can detect that a node has crashed. */
+  boolean seesCrashes() {
+    return supervision.filter(Supervision::seesCrashes).isPresent();
+  }
+
+  /** Waits for all restarts, and returns the result of the final heal with the nodes' report. */
+  @Nullable Object settled(@Nullable Object healed) {
+    var report = withCrashes(supervision.map(Supervision::settle).orElse(List.of()));
+    if (report.isEmpty()) {
+      return healed;
+    }
+    var result = new LinkedHashMap<Object, @Nullable Object>();
+    if (healed instanceof Map<?, ?> known) {
+      result.putAll(known);
+    }
+    result.putAll(report);
+    return result;
+  }
+
+  /**
+   * Returns the crashes of the final phase, and the assertions that failed or were not covered in
+   * the run; empty if there are none.
+   */
+  Map<String, Object> lateReport() {
+    var report = withCrashes(supervision.map(Supervision::settleAfterFinalPhase).orElse(List.of()));
+    assertions.ifPresent(Assertions::requireEvaluated);
+    report.putAll(failedAssertions());
+    var notCovered =
+        assertions.map(Assertions::sometimes).orElse(Map.of()).entrySet().stream()
+            .filter(held -> !held.getValue())
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!notCovered.isEmpty()) {
+      report.put(FailedAssertion.NOT_COVERED, notCovered);
+    }
+    return report;
+  }
+
+  /** Returns a report of the failed assertions that no report has had yet; empty if none. */
+  Map<String, Object> failedAssertions() {
+    var failed = assertions.map(Assertions::takeFailures).orElse(List.of());
+    return failed.isEmpty()
+        ? Map.of()
+        : Map.of(FailedAssertion.KEY, failed.stream().map(FailedAssertion::data).toList());
+  }
+
+  private Map<String, Object> withCrashes(List<FailedStart> failed) {
+    var report = new LinkedHashMap<String, Object>();
+    if (!failed.isEmpty()) {
+      report.put(
+          FailedStart.KEY,
+          failed.stream().map(one -> one.withExpected(isExpected(one.node())).data()).toList());
+    }
+    var crashes = supervision.map(Supervision::newCrashes).orElse(List.of());
+    if (!crashes.isEmpty()) {
+      report.put(NodeCrash.KEY, crashes.stream().map(NodeCrash::data).toList());
+    }
+    return report;
+  }
+
+  private boolean isExpected(String node) {
+    return fragile.filter(all -> all.isEmpty() || all.contains(node)).isPresent();
+  }
+
+  /** Throws a {@code SetupFailure} if the trial expects a failed restart of an unknown node. */
+  void requireKnown(List<Node> nodes) {
+    var names = nodes.stream().map(Node::name).toList();
+    for (String name : fragile.orElse(List.of())) {
+      if (!names.contains(name)) {
+        throw new SetupFailure(
+            "expectsFailedRestarts was given the node " + name + ", but the nodes are " + names);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    supervision.ifPresent(Supervision::endTrial);
+  }
+}

@@ -1,0 +1,59 @@
+package dev.ordeal.harness.internal.run.store;
+
+import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
+import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.history.History;
+import dev.ordeal.results.Journal;
+import dev.ordeal.results.run.Conclusion;
+import dev.ordeal.results.run.RunInfo.ClusterInfo;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Everything that one run emits: files, console output and notifications of the observer. Methods
+ * add what goes wrong without aborting the run to the list of problems that they share with it.
+ */
+public interface RunOutput {
+
+  /** The conclusion of a run, as its user sees it. */
+  interface Report {
+    Path directory();
+
+    String text();
+  }
+
+  /** Announces the run. */
+  void begin();
+
+  /** Returns the site on which the backend opens the cluster. */
+  Site site();
+
+  /** Deletes the data folder after a failed start, unless it still contains files. */
+  void dropData();
+
+  /** Records the metadata of the run, replacing what was recorded before. */
+  void describe(TrialSettings settings, ClusterInfo cluster);
+
+  /** Records the wall-clock start time, which aligns the logs of real nodes with the history. */
+  void markStart();
+
+  /** Records the facts that the history does not contain. */
+  void record(RecordedFacts facts);
+
+  /** Opens the journal, if this output has one. */
+  Optional<Journal> journal();
+
+  /** Returns whether a progress line is printed. */
+  boolean showsProgress();
+
+  /** Records the conclusion, with the problems so far. Returns a report even if that fails. */
+  Report conclude(Conclusion conclusion, History history);
+
+  /** Concludes a run that has a verdict, and announces it to the observer and on the console. */
+  Report finish(Conclusion conclusion, History history, Consumer<Report> observer);
+
+  /** Returns the directory of the run, if it has one. */
+  Optional<Path> directory();
+}

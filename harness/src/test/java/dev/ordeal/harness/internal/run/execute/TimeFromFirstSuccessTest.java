@@ -1,0 +1,40 @@
+package dev.ordeal.harness.internal.run.execute;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.generator.ProcessSet;
+import dev.ordeal.history.Op;
+import org.junit.jupiter.api.Test;
+
+class TimeFromFirstSuccessTest {
+  private static final Op READ = Op.invoke("read").withProcess(0);
+
+  private final Generator work =
+      new TimeFromFirstSuccess(Generators.invoke("read").repeat(), ofSeconds(10));
+
+  @Test
+  void failures_do_not_extend_the_time() {
+    Generator failed = work.update(at(4), READ.fail("starting"));
+
+    assertThat(failed.next(at(9))).isInstanceOf(Generator.Emit.class);
+    assertThat(failed.next(at(10))).isInstanceOf(Generator.Exhausted.class);
+  }
+
+  @Test
+  void only_the_first_success_starts_the_time_anew() {
+    var started = (Generator.Emit) work.update(at(4), READ.ok()).next(at(4));
+    Generator later = started.rest().update(at(8), READ.ok());
+
+    assertThat(later.next(at(13))).isInstanceOf(Generator.Emit.class);
+    assertThat(later.next(at(14))).isInstanceOf(Generator.Exhausted.class);
+  }
+
+  private static Context at(long seconds) {
+    var processes = ProcessSet.of(1, false);
+    return new Context(ofSeconds(seconds).toNanos(), processes, processes, 1);
+  }
+}
