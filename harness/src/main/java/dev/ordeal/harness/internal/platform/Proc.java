@@ -48,6 +48,16 @@ public record Proc(Path root) {
     }
   }
 
+  /**
+   * Returns the command line of a process, or an empty string if it has ended. On Linux, {@code
+   * ProcessHandle.Info} has only the first 4,096 bytes, which a class path can fill.
+   */
+  public String commandLine(ProcessHandle process) {
+    return exists()
+        ? String.join("\n", lines(process.pid() + "/cmdline")).replace('\0', ' ').strip()
+        : process.info().commandLine().orElse("");
+  }
+
   /** Returns a kernel parameter such as {@code user.max_user_namespaces}, if it exists. */
   public Optional<String> sysctl(String name) {
     return lines("sys/" + name.replace('.', '/')).stream().findFirst().map(String::strip);

@@ -9,6 +9,7 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.disks.Fuse;
 import dev.ordeal.harness.internal.Alone;
 import dev.ordeal.harness.internal.OwnerJvm;
+import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,11 +49,7 @@ class DiskOrphansTest {
   }
 
   private static boolean runs(ProcessHandle process, String program) {
-    try {
-      return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline")).contains(program);
-    } catch (IOException gone) {
-      return false;
-    }
+    return Proc.LOCAL.commandLine(process).contains(program);
   }
 
   private interface End {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.internal.Alone;
 import dev.ordeal.harness.internal.OwnerJvm;
+import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
@@ -77,7 +78,7 @@ class OrphansTest {
               var reapers =
                   owner
                       .descendants()
-                      .filter(child -> commandLine(child).contains(Reaper.class.getName()))
+                      .filter(OrphansTest::isReaper)
                       .toList();
               assertThat(reapers).isNotEmpty();
               reapers.forEach(ProcessHandle::destroyForcibly);
@@ -94,8 +95,8 @@ class OrphansTest {
     assertThat(OrphanSweep.sweep()).doesNotContainAnyElementsOf(children);
   }
 
-  private static String commandLine(ProcessHandle process) {
-    return process.info().commandLine().orElse("");
+  private static boolean isReaper(ProcessHandle process) {
+    return Proc.LOCAL.commandLine(process).contains(Reaper.class.getName());
   }
 
   @Test

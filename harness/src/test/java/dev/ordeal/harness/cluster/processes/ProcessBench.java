@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.internal.platform.Proc;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -97,7 +98,7 @@ final class ProcessBench {
   private static void latency(Cluster cluster) throws Exception {
     var node = cluster.nodes().get(1);
     System.out.printf("ping through the proxy: %s%n", pings(node.name(), node.address()));
-    var log = ProcessHandle.current().children().flatMap(c -> c.info().commandLine().stream());
+    var log = ProcessHandle.current().children().map(Proc.LOCAL::commandLine);
     var direct =
         log.filter(line -> line.contains("--name n2 "))
             .map(line -> line.replaceFirst(".*--listen 127.0.0.1:(\\d+) .*", "$1"))
