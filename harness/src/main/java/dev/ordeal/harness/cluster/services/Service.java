@@ -175,7 +175,7 @@ public final class Service {
    * connect to {@code name:port}. A process still listens on {@code ${port}}, which Ordeal assigns.
    */
   public Service port(int port) {
-    return with(spec.withPort(LinkLayout.FIRST, checked(port)));
+    return with(spec.withPort(LinkLayout.FIRST, checked(port))).noJob();
   }
 
   /** Returns a copy with an additional port, for placeholders such as {@code ${db.admin.port}}. */
@@ -192,7 +192,7 @@ public final class Service {
 
   /** Returns a copy that listens on no port, such as a worker that only consumes messages. */
   public Service withoutPort() {
-    return started("withoutPort").with(spec.withoutPorts());
+    return started("withoutPort").with(spec.withoutPorts()).noJob();
   }
 
   /**
@@ -208,7 +208,7 @@ public final class Service {
    * container's restart policy. By default, such a node stays down until the final heal.
    */
   public Service restartsOnExit() {
-    return started("restartsOnExit").with(spec.nodes().with(NodeSettings.Option.RESTARTS));
+    return started("restartsOnExit").with(spec.nodes().with(NodeSettings.Option.RESTARTS)).noJob();
   }
 
   /** Returns a copy with more arguments at the end of its command. */
@@ -259,14 +259,14 @@ public final class Service {
    * Returns a copy whose nodes are ready when the predicate is true. It is polled at each start.
    */
   public Service readyWhen(Predicate<? super Node> ready) {
-    return with(spec.nodes().withReadyWhen(ready));
+    return with(spec.nodes().withReadyWhen(ready)).noJob();
   }
 
   /**
    * Returns a copy whose nodes are ready when they have logged a match of the regular expression.
    */
   public Service readyWhenLogged(String regex) {
-    return started("readyWhenLogged").with(spec.nodes().withReadyLine(regex));
+    return started("readyWhenLogged").with(spec.nodes().withReadyLine(regex)).noJob();
   }
 
   /**
@@ -333,6 +333,10 @@ public final class Service {
     throw new IllegalArgumentException(
         "Ordeal starts %s itself, but %s can be used only for Service.running"
             .formatted(name(), feature));
+  }
+
+  private Service noJob() {
+    return with(spec.possiblyJob(false));
   }
 
   private Service with(NodeSettings nodes) {

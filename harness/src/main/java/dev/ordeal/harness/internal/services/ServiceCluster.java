@@ -111,7 +111,8 @@ public final class ServiceCluster implements Cluster {
           && service.ports().isEmpty()) {
         throw new SetupFailure(
             ("clients or other services connect to %s, but its port is not known: declare"
-                    + " it with .port(...), or with expose in a Compose file")
+                    + " it with .port(...), or with expose in a Compose file. If it is a job,"
+                    + " declare it with .runsOnce()")
                 .formatted(service.name()));
       }
     }
@@ -119,7 +120,7 @@ public final class ServiceCluster implements Cluster {
 
   private Launcher launcher(Node node) {
     var host = parts.host(node.name());
-    return host.spec().isJob() ? new JobLauncher((StartingHost) host) : host;
+    return topology.isJob(host.spec()) ? new JobLauncher((StartingHost) host) : host;
   }
 
   private ServiceCluster opened() {
@@ -130,8 +131,9 @@ public final class ServiceCluster implements Cluster {
       connect();
       for (List<ServiceSpec> stage : topology.stages()) {
         stage.forEach(service -> host(service).launchFirst(nodesOf(service)));
-        supervisor.awaitFirstStart(stage.stream().flatMap(one -> nodesOf(one).stream()).toList());
+        awaitFirstStart(stage.stream().filter(one -> !topology.mayBeJob(one)).toList());
       }
+      awaitPossibleJobs();
       parts.hosts().forEach(ServiceHost::opened);
       var broken = parts.broken();
       if (broken.isPresent()) {
@@ -147,6 +149,22 @@ public final class ServiceCluster implements Cluster {
       }
       throw failure;
     }
+  }
+
+  private void awaitFirstStart(List<ServiceSpec> services) {
+    supervisor.awaitFirstStart(services.stream().flatMap(one -> nodesOf(one).stream()).toList());
+  }
+
+  private void awaitPossibleJobs() {
+    var possible = topology.services().stream().filter(topology::mayBeJob).toList();
+    long began = System.nanoTime();
+    for (ServiceSpec service : possible) {
+      var detection = new JobDetection((StartingHost) host(service), began);
+      if (nodesOf(service).stream().allMatch(detection::completes)) {
+        topology.markAsJob(service);
+      }
+    }
+    awaitFirstStart(possible);
   }
 
   private synchronized void connect() {

@@ -32,6 +32,7 @@ public final class ServiceSpec {
   private boolean isExempt;
   private boolean isHttp;
   private boolean isJob;
+  private boolean mayBeJob;
 
   /** Creates an unnamed service, whose nodes are n1, n2 and so on, with one port. */
   public ServiceSpec(Runner runner, NodeSettings nodes) {
@@ -51,6 +52,7 @@ public final class ServiceSpec {
     copy.isExempt = isExempt;
     copy.isHttp = isHttp;
     copy.isJob = isJob;
+    copy.mayBeJob = mayBeJob;
     change.accept(copy);
     return copy;
   }
@@ -135,6 +137,15 @@ public final class ServiceSpec {
 
   public ServiceSpec asJob() {
     return withoutPorts().exempt().changed(copy -> copy.isJob = true);
+  }
+
+  /** Returns whether the service's definition leaves open whether it is a job. */
+  public boolean mayBeJob() {
+    return mayBeJob && !isJob;
+  }
+
+  public ServiceSpec possiblyJob(boolean isPossible) {
+    return changed(copy -> copy.mayBeJob = isPossible);
   }
 
   public ServiceSpec named(String newName) {

@@ -185,6 +185,8 @@ public abstract class StartingHost extends ServiceHost {
           "the file system of withDisks() does not support an operation that the node needs");
     } else if (exitCode(node).filter(NOT_EXECUTABLE::contains).isPresent()) {
       return Optional.of("a program or library is missing or not executable");
+    } else if (JobDetection.isAmbiguous(this, node)) {
+      return Optional.of(JobDetection.AMBIGUOUS);
     } else if (usesFaketime()
         && log(node).stream().anyMatch(line -> line.startsWith("libfaketime"))) {
       return Optional.of("libfaketime, which withClocks() preloads, reported an error");

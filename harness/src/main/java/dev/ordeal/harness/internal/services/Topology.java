@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The services of a cluster, the order in which they start, and the links between their nodes. */
@@ -18,6 +19,7 @@ public final class Topology {
   private final List<List<ServiceSpec>> stages;
   private final Map<String, ServiceSpec> byNode = new LinkedHashMap<>();
   private final ServiceSpec entry;
+  private final Set<String> detectedJobs = ConcurrentHashMap.newKeySet();
 
   /**
    * Orders the services by their dependencies.
@@ -118,6 +120,22 @@ public final class Topology {
     return from.equals(Network.CLIENTS) ? to : from;
   }
 
+  /** Returns whether only its first start can show whether a service is a job. */
+  boolean mayBeJob(ServiceSpec service) {
+    return service.mayBeJob()
+        && !service.name().equals(entry.name())
+        && services().stream().noneMatch(one -> one.dependencies().contains(service.name()));
+  }
+
+  void markAsJob(ServiceSpec service) {
+    detectedJobs.add(service.name());
+  }
+
+  /** Returns whether a service was declared as a job, or has turned out to be one. */
+  boolean isJob(ServiceSpec service) {
+    return service.isJob() || detectedJobs.contains(service.name());
+  }
+
   /** Returns the capability that describes the services. */
   Services described() {
     return new Services(
@@ -129,9 +147,9 @@ public final class Topology {
                         one.kind().word(),
                         one.nodeNames(),
                         called(one).distinct().toList(),
-                        one.isExempt(),
+                        one.isExempt() || isJob(one),
                         one.isHttp(),
-                        one.isJob()))
+                        isJob(one)))
             .toList());
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
@@ -63,6 +64,10 @@ class ComposeIT {
                     ulimits: {nofile: 1024}
                     cap_drop: [ALL]
                     healthcheck: {test: [CMD, java, -version]}
+                  seed:
+                    image: ${IMAGE}
+                    entrypoint: [java, -version]
+                    restart: on-failure
                   pay:
                     image: example/never-pulled
                     expose: ["8080"]
@@ -76,6 +81,10 @@ class ComposeIT {
     try (var stub = new Caller("pay", "127.0.0.1", 0);
         var cluster = Callers.open(stack.with(Service.running("pay", stub::address)), folder)) {
       assertThat(Roles.serving(cluster)).extracting(Node::name).containsExactly("app-1", "app-2");
+      assertThat(cluster.capability(Services.class).orElseThrow().all())
+          .filteredOn(Services.Member::isJob)
+          .extracting(Services.Member::name)
+          .containsExactlyInAnyOrder("migrate", "seed");
       assertThat(Callers.ask(cluster, "app-1", "env PRICE")).isEqualTo("$5 ${name}");
       assertThat(Callers.ask(cluster, "app-1", "env FROM_FILE")).isEqualTo("yes");
       assertThat(Callers.ask(cluster, "app-1", "read /seed.txt")).isEqualTo("seeded");

@@ -50,6 +50,7 @@ public final class ComposeProject {
     return names.stream()
         .map(name -> service(cli, name, services.get(name), prefix, names))
         .map(spec -> isJob(spec.name(), services) ? spec.asJob() : spec)
+        .map(spec -> spec.possiblyJob(!isServer(spec.name(), services)))
         .toList();
   }
 
@@ -57,6 +58,32 @@ public final class ComposeProject {
     return services.keys().stream()
         .map(other -> services.get(other).get("depends_on").get(name).get("condition"))
         .anyMatch(condition -> condition.is("service_completed_successfully"));
+  }
+
+  /** Returns whether the file shows that a service is meant to keep running. */
+  private static boolean isServer(String name, Setting services) {
+    var service = services.get(name);
+    boolean restartsOnlyOnFailure =
+        Stream.of(
+                service.get("restart"),
+                service.get("deploy").get("restart_policy").get("condition"))
+            .anyMatch(policy -> policy.text().orElse("").startsWith("on-failure"));
+    return !service.get("ports").items().isEmpty()
+        || !service.get("expose").items().isEmpty()
+        || !healthCheck(service).isEmpty()
+        || (restarts(service) && !restartsOnlyOnFailure)
+        || services.keys().stream()
+            .anyMatch(other -> !other.equals(name) && hasAddressOf(name, services.get(other)));
+  }
+
+  private static boolean hasAddressOf(String host, Setting service) {
+    var address =
+        Pattern.compile(
+            "(?<![\\w.-])%1$s:\\d|(?://|@)%1$s(?![\\w.:@-])".formatted(Pattern.quote(host)));
+    return Stream.concat(
+            service.get("command").texts().stream(),
+            ComposeContainer.mapping(service.get("environment")).values().stream())
+        .anyMatch(address.asPredicate());
   }
 
   private static ServiceSpec service(
