@@ -1,5 +1,6 @@
 package dev.ordeal.harness.client;
 
+import dev.ordeal.results.internal.shared.Secrets;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apiguardian.api.API;
@@ -24,7 +25,7 @@ public final class ThrownText {
     if (message == null || message.isBlank()) {
       return kind;
     }
-    return thrown instanceof RpcException ? message : kind + ": " + message;
+    return Secrets.redact(thrown instanceof RpcException ? message : kind + ": " + message);
   }
 
   /** Returns the exception without the wrappers that futures add. */

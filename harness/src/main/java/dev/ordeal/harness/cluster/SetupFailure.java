@@ -1,5 +1,7 @@
 package dev.ordeal.harness.cluster;
 
+import dev.ordeal.results.internal.shared.Secrets;
+
 /**
  * Thrown when a cluster cannot be started or prepared, or does not support the faults of a trial.
  * The message gives the cause and a hint for fixing it.
@@ -9,13 +11,13 @@ public class SetupFailure extends RuntimeException {
 
   /** Creates an exception whose message gives the cause and a hint for fixing it. */
   public SetupFailure(String message) {
-    super(message);
+    super(Secrets.redactMessage(message));
   }
 
   /**
    * Creates an exception with a message that includes a hint, and with the underlying exception.
    */
   public SetupFailure(String message, Throwable cause) {
-    super(message, cause);
+    super(Secrets.redactMessage(message), Secrets.redactCause(cause));
   }
 }

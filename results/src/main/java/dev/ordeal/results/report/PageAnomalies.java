@@ -52,7 +52,7 @@ final class PageAnomalies {
         "argument",
         anomaly.argument().stream()
             .limit(MOST_OPS)
-            .map(step -> ValueText.escape(step, WORDS))
+            .map(step -> ValueText.message(step, WORDS))
             .toList());
     data.put("bars", bars(anomaly));
     data.put(
@@ -67,7 +67,7 @@ final class PageAnomalies {
   /** Escapes an explanation but keeps its line breaks, since it may quote a log. */
   private static String lines(String text) {
     return ValueText.cut(
-        text.lines().map(line -> ValueText.escape(line, WORDS)).collect(Collectors.joining("\n")),
+        text.lines().map(line -> ValueText.message(line, WORDS)).collect(Collectors.joining("\n")),
         WORDS);
   }
 

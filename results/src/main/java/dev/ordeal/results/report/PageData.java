@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.history.History;
+import dev.ordeal.results.internal.shared.Secrets;
 import dev.ordeal.results.report.HeldValues.Held;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo;
@@ -70,7 +71,7 @@ final class PageData {
     var data = new LinkedHashMap<String, @Nullable Object>();
     data.put("trial", ValueText.escape(info.trial(), WORDS));
     data.put("outcome", conclusion.map(one -> one.outcome().word()).orElse("unfinished"));
-    data.put("reason", ValueText.escape(reason(), WORDS));
+    data.put("reason", ValueText.message(reason(), WORDS));
     data.put("promise", Guarantees.of(info.checker()));
     data.put("about", about());
     data.put("facts", facts());
@@ -139,7 +140,8 @@ final class PageData {
     about.put("started", info.started().toString());
     about.put("seed", Long.toString(info.seed()));
     about.put("workload", info.workload());
-    about.put("cluster", info.cluster().backend() + ": " + info.cluster().description());
+    about.put(
+        "cluster", info.cluster().backend() + ": " + Secrets.redact(info.cluster().description()));
     about.put("faults", info.faults().plan());
     info.commit().ifPresent(commit -> about.put("commit", commit.id()));
     about.put("reproduce", info.again());
@@ -177,7 +179,7 @@ final class PageData {
 
   private static void fact(List<List<String>> facts, String label, String text) {
     if (!text.isBlank()) {
-      facts.add(List.of(label, ValueText.escape(text, WORDS)));
+      facts.add(List.of(label, ValueText.message(text, WORDS)));
     }
   }
 }

@@ -58,7 +58,7 @@ final class PageLogs {
     return sorted.stream()
         .map(
             line ->
-                List.<Object>of(PageOps.micros(line.nanos()), ValueText.escape(line.text(), WORDS)))
+                List.<Object>of(PageOps.micros(line.nanos()), ValueText.message(line.text(), WORDS)))
         .toList();
   }
 }

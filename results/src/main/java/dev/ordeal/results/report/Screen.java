@@ -57,7 +57,7 @@ final class Screen {
 
   private static void wrap(List<String> wrapped, String text, int labelWidth, int most) {
     int width = COLUMNS - INDENT.length() - labelWidth - " ...".length();
-    String rest = ValueText.escape(text.strip(), (most + 1) * width);
+    String rest = ValueText.message(text.strip(), (most + 1) * width);
     while (rest.length() > width) {
       int space = beforeNumber(rest, rest.lastIndexOf(' ', width));
       int end = space <= 0 ? width : space;

@@ -1,6 +1,7 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.history.Notation;
+import dev.ordeal.results.internal.shared.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +82,8 @@ public final class ValueText {
   }
 
   /** Returns a line that explains a failure: all of it, or both ends if it is a dump. */
-  static String explanation(String line) {
+  static String explanation(String text) {
+    String line = Secrets.redact(text);
     return line.length() <= EXPLANATION
         ? line
         : "%s... (%d chars) ...%s"
@@ -125,6 +127,11 @@ public final class ValueText {
       }
     }
     return cut(safe.toString(), width, text.length());
+  }
+
+  /** Removes credentials from a message or a log line, and {@linkplain #escape escapes} it. */
+  static String message(String text, int width) {
+    return escape(Secrets.redact(text), width);
   }
 
   /** The fast path: most texts are printable ASCII, and a report contains very many. */

@@ -10,6 +10,7 @@ import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
 import dev.ordeal.harness.internal.reaper.SharedMemory;
+import dev.ordeal.results.internal.shared.Secrets;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,6 +72,7 @@ final class NodeProcess {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()));
     builder.environment().putAll(environment);
+    Secrets.remember(command, environment);
     OrphanSweep.mark(builder.environment());
     sharedMemory.beforeLaunch();
     starts++;
@@ -324,12 +326,12 @@ final class NodeProcess {
     var text = new StringBuilder();
     text.append(lines.isEmpty() ? "it printed nothing" : "the last lines of its log");
     text.append(" (").append(log.file()).append(")");
-    lines.forEach(line -> text.append("\n  | ").append(brief(line, 2_000)));
+    lines.forEach(line -> text.append("\n  | ").append(brief(Secrets.redact(line), 2_000)));
     return text.append("\ncommand: ").append(commandText()).toString();
   }
 
   private String commandText() {
-    return brief(String.join(" ", command), 2_000);
+    return brief(Secrets.command(command), 2_000);
   }
 
   private static String brief(String text, int length) {

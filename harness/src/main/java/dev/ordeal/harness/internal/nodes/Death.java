@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.harness.cluster.LastWords;
+import dev.ordeal.results.internal.shared.Secrets;
 import java.time.Instant;
 import java.util.List;
 
@@ -11,9 +12,9 @@ import java.util.List;
  * @param log the last lines of the node's log
  */
 public record Death(String node, Instant at, String how, List<String> log) {
-  /** Copies the log. */
+  /** Copies the log, without credentials. */
   public Death {
-    log = List.copyOf(log);
+    log = log.stream().map(Secrets::redact).toList();
   }
 
   /** Returns one line for the user. */

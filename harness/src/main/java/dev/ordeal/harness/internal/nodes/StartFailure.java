@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.results.internal.shared.Secrets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,6 @@ record StartFailure(
   }
 
   String message() {
-    return node + " " + reason + explanation;
+    return Secrets.redact(node + " " + reason + explanation);
   }
 }

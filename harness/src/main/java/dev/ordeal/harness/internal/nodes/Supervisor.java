@@ -9,6 +9,7 @@ import dev.ordeal.harness.internal.nodes.StartFailure.Kind;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.internal.shared.FailedStart;
 import dev.ordeal.history.internal.shared.NodeCrash;
+import dev.ordeal.results.internal.shared.Secrets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -205,8 +206,8 @@ public final class Supervisor implements Supervision {
                 new FailedStart(
                     one.node(),
                     one.kind() == Kind.EXITED,
-                    one.reason(),
-                    one.log(),
+                    Secrets.redact(one.reason()),
+                    one.log().stream().map(Secrets::redact).toList(),
                     alsoDown,
                     false))
         .toList();

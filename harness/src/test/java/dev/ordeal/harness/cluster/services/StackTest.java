@@ -259,4 +259,15 @@ class StackTest {
     assertThat(Stack.of(Service.process("app", "app").dependsOn(db), db.replicas(3)).describe())
         .isEqualTo("db (3 processes), app (a process)");
   }
+
+  @Test
+  void a_failed_start_shows_no_password() {
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var app =
+        Service.process("app", java, "echoed4711", "--password", "stack-4712")
+            .environment("APP_SECRET", "echoed4711");
+    assertThatThrownBy(() -> Callers.open(Stack.of(app), folder))
+        .hasMessageContaining("--password ***")
+        .hasMessageNotContainingAny("stack-4712", "echoed4711");
+  }
 }

@@ -12,6 +12,7 @@ import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.PlainData;
 import dev.ordeal.history.internal.shared.Observers;
+import dev.ordeal.results.internal.shared.Secrets;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -28,7 +29,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +41,6 @@ public record ActionConnector(
     implements RunConnector {
   /** More offending items would only enlarge the history. */
   private static final int MOST_ITEMS = 1_000;
-
-  private static final Pattern NAMED_PASSWORD =
-      Pattern.compile("(?i)((?:password|pwd)\\d?=)(?:\\{[^}]*}|[^&;\\s]*)");
-  private static final Pattern PASSWORD_BEFORE_HOST =
-      Pattern.compile("(://[^\\s:/@]*:|jdbc:oracle:\\w+:[^\\s:/@]+/)[^\\s/]*@");
 
   /** The function behind an observer. */
   @FunctionalInterface
@@ -121,13 +116,7 @@ public record ActionConnector(
   private static String text(Throwable thrown) {
     String message = thrown.getMessage();
     return thrown.getClass().getSimpleName()
-        + (message == null ? "" : ": " + withoutPasswords(message).strip().replaceAll("\\s+", " "));
-  }
-
-  /** Drivers quote their URL in errors, and errors are stored and printed. */
-  private static String withoutPasswords(String message) {
-    String named = NAMED_PASSWORD.matcher(message).replaceAll("$1***");
-    return PASSWORD_BEFORE_HOST.matcher(named).replaceAll("$1***@");
+        + (message == null ? "" : ": " + Secrets.redact(message).strip().replaceAll("\\s+", " "));
   }
 
   /** Blocks in real time, and passes on the asynchronous operations of a simulation. */

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.results.internal.shared.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +81,7 @@ public record ComposeCli(List<Path> files, Map<String, String> environment) {
   private Result execute(List<String> command, Duration limit) {
     var builder = new ProcessBuilder(command);
     builder.environment().putAll(environment);
+    Secrets.remember(List.of(), environment);
     Process process;
     try {
       process = builder.start();

@@ -28,6 +28,7 @@ import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.StartingHost;
+import dev.ordeal.results.internal.shared.Secrets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -126,6 +127,7 @@ final class ContainerHost extends StartingHost {
       container.setCommand(command.toArray(String[]::new));
     }
     spec().environment().apply(place).forEach(container::addEnv);
+    Secrets.remember(command, container.getEnvMap());
     spec()
         .files()
         .apply(place)
@@ -213,7 +215,7 @@ final class ContainerHost extends StartingHost {
     var check = runner.healthCheck();
     if (!check.isEmpty() && container(node).ask(check.toArray(String[]::new)).isEmpty()) {
       Waiting.pause(HEALTH_POLL);
-      throw new ReadyQuestion.NotYet("its health check " + check + " fails");
+      throw new ReadyQuestion.NotYet("its health check " + Secrets.command(check) + " fails");
     }
     return true;
   }

@@ -1,0 +1,101 @@
+package dev.ordeal.results;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.history.History;
+import dev.ordeal.results.internal.shared.Secrets;
+import dev.ordeal.results.run.Conclusion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecretsTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "app --password=# --port 1",
+        "app --db-password # --port 1",
+        "app --pass # --token #",
+        "java -Dspring.datasource.password=# Main",
+        "mysqladmin ping -uroot -p# -h db",
+        "redis-cli -p 6379 -a # ping",
+        "[redis-cli, -a, #, ping]",
+        "redis-server --requirepass #",
+        "curl -fsu admin:# http://app:80/",
+        "curl --user 'admin:#' http://app:80/",
+        "amqp://guest:#@mq:5672/ redis://:#@cache",
+        "jdbc:oracle:thin:scott/#@db",
+        "jdbc:postgresql://db:5432/shop?user=a@b&password=#&ssl=true",
+        "http://app/health?token=#&key=7",
+        "sh -c 'PGPASSWORD=# psql -p 5432'",
+        "VAULT_TOKEN=# AWS_SECRET_ACCESS_KEY=#",
+        "PlainLoginModule required username=\"a\" password=\"#\" user_a=\"#\";",
+        "curl -H 'Authorization: Bearer #' app",
+        "{\"password\":\"#\",\"user\":\"a\"}"
+      })
+  void only_the_credential_is_replaced(String template) {
+    String safe = template.replace("#", "***");
+    for (String secret : List.of("abc", "s3$c@r&t!")) {
+      assertThat(Secrets.redact(template.replace("#", secret))).isEqualTo(safe);
+    }
+    assertThat(Secrets.redact(safe)).isEqualTo(safe);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pg_isready -p 5432 -U shop",
+        "mysql -P3306 -p shop",
+        "psql --no-password shop",
+        "write token 17 {token=17, key=k1} PUT /lock?token=17&fencing_token=a1",
+        "password authentication failed (using password: YES)",
+        "POSTGRES_PASSWORD_FILE=/run/db bypass=true",
+        "failed\n  reproduce: mvn test -Dordeal.plan='kill one when logs password=wrong'"
+      })
+  void other_text_is_kept(String text) {
+    assertThat(Secrets.redact(text)).isEqualTo(text);
+  }
+
+  @Test
+  void an_argument_with_spaces_is_replaced_as_a_whole() {
+    assertThat(Secrets.command(List.of("app", "--password", "a b", "--secret=c d", "-v")))
+        .isEqualTo("app --password *** --secret=*** -v");
+  }
+
+  @Test
+  void the_value_of_a_variable_is_replaced_anywhere_unless_it_is_a_common_word() {
+    Secrets.remember(List.of(), Map.of("DB_PASSWORD", "k9-unique", "PGPASSWORD", "postgres"));
+    assertThat(Secrets.redact("postgres rejects k9-unique")).isEqualTo("postgres rejects ***");
+  }
+
+  @Test
+  void an_exception_is_replaced_only_if_it_shows_a_credential() {
+    var harmless = new IOException("refused");
+    assertThat(Secrets.redactCause(harmless)).isSameAs(harmless);
+    var thrown = new IllegalStateException("outer", new IOException("password=a", harmless));
+    thrown.addSuppressed(new IOException("secret=b"));
+    assertThat(Secrets.redactCause(thrown))
+        .hasStackTraceContaining("IOException: password=***")
+        .hasStackTraceContaining("IOException: secret=***")
+        .hasRootCauseMessage("refused");
+  }
+
+  @Test
+  void no_result_file_has_a_credential(@TempDir Path store) throws IOException {
+    RunFolder run = Samples.store(RunStore.at(store), "lock", History.parse(Samples.SOUND));
+    Files.writeString(run.logs().resolve("n1.log"), "1.0 connecting with password=hunter2\n");
+    run.conclude(Conclusion.setupFailure("command: app --password hunter2", Samples.END));
+    for (String file : List.of("verdict.json", "verdict.txt", "report.html")) {
+      assertThat(Files.readString(run.directory().resolve(file)))
+          .as(file)
+          .contains("--password ***")
+          .doesNotContain("hunter2");
+    }
+  }
+}
