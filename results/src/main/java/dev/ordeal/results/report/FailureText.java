@@ -55,7 +55,9 @@ public final class FailureText {
     screen.cause(prefix(verdict), first.because());
     var summary = new FaultSummary(info, history);
     var faults = ActiveFaults.of(summary.timeline(), first);
-    Screen below = below(info, summary, verdict, faults);
+    var diagnosis = NodeDiagnosis.ofStuck(info, history, conclusion, dir);
+    boolean isDiagnosed = !diagnosis.lines(NodeDiagnosis.LINES).isEmpty();
+    Screen below = below(info, summary, verdict, faults, isDiagnosed);
     if (dir.equals(VerdictText.NOWHERE)) {
       // Without a stored run, there is no other place to read what limits the verdict.
       verdict.evidence().notes().stream()
@@ -68,12 +70,14 @@ public final class FailureText {
         .ifPresent(option -> closing.command("to confirm:  ", option));
     VerdictText.closing(closing, info, conclusion, dir);
     int under = below.height() + closing.height();
-    int room = Math.max(LEAST_WITNESS, LINES - screen.height() - under);
+    int least = OpLines.witness(first, faults, LEAST_WITNESS).size();
+    List<String> clues = diagnosis.lines(LINES - screen.height() - under - least);
+    int room = Math.max(LEAST_WITNESS, LINES - screen.height() - under - clues.size());
     int needed = OpLines.witness(first, faults, LINES).size();
     int forWitness = Math.max(Math.min(needed, LEAST_BESIDE_ARGUMENT), room - height(first));
     screen.all(OpLines.witness(first, faults, Math.min(room, forWitness)));
     argument(screen, first.argument(), room - Math.min(needed, forWitness));
-    screen.all(List.of(below.text().split("\n")));
+    screen.all(clues).all(List.of(below.text().split("\n")));
     VerdictText.figures(screen, conclusion, summary, LINES - closing.height());
     return screen.text() + closing.text();
   }
@@ -108,18 +112,21 @@ public final class FailureText {
     screen.paragraph(" ".repeat(indent), step, most);
   }
 
+  /** A diagnosis of the nodes takes the room of the general explanation and of some counts. */
   private static Screen below(
-      RunInfo info, FaultSummary summary, Verdict verdict, ActiveFaults faults) {
+      RunInfo info, FaultSummary summary, Verdict verdict, ActiveFaults faults, boolean isBrief) {
     History history = summary.timeline().history();
     var below = new Screen();
-    explain(below, verdict.anomalies().get(0));
+    if (!isBrief) {
+      explain(below, verdict.anomalies().get(0));
+    }
     below.paragraph("isolation:   ", IsolationText.of(verdict), 1);
     below.paragraph(
         "culprit:     ", PointText.culpritLine(summary.timeline(), verdict.anomalies().get(0)), 2);
     below.paragraph("faults then: ", faults.text(), 2);
     below.paragraph("clients:     ", clients(info, verdict.anomalies().get(0).witness()), 1);
-    below.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), 2);
-    below.paragraph("faults:      ", summary.text(verdict.evidence()), 3);
+    below.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), isBrief ? 1 : 2);
+    below.paragraph("faults:      ", summary.text(verdict.evidence()), isBrief ? 1 : 3);
     below.paragraph("heal failed: ", summary.failedHeal(), 2);
     below.paragraph("points:      ", PointText.coverage(summary.timeline()), 1);
     below.paragraph("triggers:    ", EvidenceText.triggers(history), 2);

@@ -75,6 +75,9 @@ final class PageData {
     data.put("promise", Guarantees.of(info.checker()));
     data.put("about", about());
     data.put("facts", facts());
+    data.put(
+        "clues",
+        conclusion.map(one -> NodeDiagnosis.of(info, history, one, dir).plain()).orElse(List.of()));
     data.put("text", text);
     data.put("end", PageOps.micros(end));
     data.put("nodes", info.cluster().nodes());

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 
 /**
@@ -27,15 +27,19 @@ final class LogLines {
   /** Passes each log line of the given nodes to the consumer, together with the node's name. */
   static void read(Path run, List<String> nodes, BiConsumer<String, String> lines) {
     for (String node : nodes) {
-      Path file = run.resolve(node + ".log");
-      if (NODE.matcher(node).matches() && Files.isRegularFile(file)) {
-        read(file, line -> lines.accept(node, line));
-      }
+      readWithOffsets(run, node, ".log", (line, offset) -> lines.accept(node, line));
+    }
+  }
+
+  /** Passes each line of one of a node's files to the consumer, with its offset in bytes. */
+  static void readWithOffsets(Path run, String node, String suffix, ObjLongConsumer<String> lines) {
+    if (NODE.matcher(node).matches() && Files.isRegularFile(run.resolve(node + suffix))) {
+      read(run.resolve(node + suffix), lines);
     }
   }
 
   /** An unreadable log only causes a warning, because the verdict does not depend on it. */
-  private static void read(Path file, Consumer<String> lines) {
+  private static void read(Path file, ObjLongConsumer<String> lines) {
     try (var in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
       var line = new byte[LINE_BYTES];
       long left = BYTES;
@@ -44,9 +48,11 @@ final class LogLines {
         if (length.isEmpty()) {
           return;
         }
+        long offset = BYTES - left;
         left -= length.getAsInt() + 1;
         if (length.getAsInt() <= line.length) {
-          lines.accept(new String(line, 0, length.getAsInt(), StandardCharsets.ISO_8859_1));
+          lines.accept(
+              new String(line, 0, length.getAsInt(), StandardCharsets.ISO_8859_1), offset);
         }
       }
     } catch (IOException unreadable) {

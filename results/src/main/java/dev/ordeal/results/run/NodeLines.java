@@ -1,12 +1,16 @@
 package dev.ordeal.results.run;
 
+import dev.ordeal.results.internal.shared.DiagnosisFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +20,8 @@ import org.apiguardian.api.API;
  * Reads node logs and gives each line a time relative to the start of the run, so that log lines
  * can be compared with the history. A line may begin with the seconds since the run began ({@code
  * 1.250 elected}), as simulated nodes print them, or with a UTC timestamp ({@code
- * 2026-12-23T22:23:37.441Z elected}). A line without a time gets that of the line before it.
+ * 2026-12-23T22:23:37.441Z elected}). Any other line gets the time from the log's index, or else
+ * that of the line before it.
  *
  * @hidden
  */
@@ -26,6 +31,7 @@ public final class NodeLines {
   private static final Pattern INSTANT =
       Pattern.compile(
           "(?:--- )?(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,9})?Z)\\s+(.*)");
+  private static final Pattern INDEXED = Pattern.compile("(\\d{1,18}) (\\d{1,15})");
 
   private NodeLines() {}
 
@@ -51,10 +57,14 @@ public final class NodeLines {
       Path run, List<String> nodes, Optional<Instant> began, BiConsumer<String, Line> lines) {
     for (String node : nodes) {
       var last = new long[] {Long.MIN_VALUE, 0};
-      LogLines.read(
+      var index = new TreeMap<Long, Long>();
+      began.ifPresent(zero -> readIndex(run, node, zero, index));
+      LogLines.readWithOffsets(
           run,
-          List.of(node),
-          (any, raw) -> {
+          node,
+          ".log",
+          (raw, offset) -> {
+            Map.Entry<Long, Long> indexed = index.floorEntry(offset);
             String text = utf8(raw);
             Matcher seconds = SECONDS.matcher(text);
             Matcher instant = INSTANT.matcher(text);
@@ -64,12 +74,28 @@ public final class NodeLines {
             } else if (began.isPresent() && instant.matches()) {
               last[0] = since(began.get(), instant.group(1), last[0]);
               text = instant.group(2);
+            } else if (indexed != null) {
+              last[0] = Math.max(last[0], indexed.getValue());
             }
             if (last[0] != Long.MIN_VALUE) {
               lines.accept(node, new Line(last[0], last[1]++, text));
             }
           });
     }
+  }
+
+  private static void readIndex(Path run, String node, Instant began, Map<Long, Long> nanos) {
+    LogLines.readWithOffsets(
+        run,
+        node,
+        DiagnosisFiles.TIMES,
+        (line, offset) -> {
+          Matcher entry = INDEXED.matcher(line);
+          if (entry.matches()) {
+            long millis = Long.parseLong(entry.group(2)) - began.toEpochMilli();
+            nanos.put(Long.parseLong(entry.group(1)), TimeUnit.MILLISECONDS.toNanos(millis));
+          }
+        });
   }
 
   private static String utf8(String bytes) {

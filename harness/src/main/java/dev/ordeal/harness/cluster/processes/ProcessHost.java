@@ -14,6 +14,7 @@ import dev.ordeal.harness.cluster.Storage;
 import dev.ordeal.harness.internal.Steps;
 import dev.ordeal.harness.internal.agent.Agents;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
+import dev.ordeal.harness.internal.jvm.ProcessThreads;
 import dev.ordeal.harness.internal.nodes.DataFolders;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;
@@ -24,6 +25,7 @@ import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.StartingHost;
+import dev.ordeal.harness.internal.supervision.JvmThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -232,6 +234,12 @@ final class ProcessHost extends StartingHost {
   @Override
   public List<Death> deaths(Node node) {
     return process(node).unaskedDeaths(node.name());
+  }
+
+  @Override
+  protected Optional<JvmThreads> threads(String node) {
+    return Optional.ofNullable(processes.get(node))
+        .flatMap(process -> ProcessThreads.among(process.pids(), parts().logFile(node)));
   }
 
   @Override

@@ -28,6 +28,7 @@ import dev.ordeal.harness.internal.nodes.Launcher;
 import dev.ordeal.harness.internal.nodes.Supervisor;
 import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.supervision.JvmThreads;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -73,6 +74,8 @@ public final class ServiceCluster implements Cluster {
         .withAny(Leadership.class, () -> first(host -> host.leadership(nodesOf(host.spec()))));
     if (startsNodes()) {
       capabilities.with(Deaths.class, () -> processes).with(Logs.class, parts::logs);
+      JvmThreads.Finder jvms = node -> host(node).threads(node);
+      capabilities.with(JvmThreads.Finder.class, () -> jvms);
     }
     if (startsNodes() && parts.wants(JvmPoints.class)) {
       capabilities.with(JvmPoints.class, parts.agents()::points);

@@ -10,6 +10,7 @@ import dev.ordeal.harness.cluster.links.LinkLayout;
 import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.nodes.Launcher;
 import dev.ordeal.harness.internal.packets.PacketLinks;
+import dev.ordeal.harness.internal.supervision.JvmThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,11 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
   /** Returns the socket table of each node that has a network namespace of its own. */
   protected Map<String, Optional<List<String>>> socketTables() {
     return Map.of();
+  }
+
+  /** Returns the JVM of a node, if it has one whose threads can be dumped. */
+  protected Optional<JvmThreads> threads(String node) {
+    return Optional.empty();
   }
 
   /** Returns how the nodes' network has failed, if it has. */

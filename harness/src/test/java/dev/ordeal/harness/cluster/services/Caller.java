@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 public final class Caller implements AutoCloseable {
   static final String UNREACHABLE = "unreachable";
   static final int TIMEOUT_MILLIS = 30_000;
+
+  private static final Semaphore STARTED = new Semaphore(0);
+  private static final Semaphore RETIRED = new Semaphore(0);
+
+  /** A thread that runs until the request {@code retire}. */
+  private static final Thread WORKER = new Thread(Caller::work, "worker");
 
   private final String name;
   private final ServerSocket server = new ServerSocket();
@@ -37,6 +44,9 @@ public final class Caller implements AutoCloseable {
       System.out.println("a dependency is missing");
       System.exit(3);
     }
+    WORKER.setDaemon(true);
+    WORKER.start();
+    STARTED.acquireUninterruptibly();
     var unused = new Caller(args[0], args[1], Integer.parseInt(args[2]));
     System.out.println("listening");
   }
@@ -63,6 +73,7 @@ public final class Caller implements AutoCloseable {
           switch (words[0]) {
             case "call" ->
                 ask(words[1].startsWith("$") ? variable(words[1].substring(1)) : words[1], "name");
+            case "retire" -> retire();
             case "exit" -> exit();
             case "env" -> variable(words[1]);
             case "read" -> Files.readString(Path.of(words[1]));
@@ -72,6 +83,16 @@ public final class Caller implements AutoCloseable {
     } catch (IOException gone) {
       // The sender sees the connection end.
     }
+  }
+
+  private static void work() {
+    STARTED.release();
+    RETIRED.acquireUninterruptibly();
+  }
+
+  private static String retire() {
+    RETIRED.release();
+    return "retired";
   }
 
   private static String exit() {

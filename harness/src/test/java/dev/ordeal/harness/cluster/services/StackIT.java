@@ -78,4 +78,11 @@ class StackIT {
       assertThat(container.isRunning()).isTrue();
     }
   }
+
+  @Test
+  void a_jvm_is_dumped_in_an_image_without_tools() throws IOException {
+    var reduced = Callers.container("reduced", 8081).environment("JAVA_TOOL_OPTIONS", "-Xrs");
+    var stack = Stack.of(Callers.container("app", 8080), reduced);
+    ThreadDumpsTest.assertOnlyAppIsDumped(stack, folder);
+  }
 }

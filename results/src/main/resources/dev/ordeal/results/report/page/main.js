@@ -15,6 +15,17 @@ function listDownloads() {
   byId('take').replaceChildren(html('dl', {}, ...parts));
 }
 
+/** Lists the exceptions and threads of the nodes. A thread opens its stack trace. */
+function listClues() {
+  if (!run.clues.length) return;
+  byId('clues').replaceChildren(...run.clues.flatMap((clue) => [
+    html('dt', {}, clue[0]),
+    html('dd', {}, clue.length > 2
+      ? html('details', {}, html('summary', {}, clue[1]), html('pre', {}, clue.slice(2).join('\n')))
+      : clue[1])]));
+  byId('diagnosis').removeAttribute('hidden');
+}
+
 function legend() {
   const sign = (kind, text) => [html('i', {class: kind}), text];
   byId('legend').replaceChildren(
@@ -73,6 +84,7 @@ function main() {
     showAnomaly(0);
   }
   if (run.diagram) drawSequence(run.diagram);
+  listClues();
   listServices();
   listPoints();
   legend();

@@ -81,6 +81,7 @@ let Point;
  *     open: !Array<number>, p50: !Array<?number>, p99: !Array<?number>},
  *   recovery: !Array<{what: string, fault: string, at: number, after: number}>,
  *   roles: !Object<string, !Array<!Array<?>>>, logs: !Object<string, !Array<!Array<?>>>, test: ?{name: string, text: string},
+ *   clues: !Array<!Array<string>>,
  *   diagram: ?Diagram, served: (boolean|undefined)}}
  */
 let Run;

@@ -28,6 +28,7 @@ import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.StartingHost;
+import dev.ordeal.harness.internal.supervision.JvmThreads;
 import dev.ordeal.results.internal.shared.Secrets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -270,6 +271,12 @@ final class ContainerHost extends StartingHost {
   public List<Death> deaths(Node node) {
     var container = container(node);
     return container.engine().isLost() ? List.of() : container.unaskedDeaths();
+  }
+
+  @Override
+  protected Optional<JvmThreads> threads(String node) {
+    return Optional.ofNullable(containers.get(node))
+        .flatMap(container -> ContainerThreads.of(container, parts().logFile(node)));
   }
 
   @Override

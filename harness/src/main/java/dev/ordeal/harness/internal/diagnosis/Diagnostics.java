@@ -1,0 +1,174 @@
+package dev.ordeal.harness.internal.diagnosis;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.supervision.JvmThreads;
+import dev.ordeal.results.internal.shared.DiagnosisFiles;
+import dev.ordeal.results.internal.shared.Secrets;
+import dev.ordeal.results.run.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+
+/**
+ * Writes the {@link DiagnosisFiles} of one run. It does nothing for a run that is not stored, or
+ * whose nodes Ordeal did not start as processes or containers. It never affects the verdict.
+ */
+public final class Diagnostics implements AutoCloseable {
+  private static final Duration LISTING = Duration.ofSeconds(2);
+  private static final Duration DUMPING = Duration.ofSeconds(10);
+  private static final Duration POLL = Duration.ofMillis(50);
+  private static final int DUMP_BYTES = 8 << 20;
+  private static final String FIRST_LINE = "Full thread dump";
+  private static final String LAST_LINE = "JNI global ref";
+
+  /** The threads that the JDK ends when they are idle, and those that have no name. */
+  private static final Pattern TRANSIENT =
+      Pattern.compile("java$|C[12] Compiler|process reaper|Keep-Alive|ForkJoinPool|HttpClient-");
+
+  private final JvmThreads.Finder jvms;
+  private final List<String> nodes;
+  private final Path directory;
+  private final Optional<LogIndex> index;
+  private final Map<String, List<String>> atStart = new ConcurrentHashMap<>();
+
+  private Diagnostics(JvmThreads.Finder jvms, List<String> nodes, Path directory) {
+    this.jvms = jvms;
+    this.nodes = nodes;
+    this.directory = directory;
+    this.index = nodes.isEmpty() ? Optional.empty() : Optional.of(LogIndex.start(directory, nodes));
+  }
+
+  /** Notes the names of the nodes' threads, without disturbing them, and starts to index logs. */
+  public static Diagnostics begin(Cluster cluster, Optional<Path> directory) {
+    Optional<JvmThreads.Finder> jvms = cluster.capability(JvmThreads.Finder.class);
+    if (jvms.isEmpty() || directory.isEmpty()) {
+      return new Diagnostics(node -> Optional.empty(), List.of(), Path.of(""));
+    }
+    var nodes = cluster.nodes().stream().map(Node::name).toList();
+    var begun = new Diagnostics(jvms.get(), nodes, directory.get());
+    begun.onEachJvm(LISTING, (node, jvm) -> begun.atStart.put(node, jvm.names()));
+    return begun;
+  }
+
+  /**
+   * Stores a thread dump of each JVM node of a stuck system. The cluster must still be open.
+   *
+   * @return the problems that prevented a dump
+   */
+  public List<String> dumpThreads() {
+    if (nodes.isEmpty()) {
+      return List.of();
+    }
+    var found = new ConcurrentHashMap<String, Object>();
+    List<String> problems =
+        onEachJvm(
+            DUMPING.plus(LISTING),
+            (node, jvm) -> {
+              found.put(node, Map.of(DiagnosisFiles.ENDED, ended(node, jvm)));
+              String dump = Secrets.redact(dump(jvm));
+              Files.writeString(directory.resolve(node + DiagnosisFiles.DUMP), dump);
+            });
+    try {
+      Files.writeString(
+          directory.resolve(DiagnosisFiles.THREADS), Json.print(new TreeMap<>(found)));
+    } catch (IOException unwritable) {
+      problems.add(unwritable.toString());
+    }
+    return problems.isEmpty()
+        ? List.of()
+        : List.of("thread dumps are missing: " + String.join("; ", problems));
+  }
+
+  /** Names that differ only in numbers count as one, because pools replace their threads. */
+  private List<String> ended(String node, JvmThreads jvm) {
+    var seen = new HashSet<String>();
+    jvm.names().forEach(name -> seen.add(pool(name)));
+    return atStart.getOrDefault(node, List.of()).stream()
+        .filter(name -> !TRANSIENT.matcher(name).lookingAt() && seen.add(pool(name)))
+        .toList();
+  }
+
+  private static String pool(String thread) {
+    return thread.replaceAll("[\\d\\W]", "");
+  }
+
+  private static String dump(JvmThreads jvm) throws IOException {
+    long from = Files.size(jvm.log());
+    long began = System.nanoTime();
+    jvm.requestDump().run();
+    while (true) {
+      Waiting.pause(POLL);
+      String text;
+      try (var log = Files.newInputStream(jvm.log())) {
+        log.skipNBytes(from);
+        text = new String(log.readNBytes(DUMP_BYTES), StandardCharsets.UTF_8);
+      }
+      int first = text.indexOf(FIRST_LINE);
+      boolean isLate = System.nanoTime() - began > DUMPING.toNanos();
+      if (first >= 0 && (isLate || text.indexOf(LAST_LINE, first) >= 0)) {
+        return text.substring(first);
+      }
+      if (isLate) {
+        throw new IOException("the JVM printed none; its standard output may be redirected");
+      }
+    }
+  }
+
+  private interface Work {
+    void on(String node, JvmThreads jvm) throws IOException;
+  }
+
+  /** Works on all nodes at once, abandons those that exceed the limit, and returns the failures. */
+  private List<String> onEachJvm(Duration limit, Work work) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    var tasks = nodes.stream().map(node -> start(node, work)).toList();
+    var failures = new ArrayList<String>();
+    for (int i = 0; i < tasks.size(); i++) {
+      try {
+        Waiting.get(tasks.get(i), deadline - System.nanoTime());
+      } catch (ExecutionException failure) {
+        failures.add(nodes.get(i) + ": " + failure.getCause());
+      } catch (TimeoutException late) {
+        failures.add(nodes.get(i) + ": no response within " + limit.toSeconds() + " s");
+      }
+    }
+    return failures;
+  }
+
+  private FutureTask<Boolean> start(String node, Work work) {
+    var task =
+        new FutureTask<Boolean>(
+            () -> {
+              Optional<JvmThreads> jvm = jvms.of(node);
+              if (jvm.isPresent()) {
+                work.on(node, jvm.get());
+              }
+              return true;
+            });
+    var thread = new Thread(task, "ordeal-threads-" + node);
+    thread.setDaemon(true);
+    thread.start();
+    return task;
+  }
+
+  /** Stores the index of the logs. Call this before the verdict is rendered. Idempotent. */
+  @Override
+  public void close() {
+    index.ifPresent(LogIndex::store);
+  }
+}
