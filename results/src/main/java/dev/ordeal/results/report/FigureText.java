@@ -12,8 +12,11 @@ final class FigureText {
   private FigureText() {}
 
   static void add(Screen screen, List<Figure> figures) {
-    var text = figures.stream().map(FigureText::words).collect(Collectors.joining("; "));
-    screen.paragraph("metrics:     ", text, LINES);
+    screen.paragraph("metrics:     ", text(figures), LINES);
+  }
+
+  static String text(List<Figure> figures) {
+    return figures.stream().map(FigureText::words).collect(Collectors.joining("; "));
   }
 
   private static String words(Figure figure) {

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.anomalies.AnomalyTable;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.shared.Observers;
 import dev.ordeal.results.internal.shared.PrintedOps;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +56,9 @@ final class PageAnomalies {
             .limit(MOST_OPS)
             .map(step -> ValueText.message(step, WORDS))
             .toList());
-    data.put("bars", bars(anomaly));
+    var origin = Origin.of(timeline.history(), anomaly);
+    data.put("origin", origin.map(Origin::plain).orElse(null));
+    data.put("bars", bars(anomaly, origin));
     data.put(
         "suspects",
         suspects.faults().stream().map(fault -> PageOps.micros(fault.began().time())).toList());
@@ -93,7 +97,7 @@ final class PageAnomalies {
   }
 
   /** Returns one bar per operation of the witness, from invocation to completion where present. */
-  static List<Map<String, @Nullable Object>> bars(Anomaly anomaly) {
+  static List<Map<String, @Nullable Object>> bars(Anomaly anomaly, Optional<Origin> origin) {
     var bars = new ArrayList<Map<String, @Nullable Object>>();
     var open = new HashMap<Integer, Map<String, @Nullable Object>>();
     for (Op op :
@@ -108,7 +112,10 @@ final class PageAnomalies {
       } else {
         bar.put("to", PageOps.micros(op.time()));
         bar.put("end", op.type().name().toLowerCase(Locale.ROOT));
-        bar.put("output", PageOps.answer(op));
+        // An excerpt of a list cannot show that an id is missing from it.
+        boolean isCounted = anomaly.isDataLoss() || Observers.isObservation(op.f());
+        var count = origin.filter(any -> isCounted).flatMap(one -> one.countIn(op));
+        bar.put("output", count.orElseGet(() -> PageOps.answer(op)));
       }
       if (op.equals(anomaly.breaks())) {
         bar.put("breaks", true);

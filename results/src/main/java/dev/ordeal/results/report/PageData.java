@@ -3,6 +3,7 @@ package dev.ordeal.results.report;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
@@ -13,8 +14,11 @@ import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +30,7 @@ final class PageData {
   /** The maximum number of operations that are shown individually. */
   static final int MOST_OPS = 20_000;
 
+  private static final int MOST_MOMENTS = 12;
   private static final int WORDS = 2_000;
 
   private final RunInfo info;
@@ -75,6 +80,7 @@ final class PageData {
     data.put("promise", Guarantees.of(info.checker()));
     data.put("about", about());
     data.put("facts", facts());
+    data.put("obligations", obligations());
     data.put(
         "clues",
         conclusion.map(one -> NodeDiagnosis.of(info, history, one, dir).plain()).orElse(List.of()));
@@ -95,7 +101,7 @@ final class PageData {
     data.put("recovery", PageRecovery.of(verdict().flatMap(Recovery::in), summary::name));
     var roles = new PageRoles(info.cluster().nodes());
     roles.answered(history);
-    data.put("logs", PageLogs.of(dir, info.cluster().nodes(), info.began(), moment(end), roles));
+    data.put("logs", PageLogs.of(dir, info.cluster().nodes(), info.began(), moments(end), roles));
     data.put("roles", roles.plain());
     data.put("diagram", PageDiagram.of(dir, anomalies));
     data.put("test", test());
@@ -118,9 +124,30 @@ final class PageData {
         .orElse(null);
   }
 
-  /** Returns the time of the first violation, or the middle of the run if there is none. */
-  private long moment(long end) {
-    return anomalies.stream().findFirst().map(one -> one.breaks().time()).orElse(end / 2);
+  /** Returns the times whose logs matter, or the middle of the run if there is no violation. */
+  private List<Long> moments(long end) {
+    var moments = new LinkedHashSet<Long>();
+    for (Anomaly anomaly : anomalies.stream().limit(MOST_MOMENTS).toList()) {
+      Origin.of(history, anomaly).ifPresent(origin -> moments.add(origin.end()));
+      moments.add(anomaly.breaks().time());
+      var suspects = LossSuspects.of(history, anomaly, faults);
+      suspects.faults().forEach(fault -> moments.add(fault.began().time()));
+    }
+    return moments.isEmpty() ? List.of(end / 2) : moments.stream().limit(MOST_MOMENTS).toList();
+  }
+
+  /** Returns the obligations, the unmet ones first, as rows of name, status, codes and detail. */
+  private List<List<String>> obligations() {
+    return verdict().map(Verdict::evidence).orElse(Evidence.none()).obligations().stream()
+        .sorted(Comparator.comparing(Obligation::status))
+        .map(
+            one ->
+                List.of(
+                    ValueText.escape(one.name(), WORDS),
+                    one.status().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                    ValueText.escape(String.join(", ", one.codes()), WORDS),
+                    ValueText.message(one.detail(), WORDS)))
+        .toList();
   }
 
   private String reason() {
@@ -171,6 +198,9 @@ final class PageData {
         .flatMap(Recovery::in)
         .ifPresent(r -> fact(facts, "succeeded", RecoveryText.succeeded(r, summary::name)));
     fact(facts, "triggers", EvidenceText.triggers(history));
+    conclusion
+        .map(one -> PageStatistics.of(one, summary::name))
+        .ifPresent(all -> all.forEach((label, text) -> fact(facts, label, text)));
     return facts;
   }
 

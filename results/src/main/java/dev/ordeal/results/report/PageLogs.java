@@ -14,11 +14,12 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts node logs to data for the HTML report. If a log is long, only the lines closest to a
- * given time are kept.
+ * Converts node logs to data for the HTML report. If a log is long, only the lines closest to
+ * the given times are kept.
  */
 final class PageLogs {
   private static final int MOST = 300;
+  private static final int MOST_ELSEWHERE = 30;
   private static final int WORDS = 1_000;
 
   private PageLogs() {}
@@ -27,38 +28,50 @@ final class PageLogs {
    * Returns the log lines of each node with their times.
    *
    * @param began the wall-clock time at which the history's clock started, if known
-   * @param moment the time of interest, in nanoseconds
+   * @param moments the times of interest, in nanoseconds; the first gets the most lines
    * @param roles receives every line
    */
   static Map<String, @Nullable Object> of(
-      Path run, List<String> nodes, Optional<Instant> began, long moment, PageRoles roles) {
-    var nearest = new LinkedHashMap<String, PriorityQueue<Line>>();
-    Comparator<Line> byDistance = Comparator.comparing(line -> Math.abs(line.nanos() - moment));
-    NodeLines.read(
-        run,
-        nodes,
-        began,
-        (node, line) -> {
-          roles.said(node, line.nanos(), line.text());
-          var lines =
-              nearest.computeIfAbsent(node, any -> new PriorityQueue<>(byDistance.reversed()));
-          lines.add(line);
-          if (lines.size() > MOST) {
-            lines.remove();
-          }
-        });
+      Path run, List<String> nodes, Optional<Instant> began, List<Long> moments, PageRoles roles) {
     var data = new LinkedHashMap<String, @Nullable Object>();
-    nearest.forEach((node, lines) -> data.put(node, plain(lines)));
+    for (String node : nodes) {
+      List<PriorityQueue<Line>> nearest = moments.stream().map(PageLogs::farthestFirst).toList();
+      NodeLines.read(
+          run,
+          List.of(node),
+          began,
+          (any, line) -> {
+            roles.said(node, line.nanos(), line.text());
+            for (int i = 0; i < nearest.size(); i++) {
+              PriorityQueue<Line> lines = nearest.get(i);
+              lines.add(line);
+              if (lines.size() > (i == 0 ? MOST : MOST_ELSEWHERE)) {
+                lines.remove();
+              }
+            }
+          });
+      List<Line> kept = nearest.stream().flatMap(lines -> lines.stream()).distinct().toList();
+      if (!kept.isEmpty()) {
+        data.put(node, plain(kept));
+      }
+    }
     return data;
   }
 
-  private static List<List<Object>> plain(PriorityQueue<Line> lines) {
+  /** Of lines with the same time, the first are kept: a stack trace begins with its message. */
+  private static PriorityQueue<Line> farthestFirst(long moment) {
+    Comparator<Line> byDistance = Comparator.comparingLong(line -> Math.abs(line.nanos() - moment));
+    return new PriorityQueue<>(byDistance.thenComparingLong(Line::number).reversed());
+  }
+
+  private static List<List<Object>> plain(List<Line> lines) {
     var sorted = new ArrayList<>(lines);
     sorted.sort(Comparator.comparing(Line::nanos).thenComparing(Line::number));
     return sorted.stream()
         .map(
             line ->
-                List.<Object>of(PageOps.micros(line.nanos()), ValueText.message(line.text(), WORDS)))
+                List.<Object>of(
+                    PageOps.micros(line.nanos()), ValueText.message(line.text(), WORDS)))
         .toList();
   }
 }

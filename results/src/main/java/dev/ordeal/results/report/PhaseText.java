@@ -27,11 +27,13 @@ public final class PhaseText {
     if (most < 1) {
       return;
     }
-    var text =
-        phases.stream()
-            .map(phase -> ValueText.escape(phase.name(), NAME_WIDTH) + " " + words(phase.all()))
-            .collect(Collectors.joining("; "));
-    screen.paragraph("phases:      ", text, Math.min(most, LINES));
+    screen.paragraph("phases:      ", text(phases), Math.min(most, LINES));
+  }
+
+  static String text(List<Phase> phases) {
+    return phases.stream()
+        .map(phase -> ValueText.escape(phase.name(), NAME_WIDTH) + " " + words(phase.all()))
+        .collect(Collectors.joining("; "));
   }
 
   private static String words(Times times) {

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Recovery.OfKind;
 import dev.ordeal.checkers.Recovery.Outage;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,22 @@ public final class RecoveryText {
 
   /** Adds the throughput and latency of the fault-free periods. */
   static void addBaseline(Screen screen, Recovery recovery) {
+    screen.paragraph("baseline:    ", baseline(recovery), 1);
+  }
+
+  /** Returns the texts of all metrics by label, without shortening them. */
+  static Map<String, String> all(Recovery recovery, UnaryOperator<String> names) {
+    var texts = new LinkedHashMap<String, String>();
+    if (!recovery.kinds().isEmpty()) {
+      texts.put("recovery", recovered(recovery, names));
+      texts.put("worst node", recovery.worstNode().map(RecoveryText::worst).orElse(""));
+      texts.put("with faults", borne(recovery));
+    }
+    texts.put("baseline", baseline(recovery));
+    return texts;
+  }
+
+  private static String baseline(Recovery recovery) {
     var text = new StringBuilder();
     recovery
         .calmThroughput()
@@ -59,7 +76,7 @@ public final class RecoveryText {
                       .append(", p99 ")
                       .append(words(latency.p99())));
     }
-    screen.paragraph("baseline:    ", text.toString(), 1);
+    return text.toString();
   }
 
   private static String worst(Map.Entry<String, Recovery.Wait> node) {

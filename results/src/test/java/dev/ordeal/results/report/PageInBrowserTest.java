@@ -2,9 +2,12 @@ package dev.ordeal.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.Samples;
+import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.Diagram;
 import dev.ordeal.results.run.Json;
 import dev.ordeal.results.run.RunInfo;
@@ -263,5 +266,23 @@ class PageInBrowserTest {
     browser.get(link);
     browser.findElement(By.id("timeline")).sendKeys("-");
     assertThat(browser.getCurrentUrl()).isNotEqualTo(link);
+  }
+
+  @Test
+  void a_loss_opens_on_its_operation_and_markup_stays_text(@TempDir Path run) throws Exception {
+    Files.writeString(run.resolve("n1.log"), "30.0 a.SendException: <b>lost\n46.0 idle\n");
+    var waived =
+        new Obligation(
+            Obligation.Kind.LINK, "<i>db", Obligation.Status.WAIVED, "<u>x", List.of("a-code"));
+    var verdict = NodeDiagnosisTest.missingOrder3("lost-effect").verdict().orElseThrow();
+    var end = Conclusion.of(verdict.withEvidence(Evidence.of(List.of(waived))), Samples.END);
+    History history = NodeDiagnosisTest.orders();
+
+    show(ReportPage.render(Samples.info("shop"), history, Optional.of(end), "text", run));
+
+    assertThat(text("meaning")).contains("<b>lost").doesNotContain("idle");
+    assertThat(text("clues")).contains("a.SendException: <b>lost");
+    assertThat(cells("#obligations tr")).contains("link <i>db|waived|a-code|<u>x");
+    assertThat(text("detail")).startsWith("order 3");
   }
 }

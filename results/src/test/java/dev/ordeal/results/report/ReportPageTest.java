@@ -3,6 +3,8 @@ package dev.ordeal.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -179,5 +181,30 @@ class ReportPageTest {
                 List.of(1_877_000L, "n1 leads"),
                 List.of(1_877_000L, "  a second line"),
                 List.of(1_877_000L, "of no time")));
+  }
+
+  @Test
+  void a_loss_opens_on_the_lost_operation_and_keeps_the_logs_of_that_time() throws Exception {
+    Files.writeString(folder.resolve("n1.log"), "30.0 dropped\n" + "46.0 idle\n".repeat(1_000));
+    var conclusion = NodeDiagnosisTest.missingOrder3("lost-effect");
+
+    var data = dataOf(page(NodeDiagnosisTest.orders(), conclusion));
+
+    var anomaly = (Map<?, ?>) ((List<?>) data.get("anomalies")).get(0);
+    assertThat(((Map<?, ?>) anomaly.get("origin")).get("at")).isEqualTo(4L);
+    assertThat(anomaly.get("bars").toString()).contains("1 item, without 3");
+    assertThat(data.get("logs").toString()).contains("dropped");
+  }
+
+  @Test
+  void the_report_has_the_obligations_and_the_statistics() throws Exception {
+    var met = Obligation.open(Obligation.Kind.LINK, "app -> db").met("7 connections");
+    var verdict =
+        Verdict.valid().withStats(Map.of("steps", 12)).withEvidence(Evidence.of(List.of(met)));
+
+    var data = dataOf(page(counting(1), Conclusion.of(verdict, Samples.END)));
+
+    assertThat(data.get("obligations").toString()).contains("link app -> db, met, , 7 connections");
+    assertThat(data.get("facts").toString()).contains("[statistics, steps 12]");
   }
 }

@@ -56,6 +56,9 @@ function list() {
   const current = /** @type {?HTMLElement} */ (byId('operations').querySelector('[aria-selected="true"]') ?? rows[0]);
   if (!current) return;
   current.setAttribute('tabindex', '0');
+  const box = /** @type {!Element} */ (byId('operations').parentElement);
+  const below = current.offsetTop - box.scrollTop;
+  if (below < 0 || below + current.offsetHeight > box.clientHeight) box.scrollTop = current.offsetTop - box.clientHeight / 2;
   if (isFocused) current.focus();
 }
 

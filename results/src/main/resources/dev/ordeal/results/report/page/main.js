@@ -26,6 +26,17 @@ function listClues() {
   byId('diagnosis').removeAttribute('hidden');
 }
 
+function listObligations() {
+  if (!run.obligations.length) return;
+  const kind = (status) => status === 'met' ? 'cell valid' : status === 'unmet' ? 'cell inconclusive' : 'cell';
+  byId('obligations').replaceChildren(
+    html('tr', {}, ...['obligation', 'status', 'findings', 'evidence'].map((name) => html('th', {scope: 'col'}, name))),
+    ...run.obligations.map((row) => html('tr', {},
+      html('td', {}, row[0]), html('td', {}, html('span', {class: kind(row[1])}, row[1])),
+      html('td', {}, row[2]), html('td', {}, row[3]))));
+  byId('required').removeAttribute('hidden');
+}
+
 function legend() {
   const sign = (kind, text) => [html('i', {class: kind}), text];
   byId('legend').replaceChildren(
@@ -77,7 +88,10 @@ function main() {
     if (run.anomalies.length > 1) {
       byId('anomalies').replaceChildren(...run.anomalies.map((anomaly, i) => {
         const button = html('button', {type: 'button'}, anomaly.name);
-        on(button, 'click', () => showAnomaly(i));
+        on(button, 'click', () => {
+          showAnomaly(i);
+          select(operations.findIndex((op) => op.at === focusOf(anomaly)));
+        });
         return button;
       }));
     }
@@ -85,6 +99,7 @@ function main() {
   }
   if (run.diagram) drawSequence(run.diagram);
   listClues();
+  listObligations();
   listServices();
   listPoints();
   legend();

@@ -28,9 +28,10 @@ let Bar;
 let CycleStep;
 
 /**
+ * An anomaly. `origin` is the operation whose effect a later read proves to be lost or wrong.
  * @typedef {{name: string, because: string, meaning: string, causes: string,
  *   argument: !Array<string>, bars: !Array<!Bar>, cycle: !Array<!CycleStep>, notation: string,
- *   suspects: !Array<number>, culprit: string}}
+ *   suspects: !Array<number>, culprit: string, origin: ?{at: number, from: number, to: number}}}
  */
 let Anomaly;
 
@@ -81,7 +82,7 @@ let Point;
  *     open: !Array<number>, p50: !Array<?number>, p99: !Array<?number>},
  *   recovery: !Array<{what: string, fault: string, at: number, after: number}>,
  *   roles: !Object<string, !Array<!Array<?>>>, logs: !Object<string, !Array<!Array<?>>>, test: ?{name: string, text: string},
- *   clues: !Array<!Array<string>>,
+ *   clues: !Array<!Array<string>>, obligations: !Array<!Array<string>>,
  *   diagram: ?Diagram, served: (boolean|undefined)}}
  */
 let Run;

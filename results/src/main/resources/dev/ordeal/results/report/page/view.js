@@ -70,11 +70,21 @@ function remember() {
   }
 }
 
-/** Restores the view from the URL fragment. By default, selects the violating operation. */
+/**
+ * Returns the position of the operation at which to start reading an anomaly, or -1.
+ * @param {!Anomaly} anomaly
+ * @return {number}
+ */
+function focusOf(anomaly) {
+  if (anomaly.origin) return anomaly.origin.at;
+  const violating = anomaly.bars.find((bar) => bar.breaks);
+  return violating ? violating.at : -1;
+}
+
+/** Restores the view from the URL fragment. By default, selects the focus of the first anomaly. */
 function recall() {
   const asked = new URLSearchParams(location.hash.slice(1));
-  const violating = run.anomalies.flatMap((anomaly) => anomaly.bars).find((bar) => bar.breaks);
-  const at = Number(asked.get('op') ?? (violating ? violating.at : -1));
+  const at = Number(asked.get('op') ?? (run.anomalies.length ? focusOf(run.anomalies[0]) : -1));
   view.selected = operations.findIndex((op) => op.at === at);
   const from = Number(asked.get('from'));
   const to = Number(asked.get('to'));

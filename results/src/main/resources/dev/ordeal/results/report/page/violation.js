@@ -7,6 +7,8 @@ const MOST_MET = 5;
 const MOST_OTHERS = 2;
 const MOST_SAID = 5;
 const NEAR = 100000;
+/** For how long after an operation the logs may show what became of its effect. */
+const AFTERMATH = 5000000;
 
 /**
  * Draws the witness of an anomaly. Events are ordered from left to right but not drawn to scale,
@@ -43,8 +45,8 @@ function drawViolation(anomaly) {
   box.setAttribute('aria-label', anomaly.because);
   box.replaceChildren(names, picture);
   const violating = bars.find((bar) => bar.breaks);
-  // Scroll to the violating bar, and show its whole label if there is room.
-  box.scrollLeft = violating
+  // Scroll to the violating bar, and show its whole label if there is room. An origin is at the left.
+  box.scrollLeft = violating && !anomaly.origin
     ? Math.min(place(violating.from) - NAMED - 24,
       place(violating.from) + label(violating).length * LETTER - box.clientWidth)
     : 0;
@@ -77,17 +79,20 @@ function metBy(bars) {
 }
 
 /**
- * Returns the few log lines during these operations that are nearest to the violation. Lines with
- * phase timings and metrics are used only if there are no others.
- * @param {!Array<!Bar>} bars
+ * Returns the few log lines that are nearest to the origin of an anomaly, or else to its violation.
+ * Stack frames, phase timings and metrics are used only if there are no other lines.
+ * @param {!Anomaly} anomaly
  */
-function said(bars) {
+function said(anomaly) {
+  const bars = anomaly.bars;
   if (!bars.length) return [];
   const breaks = bars.find((bar) => bar.breaks) ?? bars[0];
-  const all = linesIn(Math.min(...bars.map((bar) => bar.from)) - NEAR, (breaks.to ?? breaks.from) + NEAR);
-  const told = all.filter((line) => !/^-- close$|\b(phase|figure) \S+ (took|was) /.test(line.text));
+  const moment = anomaly.origin ? anomaly.origin.to : breaks.from;
+  const until = anomaly.origin ? Math.max(moment, ...anomaly.suspects) + AFTERMATH : Infinity;
+  const all = linesIn(Math.min(...bars.map((bar) => bar.from)) - NEAR, Math.min(until, (breaks.to ?? breaks.from) + NEAR));
+  const told = all.filter((line) => !/^-- close$|^\\tat |\b(phase|figure) \S+ (took|was) /.test(line.text));
   return (told.length ? told : all)
-    .sort((a, b) => Math.abs(a.time - breaks.from) - Math.abs(b.time - breaks.from))
+    .sort((a, b) => Math.abs(a.time - moment) - Math.abs(b.time - moment))
     .slice(0, MOST_SAID)
     .sort((a, b) => a.time - b.time)
     .map((line) => `${seconds(line.time)} ${line.node} ${line.text}`);
@@ -204,7 +209,7 @@ function showAnomaly(i) {
   const faults = blamed(anomaly).map((fault) => fault.f + ' ' + fault.text + ', from ' + seconds(fault.from)
     + (fault.to === null ? ' onwards' : ' to ' + seconds(fault.to)));
   describe('meaning', [['guarantee', run.promise], ['meaning', anomaly.meaning], ['usual cause', anomaly.causes],
-    ['culprit', anomaly.culprit], ['faults then', faults.join('\n')], ['node logs', said(anomaly.bars).join('\n')]]);
+    ['culprit', anomaly.culprit], ['faults then', faults.join('\n')], ['node logs', said(anomaly).join('\n')]]);
   document.querySelectorAll('#anomalies button').forEach((button, k) =>
     button.setAttribute('aria-pressed', String(k === i)));
 }

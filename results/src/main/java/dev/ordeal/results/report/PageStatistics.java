@@ -1,0 +1,56 @@
+package dev.ordeal.results.report;
+
+import dev.ordeal.checkers.Recovery;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.results.run.Conclusion;
+import dev.ordeal.results.run.JudgedPart;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Formats the statistics of a run for the HTML report. */
+final class PageStatistics {
+  private static final int VALUE_WIDTH = 200;
+
+  private PageStatistics() {}
+
+  /** Returns the texts by label. A text is empty if nothing was measured. */
+  static Map<String, String> of(Conclusion conclusion, UnaryOperator<String> faultNames) {
+    var texts = new LinkedHashMap<String, String>();
+    Optional<Verdict> verdict = conclusion.verdict();
+    texts.put("checks", verdict.map(PageStatistics::checks).orElse(""));
+    texts.put("statistics", verdict.map(PageStatistics::statistics).orElse(""));
+    verdict.flatMap(Recovery::in).ifPresent(one -> texts.putAll(RecoveryText.all(one, faultNames)));
+    texts.put("metrics", FigureText.text(conclusion.figures()));
+    texts.put("phases", PhaseText.text(conclusion.phases()));
+    return texts;
+  }
+
+  private static String checks(Verdict verdict) {
+    var texts = new ArrayList<String>();
+    for (Map.Entry<String, Verdict> part : verdict.parts().entrySet()) {
+      texts.add(part.getKey() + " " + part.getValue().validity().name().toLowerCase(Locale.ROOT));
+    }
+    return String.join(", ", texts);
+  }
+
+  /** Formats the statistics of a verdict, or else of its parts. Lists are meant for programs. */
+  private static String statistics(Verdict verdict) {
+    var texts = new ArrayList<String>();
+    for (String name : verdict.stats().keySet()) {
+      Object value = verdict.stats().get(name);
+      if (!Recovery.isStat(name) && !JudgedPart.isStat(name) && !(value instanceof List)) {
+        texts.add(name + " " + ValueText.of(value, VALUE_WIDTH));
+      }
+    }
+    if (texts.isEmpty()) {
+      verdict.parts().values().forEach(part -> texts.add(statistics(part)));
+      texts.removeIf(String::isEmpty);
+    }
+    return String.join(", ", texts);
+  }
+}
