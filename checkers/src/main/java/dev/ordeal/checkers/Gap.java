@@ -53,7 +53,8 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
         Category.FAULT_MISSED,
         Kind.FAULT,
         "make sure that the nodes that the fault targets exist; to target the leader, configure"
-            + " .leader(...) on the backend"),
+            + " .leader(...) on the backend. If a target is down, read its log; if it exits on"
+            + " errors by design, use Service.restartsOnExit()"),
     /** A fault was never applied, because its injection or an earlier heal failed. */
     FAILED_STEP(
         Category.UNEXERCISED,

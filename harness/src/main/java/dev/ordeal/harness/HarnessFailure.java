@@ -1,5 +1,7 @@
 package dev.ordeal.harness;
 
+import dev.ordeal.results.internal.shared.Secrets;
+
 /**
  * Thrown when the test itself fails rather than the system under test, for example because of an
  * error in a generator, a client, a nemesis or a checker.
@@ -9,6 +11,6 @@ public final class HarnessFailure extends RuntimeException {
 
   /** Creates an exception whose message names the component that failed. */
   public HarnessFailure(String message, Throwable cause) {
-    super(message, cause);
+    super(Secrets.redactMessage(message), Secrets.redactCause(cause));
   }
 }

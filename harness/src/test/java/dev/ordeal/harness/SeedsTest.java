@@ -212,25 +212,37 @@ class SeedsTest {
         .attempts(3)
         .assertValid(
             inconclusiveOnce(
-                UNCONFIRMED, new Gap(Gap.Cause.OVERLAPPING_FAULT, "It overlapped a pause.")));
+                Verdict.valid(),
+                UNCONFIRMED,
+                new Gap(Gap.Cause.OVERLAPPING_FAULT, "It overlapped a pause.")));
     assertThat(runs()).hasSize(2);
   }
 
   @ParameterizedTest
-  @EnumSource(value = Gap.Cause.class, mode = EnumSource.Mode.EXCLUDE, names = "OVERLAPPING_FAULT")
+  @EnumSource(
+      names = {"NO_SUCCESS", "FAILED_STEP", "NODE_NOT_RECOVERED", "LINK_BYPASSED", "INTERRUPTED"})
   void a_run_that_lacks_more_than_a_fault_is_not_repeated(Gap.Cause cause) throws IOException {
-    var trial = inconclusiveOnce(UNCONFIRMED, new Gap(cause, "No read succeeded."));
+    var trial =
+        inconclusiveOnce(Verdict.valid(), UNCONFIRMED, new Gap(cause, "No read succeeded."));
+    assertThatThrownBy(() -> Seeds.of("1").attempts(3).assertValid(trial))
+        .hasMessageContaining("1 (inconclusive)");
+    assertThat(runs()).hasSize(1);
+  }
+
+  @Test
+  void an_undecided_run_is_not_repeated_even_if_its_fault_missed() throws IOException {
+    var trial = inconclusiveOnce(Verdict.unknown("the search gave up"), UNCONFIRMED);
     assertThatThrownBy(() -> Seeds.of("1").attempts(3).assertValid(trial))
         .hasMessageContaining("1 (inconclusive)");
     assertThat(runs()).hasSize(1);
   }
 
   /** Returns a trial whose first run has an unconfirmed kill and these gaps. */
-  private Trial inconclusiveOnce(Gap... gaps) {
+  private Trial inconclusiveOnce(Verdict checked, Gap... gaps) {
     var checks = new AtomicInteger();
     var kill = Map.of("kill", new Evidence.FaultTally(1, 0, 1, 0));
     var evidence = new Evidence(Map.of(), kill, List.of()).and(Evidence.missing(List.of(gaps)));
-    Verdict first = Verdict.unknown("evidence is missing").withEvidence(evidence);
+    Verdict first = checked.withEvidence(evidence);
     return trial()
         .workload(
             Registers.judgedBy(history -> checks.incrementAndGet() == 1 ? first : Verdict.valid()));

@@ -240,6 +240,19 @@ public final class StoredRun {
     return text(reading(), conclusion());
   }
 
+  /**
+   * Returns the verdict text with all notes and statistics, which {@link #text} omits for a valid
+   * run.
+   *
+   * @throws CorruptRunException if a file cannot be read
+   */
+  public String details() {
+    return conclusion()
+        .filter(end -> missing(end).isEmpty())
+        .map(end -> VerdictText.detailed(info(), history(), end, directory))
+        .orElseGet(this::text);
+  }
+
   private String text(Reading reading, Optional<Conclusion> conclusion) {
     Path file = directory.resolve(RunFolder.HISTORY);
     return conclusion

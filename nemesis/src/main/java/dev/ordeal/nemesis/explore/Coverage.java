@@ -2,15 +2,19 @@ package dev.ordeal.nemesis.explore;
 
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Gap.Category;
+import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.Obligation.Kind;
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy.InExploration;
 import dev.ordeal.harness.Run;
-import dev.ordeal.history.internal.shared.FinalHeal;
 import dev.ordeal.nemesis.Trigger;
 import dev.ordeal.results.run.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -27,17 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class Coverage {
   private static final int MOST_LISTED = 12;
 
-  /** The gaps that mean that the workload did not test the system. Others concern one fault. */
-  private static final Set<Gap.Cause> UNTESTED =
-      EnumSet.of(
-          Gap.Cause.NOT_INVOKED,
-          Gap.Cause.NO_SUCCESS,
-          Gap.Cause.NOTHING_AFTER_FAULT,
-          Gap.Cause.HARDLY_EXERCISED,
-          Gap.Cause.INTERRUPTED,
-          Gap.Cause.NODE_NOT_REACHED,
-          Gap.Cause.NODE_NOT_RECOVERED);
-
   private final Map<FaultClass, Long> confirmed = new EnumMap<>(FaultClass.class);
   private final Map<String, Boolean> sometimes = new TreeMap<>();
   private final List<Survey> surveys = new ArrayList<>();
@@ -45,8 +39,15 @@ final class Coverage {
   private final Tally untested = new Tally();
   private final Tally crashes = new Tally();
   private final Tally errors = new Tally();
-  private final Tally unrecovered = new Tally();
-  private final Tally aborted = new Tally();
+
+  /** The runs with a finding that no other run can make up for. */
+  private final Map<Category, Tally> decisive = new EnumMap<>(Category.class);
+
+  /** For each link that a run had to test, the runs that did not. */
+  private final Map<String, Tally> missedLinks = new TreeMap<>();
+
+  private final Set<String> testedLinks = new HashSet<>();
+  private final Set<String> waived = new TreeSet<>();
   private long runs;
   private long valid;
   private long faultless;
@@ -74,17 +75,15 @@ final class Coverage {
 
   void add(Scenario scenario, Run run, Map<String, Boolean> held) {
     var crash = Runner.crash(run);
-    var outage = outage(run);
+    var finding = worstFinding(run);
     synchronized (this) {
       runs++;
       time = time.plus(scenario.time());
       held.forEach((name, was) -> sometimes.merge(name, was, Boolean::logicalOr));
       crash.ifPresent(text -> crashes.add(text, scenario));
-      outage.ifPresent(text -> unrecovered.add(text, scenario));
-      add(scenario, run.verdict());
-      if (run.verdict().validity() == Verdict.Validity.UNKNOWN
-          && FinalHeal.in(run.history()).isEmpty()) {
-        aborted.add(run.verdict().reason(), scenario);
+      add(scenario, run.verdict().evidence());
+      if (run.outcome() != Outcome.INVALID) {
+        count(scenario, run.verdict().evidence(), finding);
       }
     }
   }
@@ -95,45 +94,57 @@ final class Coverage {
   }
 
   private static List<Object> kind(Run run) {
-    boolean isUntested =
-        run.verdict().evidence().causes().stream().anyMatch(gap -> UNTESTED.contains(gap.cause()));
-    return outage(run).isPresent() && run.outcome() != Outcome.INVALID
-        ? List.of("outage", Stall.isIn(run))
-        : List.of(run.verdict().validity(), FinalHeal.in(run.history()).isEmpty(), isUntested);
+    return run.outcome() == Outcome.INVALID
+        ? List.of(Outcome.INVALID)
+        : List.of(worstFinding(run).map(Gap::category), Stall.isIn(run));
   }
 
-  /** Returns why the system was not seen to work after the final heal, if it was not. */
-  private static Optional<String> outage(Run run) {
-    return run.verdict().evidence().causes().stream()
-        .filter(Gap::isOfRecovery)
-        .findFirst()
-        .map(Gap::text)
-        .or(
-            () ->
-                Optional.of("No operation succeeded after the final heal.")
-                    .filter(any -> Stall.isIn(run)));
+  /** Returns the most serious finding that keeps a run from counting as evidence. */
+  private static Optional<Gap> worstFinding(Run run) {
+    var findings = new ArrayList<>(VerdictPolicy.findings(run.verdict()));
+    if (Stall.isIn(run)) {
+      findings.add(
+          new Gap(Gap.Cause.NODE_NOT_RECOVERED, "No operation succeeded after the final heal."));
+    }
+    return findings.stream()
+        .filter(gap -> VerdictPolicy.inExploration(gap) != InExploration.COUNTS)
+        .min(Comparator.comparing(Gap::category));
   }
 
-  private void add(Scenario scenario, Verdict verdict) {
-    Evidence evidence = verdict.evidence();
+  private void add(Scenario scenario, Evidence evidence) {
     successes += evidence.operations().values().stream().mapToLong(Evidence.Tally::ok).sum();
     evidence
         .faults()
         .forEach(
             (kind, tally) -> confirmed.merge(Faults.classOf(kind), (long) tally.bit(), Long::sum));
-    var gap = evidence.causes().stream().filter(one -> UNTESTED.contains(one.cause())).findFirst();
+    for (Obligation one : evidence.obligations()) {
+      if (one.status() == Obligation.Status.WAIVED) {
+        waived.addAll(one.codes());
+      }
+      if (one.kind() == Kind.LINK && one.status() == Obligation.Status.UNMET) {
+        missedLinks.computeIfAbsent(one.subject(), any -> new Tally()).add(one.detail(), scenario);
+      } else if (one.kind() == Kind.LINK) {
+        testedLinks.add(one.subject());
+      }
+    }
+  }
 
-    if (verdict.validity() == Verdict.Validity.UNKNOWN) {
-      undecided.add(verdict.reason(), scenario);
-    } else if (verdict.validity() == Verdict.Validity.INVALID) {
-      return;
-    } else if (gap.isPresent() || evidence.operations().isEmpty()) {
-      untested.add(gap.map(Gap::text).orElse("No client ran an operation."), scenario);
+  private void count(Scenario scenario, Evidence evidence, Optional<Gap> finding) {
+    if (finding.isPresent()) {
+      Gap gap = finding.get();
+      tally(gap).add(gap.text() + " [" + gap.code() + "]", scenario);
     } else if (evidence.faults().values().stream().anyMatch(tally -> tally.bit() > 0)) {
       valid++;
     } else {
       faultless++;
     }
+  }
+
+  private Tally tally(Gap finding) {
+    if (VerdictPolicy.inExploration(finding) == InExploration.INCONCLUSIVE) {
+      return decisive.computeIfAbsent(finding.category(), any -> new Tally());
+    }
+    return finding.category() == Category.UNDECIDED ? undecided : untested;
   }
 
   synchronized void addError(RuntimeException error, Scenario scenario) {
@@ -171,13 +182,21 @@ final class Coverage {
     Function<Scenario, String> again = command.compose(shortened);
     if (errors.runs > 0) {
       return Optional.of(doubt("the test itself failed", errors, command));
-    } else if (unrecovered.runs > 0) {
-      return Optional.of(
-          doubt("the system was not seen to recover within Trial.recovery", unrecovered, again));
-    } else if (aborted.runs > 0) {
-      return Optional.of(doubt("the history could not be interpreted", aborted, again));
+    } else if (!decisive.isEmpty()) {
+      var worst = decisive.entrySet().iterator().next();
+      return Optional.of(doubt(meaning(worst.getKey()), worst.getValue(), again));
+    } else if (valid > 0 && isMostlyUndecided()) {
+      return Optional.of(doubt("the checker could not decide", undecided, again));
     } else if (valid > 0) {
-      return Optional.empty();
+      return missedLinks.entrySet().stream()
+          .filter(link -> !testedLinks.contains(link.getKey()))
+          .findFirst()
+          .map(
+              link ->
+                  doubt(
+                      "no run tested the link " + link.getKey() + ". It was a target",
+                      link.getValue(),
+                      command));
     } else if (undecided.runs > untested.runs) {
       return Optional.of(
           doubt("no run was valid under faults. The checker could not decide", undecided, again));
@@ -187,6 +206,14 @@ final class Coverage {
             ? doubt("no run was valid under faults. Evidence was missing", untested, again)
             : "no fault took effect in a run that was checked: increase the budget, or extend the"
                 + " fault model");
+  }
+
+  private static String meaning(Category category) {
+    return switch (category) {
+      case NOT_RECOVERED -> "the system was not seen to recover within Trial.recovery";
+      case MISWIRED -> "the test was not connected to the system as it assumes";
+      default -> "the history could not be interpreted";
+    };
   }
 
   private String doubt(String what, Tally tally, Function<Scenario, String> again) {
@@ -241,6 +268,9 @@ final class Coverage {
     if (sometimes.containsValue(true)) {
       lines.add(
           "sometimes held: " + listed(sometimes.keySet().stream().filter(sometimes::get).toList()));
+    }
+    if (!waived.isEmpty()) {
+      lines.add("waived: " + listed(List.copyOf(waived)));
     }
     uncovered().forEach(missing -> lines.add("not covered: " + missing));
     surveys.stream()

@@ -30,7 +30,8 @@ public final class ExplorationResult {
 
   /**
    * Returns {@code INVALID} if a run failed. Otherwise returns {@code VALID} if some run was valid
-   * under faults, the system always recovered and the test itself never failed, and else {@code
+   * under faults, most runs were decided, each targeted link was tested, the system always
+   * recovered, and the test itself never failed and was never miswired, and else {@code
    * INCONCLUSIVE}.
    */
   public Outcome outcome() {

@@ -2,7 +2,10 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.verdict.internal.shared.Judge;
@@ -20,10 +23,10 @@ import dev.ordeal.results.run.Wording;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,38 +67,50 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
     Optional<Conclusion> stored = run.conclusion();
     Optional<JudgedPart> part = stored.flatMap(Conclusion::verdict).flatMap(JudgedPart::of);
     History judged = part.map(some -> some.in(reading.history())).orElse(reading.history());
-    Verdict whole = judge(run, info, checker, judged);
-    Verdict verdict = part.map(some -> some.told(whole)).orElse(whole);
+    var facts =
+        new RunFacts(
+            FaultTimeline.of(judged, info.faults().kinds()),
+            info.expected(),
+            info.cluster().clientsAt(),
+            recovery(info),
+            StoredFacts.read(run));
+    Verdict checked = runner.by(checker, facts.historyToCheck());
+    Map<String, Verdict> leftOut = leftOut(stored, checked);
+    List<Gap> unresolved =
+        checkerName == null && checked.validity() == Validity.VALID
+            ? unresolved(leftOut)
+            : List.of();
+    Verdict verdict =
+        Judge.verdict(
+            part.map(some -> some.told(checked))
+                .orElse(checked)
+                .withEvidence(Evidence.missing(unresolved)),
+            facts);
     Conclusion now = Conclusion.of(verdict, stored.map(Conclusion::ended).orElseGet(Instant::now));
     now = now.withSuppressed(stored.map(Conclusion::suppressed).orElse(List.of())).with(run.work());
     out().print(VerdictText.render(info, reading.history(), now, run.directory()));
     reading.torn().ifPresent(torn -> out().println("history.jsonl: " + torn));
     missing.ifPresent(flaw -> out().println(flaw + ": this verdict covers only the remaining ops"));
     out().println(comparison(stored, now.outcome()));
-    leftOut(info, stored, verdict).ifPresent(out()::println);
+    if (!leftOut.isEmpty()) {
+      out()
+          .printf(
+              "not rechecked: %s, which the trial checked in addition to \"%s\"%n",
+              String.join(", ", leftOut.keySet()), info.checker());
+    }
     if (write && missing.isPresent()) {
       out()
           .println(
               "not stored: the history is now incomplete, so the earlier verdict, which covers more"
                   + " of it, is kept");
+    } else if (write && !unresolved.isEmpty()) {
+      out().println("not stored: the earlier verdict, which has more checks, is kept");
     } else if (write) {
       run.conclude(now, reading.history());
       out().println("stored in verdict.json and verdict.txt");
     }
     out().flush();
     return ExitCode.of(Optional.of(now), missing);
-  }
-
-  /** Checks the history. If the run was interrupted, the result can be invalid but not valid. */
-  private Verdict judge(StoredRun run, RunInfo info, Checker checker, History history) {
-    var facts =
-        new RunFacts(
-            FaultTimeline.of(history, info.faults().kinds()),
-            info.expected(),
-            info.cluster().clientsAt(),
-            recovery(info),
-            StoredFacts.read(run));
-    return Judge.verdict(runner.by(checker, facts.historyToCheck()), facts);
   }
 
   /** Returns the recovery time of the trial; zero if the run does not state it. */
@@ -108,38 +123,37 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
   }
 
   /**
-   * Names the checks of the stored verdict that were not repeated: a trial may add checkers to the
-   * one that it stores by name.
+   * Returns the checks of the stored verdict that were not repeated: a trial may add checkers to
+   * the one that it stores by name.
    */
-  private static Optional<String> leftOut(
-      RunInfo info, Optional<Conclusion> stored, Verdict verdict) {
-    var parts = stored.flatMap(Conclusion::verdict).map(RecheckCommand::parts).orElse(Set.of());
-    var again = parts(verdict);
-    var missing = parts.stream().filter(part -> !again.contains(part)).toList();
-    return missing.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "not rechecked: "
-                + String.join(", ", missing)
-                + ", which the trial checked in addition to \""
-                + info.checker()
-                + "\"");
+  private static Map<String, Verdict> leftOut(Optional<Conclusion> stored, Verdict verdict) {
+    var parts = parts(stored.flatMap(Conclusion::verdict).orElse(verdict));
+    parts.keySet().removeAll(parts(verdict).keySet());
+    return parts;
   }
 
-  /** Returns the names of the leaf parts of a verdict. */
-  private static Set<String> parts(Verdict verdict) {
-    var names = new LinkedHashSet<String>();
+  /** Returns a finding for each of these checks that did not pass in the trial. */
+  private static List<Gap> unresolved(Map<String, Verdict> leftOut) {
+    String text =
+        "The check %s did not pass in the trial, and was not repeated: name its checker with"
+            + " --checker.";
+    return leftOut.entrySet().stream()
+        .filter(check -> check.getValue().validity() != Validity.VALID)
+        .map(
+            check ->
+                Gap.of(Gap.Cause.CHECK_UNDECIDED, check.getKey(), text.formatted(check.getKey())))
+        .toList();
+  }
+
+  /** Returns the leaf parts of a verdict, by name. */
+  private static Map<String, Verdict> parts(Verdict verdict) {
+    var leaves = new LinkedHashMap<String, Verdict>();
     verdict
         .parts()
         .forEach(
-            (name, part) -> {
-              if (part.parts().isEmpty()) {
-                names.add(name);
-              } else {
-                names.addAll(parts(part));
-              }
-            });
-    return names;
+            (name, part) ->
+                leaves.putAll(part.parts().isEmpty() ? Map.of(name, part) : parts(part)));
+    return leaves;
   }
 
   private Checker checker(RunInfo info) {

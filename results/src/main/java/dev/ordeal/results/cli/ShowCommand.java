@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 /** The {@code show} command: prints the verdict of a run, or a summary of an unfinished run. */
 @Command(
     name = "show",
-    description = "Prints the verdict of a run, or a summary if the run is unfinished.",
+    description =
+        "Prints the verdict and the statistics of a run, or a summary if it is unfinished.",
     mixinStandardHelpOptions = true)
 final class ShowCommand extends RunArgument implements Callable<Integer> {
 
@@ -46,7 +47,7 @@ final class ShowCommand extends RunArgument implements Callable<Integer> {
       missing.ifPresent(flaw -> all.put("missing", flaw));
       out().print(Json.print(all));
     } else {
-      out().print(run.text());
+      out().print(run.details());
     }
     if (phases) {
       out().print(PhaseText.table(conclusion.map(Conclusion::phases).orElseGet(run::phases)));

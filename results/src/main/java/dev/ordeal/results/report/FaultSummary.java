@@ -3,6 +3,7 @@ package dev.ordeal.results.report;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.FaultTally;
 import dev.ordeal.checkers.Evidence.Span;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FailedStep;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
@@ -68,7 +69,7 @@ final class FaultSummary {
   String moreTime() {
     History history = timeline.history();
     if (!isEverything || history.size() == 0) {
-      return EvidenceText.MORE_TIME;
+      return Gap.Cause.FAULT_NOT_APPLIED.hint();
     }
     double ran = history.time(Math.min(timeline.endOfMainPhase(), history.size() - 1)) / 1e9;
     long reached = timeline.faults().stream().map(AppliedFault::kind).distinct().count();

@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
 /** Finds the exceptions in one node's log that may explain why it stopped working. */
 final class LoggedExceptions {
   private static final Pattern EXCEPTION =
-      Pattern.compile(
-          "(?<![\\w.$])(?:[a-z][\\w.]*\\.)?[A-Z][\\w$]*(?:Exception|Error)(?:: .*|$)");
+      Pattern.compile("(?<![\\w.$])(?:[a-z][\\w.]*\\.)?[A-Z][\\w$]*(?:Exception|Error)(?:: .*|$)");
   private static final Pattern UNCAUGHT = Pattern.compile("Exception in thread (\"[^\"]*\") ?(.*)");
 
   /** The line that the harness adds to the log when it starts the node. */

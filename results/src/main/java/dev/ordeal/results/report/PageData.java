@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
 import dev.ordeal.history.History;
 import dev.ordeal.results.internal.shared.Secrets;
 import dev.ordeal.results.report.HeldValues.Held;
@@ -189,7 +190,8 @@ final class PageData {
     verdict().ifPresent(one -> fact(facts, "isolation", IsolationText.of(one)));
     Evidence evidence = verdict().map(Verdict::evidence).orElse(Evidence.none());
     evidence.gaps().forEach(gap -> fact(facts, "missing", gap));
-    EvidenceText.hints(evidence, summary.moreTime()).forEach(hint -> fact(facts, "hint", hint));
+    EvidenceText.hints(verdict().map(VerdictPolicy::findings).orElse(List.of()), summary.moreTime())
+        .forEach(hint -> fact(facts, "hint", hint));
     evidence.notes().forEach(note -> fact(facts, "note", note));
     conclusion.ifPresent(one -> one.suppressed().forEach(text -> fact(facts, "problem", text)));
     fact(facts, "operations", EvidenceText.operations(evidence));
@@ -199,7 +201,7 @@ final class PageData {
         .ifPresent(r -> fact(facts, "succeeded", RecoveryText.succeeded(r, summary::name)));
     fact(facts, "triggers", EvidenceText.triggers(history));
     conclusion
-        .map(one -> PageStatistics.of(one, summary::name))
+        .map(one -> StatisticsText.of(one, summary::name))
         .ifPresent(all -> all.forEach((label, text) -> fact(facts, label, text)));
     return facts;
   }

@@ -14,8 +14,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts node logs to data for the HTML report. If a log is long, only the lines closest to
- * the given times are kept.
+ * Converts node logs to data for the HTML report. If a log is long, only the lines closest to the
+ * given times are kept.
  */
 final class PageLogs {
   private static final int MOST = 300;

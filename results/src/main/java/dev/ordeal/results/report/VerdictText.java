@@ -3,23 +3,21 @@ package dev.ordeal.results.report;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.shared.ShellSyntax;
 import dev.ordeal.results.run.Conclusion;
-import dev.ordeal.results.run.JudgedPart;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Formats the outcome of a run as the one-screen text that is printed and stored in verdict.txt.
@@ -49,6 +47,17 @@ public final class VerdictText {
 
   /** Returns the verdict text of a finished run, whatever its outcome. */
   public static String render(RunInfo info, History history, Conclusion conclusion, Path dir) {
+    // A history file has no report to refer to.
+    if (conclusion.outcome() != Outcome.VALID || dir.equals(NOWHERE)) {
+      return detailed(info, history, conclusion, dir);
+    }
+    String headline = name(info) + " is VALID: " + counts(history);
+    return ValidText.render(
+        headline, conclusion, new FaultSummary(info, history), info.checker(), dir);
+  }
+
+  /** Returns the verdict text, with all notes and statistics even if the run is valid. */
+  public static String detailed(RunInfo info, History history, Conclusion conclusion, Path dir) {
     return switch (conclusion.outcome()) {
       case INVALID -> FailureText.render(info, history, conclusion, dir);
       case VALID, INCONCLUSIVE -> judged(info, history, conclusion, dir);
@@ -105,11 +114,15 @@ public final class VerdictText {
     if (!valid && !lacksEvidence) {
       gaps(screen, verdict, summary);
     }
+    var codes = VerdictPolicy.findings(verdict).stream().map(Gap::code).distinct().toList();
+    screen.paragraph("findings:    ", String.join(", ", codes), 3);
+    screen.paragraph("waived:      ", ValidText.waived(verdict.evidence()), 2);
+    screen.all(NodeDiagnosis.ofStuck(info, history, conclusion, dir).lines(NodeDiagnosis.LINES));
     // Without a stored run, there is no other place to read the notes.
     notes(screen, verdict.evidence(), dir.equals(NOWHERE) ? Integer.MAX_VALUE : valid ? NOTES : 1);
     screen.paragraph("isolation:   ", IsolationText.of(verdict), 1);
-    screen.paragraph("statistics:  ", figures(verdict), 2);
-    screen.paragraph("checks:      ", parts(verdict), 1);
+    screen.paragraph("statistics:  ", StatisticsText.statistics(verdict), 2);
+    screen.paragraph("checks:      ", StatisticsText.checks(verdict), 1);
     screen.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), 2);
     screen.paragraph("faults:      ", summary.text(verdict.evidence()), FAULT_LINES);
     screen.paragraph("points:      ", PointText.coverage(summary.timeline()), 6);
@@ -146,15 +159,18 @@ public final class VerdictText {
   }
 
   private static void gaps(Screen screen, Verdict verdict, FaultSummary summary) {
-    List<String> gaps = verdict.evidence().gaps();
-    if (gaps.isEmpty()) {
-      return;
-    }
+    List<Gap> findings = VerdictPolicy.findings(verdict);
+    List<String> gaps =
+        findings.stream()
+            .map(Gap::text)
+            .filter(text -> !verdict.reason().contains(text))
+            .distinct()
+            .toList();
     gaps.stream().limit(GAPS).forEach(gap -> screen.cause("missing:     ", gap));
     if (gaps.size() > GAPS) {
       more(screen, gaps.size() - GAPS);
     }
-    EvidenceText.hints(verdict.evidence(), summary.moreTime()).stream()
+    EvidenceText.hints(findings, summary.moreTime()).stream()
         .limit(HINTS)
         .forEach(hint -> screen.cause("hint:        ", hint));
   }
@@ -246,46 +262,6 @@ public final class VerdictText {
         + (operations == 1 ? " operation" : " operations")
         + (open == 0 ? "" : ", " + open + " still in flight")
         + (history.size() == 0 ? "" : ", " + OpLines.seconds(history.time(history.size() - 1)));
-  }
-
-  /** Formats the statistics of a verdict, or those of its parts if it has none of its own. */
-  private static String figures(Verdict verdict) {
-    var texts = new ArrayList<String>();
-    verdict
-        .stats()
-        .forEach(
-            (name, value) -> {
-              if (!Recovery.isStat(name) && !JudgedPart.isStat(name)) {
-                figure(name, value).ifPresent(texts::add);
-              }
-            });
-    if (texts.isEmpty()) {
-      verdict.parts().values().stream()
-          .map(VerdictText::figures)
-          .filter(text -> !text.isEmpty())
-          .forEach(texts::add);
-    }
-    return String.join(", ", texts);
-  }
-
-  /** Formats one statistic. Zeros are omitted, and so are lists, which are meant for programs. */
-  private static Optional<String> figure(String name, @Nullable Object value) {
-    boolean nothing = value instanceof Number number && number.longValue() == 0;
-    return nothing || value instanceof List
-        ? Optional.empty()
-        : Optional.of(
-            ValueText.escape(name, NAME_WIDTH) + " " + ValueText.of(value, NAME_WIDTH * 2));
-  }
-
-  private static String parts(Verdict verdict) {
-    var texts = new ArrayList<String>();
-    for (Map.Entry<String, Verdict> part : verdict.parts().entrySet()) {
-      texts.add(
-          ValueText.escape(part.getKey(), NAME_WIDTH)
-              + " "
-              + part.getValue().validity().name().toLowerCase(java.util.Locale.ROOT));
-    }
-    return String.join(", ", texts);
   }
 
   private static String name(RunInfo info) {

@@ -1,6 +1,7 @@
 package dev.ordeal.results.run;
 
 import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
+import dev.ordeal.results.internal.shared.Secrets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import org.apiguardian.api.API;
@@ -26,7 +27,7 @@ public final class FactsJson {
     json.put("omissions", facts.omissions());
     json.put("measurements", Json.plain(facts.measurements()));
     facts.interruption().ifPresent(gap -> json.put("interruption", ConclusionJson.plain(gap)));
-    return Json.print(json);
+    return Json.print(Secrets.redactMessages(json));
   }
 
   /** Reads the file, or throws a {@link CorruptRunException}. */

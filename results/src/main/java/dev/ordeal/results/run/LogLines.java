@@ -51,8 +51,7 @@ final class LogLines {
         long offset = BYTES - left;
         left -= length.getAsInt() + 1;
         if (length.getAsInt() <= line.length) {
-          lines.accept(
-              new String(line, 0, length.getAsInt(), StandardCharsets.ISO_8859_1), offset);
+          lines.accept(new String(line, 0, length.getAsInt(), StandardCharsets.ISO_8859_1), offset);
         }
       }
     } catch (IOException unreadable) {

@@ -3,6 +3,7 @@ package dev.ordeal.results.run;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.Phase;
+import dev.ordeal.results.internal.shared.Secrets;
 import dev.ordeal.results.run.Json.BadJsonException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,11 +46,11 @@ public final class RunJson {
    * first 100 anomalies are kept.
    */
   public static String print(Conclusion conclusion) {
-    String text = Json.print(ConclusionJson.plain(conclusion));
+    String text = Json.print(plain(conclusion));
     if (text.length() <= CONCLUSION_BYTES / 4) {
       return text;
     }
-    return Json.print(ConclusionJson.plain(conclusion.trimmed(FEWER_ANOMALIES)));
+    return Json.print(plain(conclusion.trimmed(FEWER_ANOMALIES)));
   }
 
   /**
@@ -94,7 +95,7 @@ public final class RunJson {
     json.put("checker", info.checker());
     var cluster = new LinkedHashMap<String, @Nullable Object>();
     cluster.put("backend", info.cluster().backend());
-    cluster.put("description", info.cluster().description());
+    cluster.put("description", Secrets.redact(info.cluster().description()));
     cluster.put("nodes", info.cluster().nodes());
     if (!info.cluster().clientsAt().equals(info.cluster().nodes())) {
       cluster.put("clients_at", info.cluster().clientsAt());
@@ -125,7 +126,7 @@ public final class RunJson {
 
   /** Returns the content of {@code verdict.json} as plain data. */
   public static Map<String, @Nullable Object> plain(Conclusion conclusion) {
-    return ConclusionJson.plain(conclusion);
+    return Secrets.redactMessages(ConclusionJson.plain(conclusion));
   }
 
   private static Map<String, @Nullable Object> plain(Expectations expected) {

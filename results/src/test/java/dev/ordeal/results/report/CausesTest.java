@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Phase.Part;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
@@ -135,8 +136,7 @@ class CausesTest {
         StoredRun.open(stored(FAILED, Conclusion.of(verdict, Samples.END)))
             .conclusion()
             .orElseThrow();
-    assertThat(EvidenceText.hints(read.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME))
-        .containsExactly("add a final generator to the workload");
+    assertThat(hints(read)).containsExactly("add a final generator to the workload");
   }
 
   @Test
@@ -150,10 +150,7 @@ class CausesTest {
             .replace("No read operation succeeded in the whole run", "No read was ever ok");
     Files.writeString(json, older);
     Conclusion read = StoredRun.open(json.getParent()).conclusion().orElseThrow();
-    assertThat(EvidenceText.hints(read.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME))
-        .isNotEmpty()
-        .isEqualTo(
-            EvidenceText.hints(judged.verdict().orElseThrow().evidence(), EvidenceText.MORE_TIME));
+    assertThat(hints(read)).isNotEmpty().isEqualTo(hints(judged));
   }
 
   @ParameterizedTest
@@ -163,5 +160,9 @@ class CausesTest {
         Conclusion.harnessFailure(broken ? "reworded" : Conclusion.CHECKER_BROKE, Samples.END);
     Path run = stored(FAILED, failure.withBrokenChecker(broken));
     assertThat(StoredRun.open(run).conclusion().orElseThrow().isBrokenChecker()).isEqualTo(broken);
+  }
+
+  private static List<String> hints(Conclusion conclusion) {
+    return EvidenceText.hints(VerdictPolicy.findings(conclusion.verdict().orElseThrow()), "");
   }
 }

@@ -65,7 +65,7 @@ class FaultReportTest {
     history = History.parse(ops);
     var verdict = EvidenceOf.complete(checker.check(history), history, kinds, any.expected());
     conclusion = Conclusion.of(verdict, Samples.END);
-    return VerdictText.render(info, history, conclusion, dir).replaceAll("\\s+", " ");
+    return VerdictText.detailed(info, history, conclusion, dir).replaceAll("\\s+", " ");
   }
 
   private String run(String kind, String heal, String ops) {

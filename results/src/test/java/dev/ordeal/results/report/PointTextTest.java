@@ -31,7 +31,7 @@ class PointTextTest {
   }
 
   private static String verdict(History history, Conclusion conclusion) {
-    return VerdictText.render(SweepSample.info(), history, conclusion, Path.of("run"))
+    return VerdictText.detailed(SweepSample.info(), history, conclusion, Path.of("run"))
         .replaceAll("\\s+", " ");
   }
 

@@ -268,7 +268,7 @@ class ReportsTest {
   }
 
   static String render(History history, Conclusion conclusion) {
-    return VerdictText.render(INFO, history, conclusion, DIR);
+    return VerdictText.detailed(INFO, history, conclusion, DIR);
   }
 
   static void golden(String name, String text) throws IOException {

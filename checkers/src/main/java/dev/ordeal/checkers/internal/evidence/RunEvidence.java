@@ -50,12 +50,19 @@ public final class RunEvidence {
     return new Evidence(tallies, faults.all(), List.of())
         .and(Evidence.of(served(tallies, expected)))
         .and(Evidence.of(faults.met()))
-        .and(Evidence.noting(NoteKind.UNTESTED, facts.recorded().omissions()))
+        .and(omitted(facts.recorded().omissions()))
         .and(FaultNotes.of(timeline))
         .and(SuspiciousEndings.evidence(history))
         .and(Evidence.noting(NoteKind.OBSERVATION, standstills.notes()))
         .and(Evidence.missing(gaps))
         .and(triggers(history));
+  }
+
+  private static Evidence omitted(List<String> reasons) {
+    var optional =
+        Obligation.open(Kind.FAULT, "(optional)").notApplicable(String.join(" ", reasons));
+    return Evidence.noting(NoteKind.UNTESTED, reasons)
+        .and(Evidence.of(reasons.isEmpty() ? List.of() : List.of(optional)));
   }
 
   private static List<Obligation> served(Map<String, Tally> tallies, Expectations expected) {

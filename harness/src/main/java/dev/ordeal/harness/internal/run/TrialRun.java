@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.run;
 
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.HarnessFailure;
 import dev.ordeal.harness.Nemesis;
@@ -9,11 +10,13 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.diagnosis.Diagnostics;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.Bounded;
 import dev.ordeal.harness.internal.run.execute.Execution;
 import dev.ordeal.harness.internal.run.execute.Executor;
 import dev.ordeal.harness.internal.run.judge.Checking;
+import dev.ordeal.harness.internal.run.judge.Reruns;
 import dev.ordeal.harness.internal.run.store.Describe;
 import dev.ordeal.harness.internal.run.store.FailureDiagram;
 import dev.ordeal.harness.internal.run.store.RunOutput;
@@ -77,17 +80,18 @@ public final class TrialRun {
    * @param observer receives the result once it is stored; if it throws, that is only a problem
    */
   public Result run(Consumer<Result> observer) {
+    Reruns.requireAllowed();
     output.begin();
     Cluster cluster = open();
     Execution execution;
     FailureDiagram diagram;
     FutureTask<Verdict> judged;
-    try {
+    try (var diagnostics = Diagnostics.begin(cluster, output.directory())) {
       execution = new Executor(settings, cluster, output, problems).execute(nemesis, leftOut);
       output.record(execution.facts());
       diagram = new FailureDiagram(cluster);
       // A failure of the checker is held back, so that its message has the problems of closing.
-      judged = new FutureTask<>(() -> Checking.verdict(settings, execution, clientsAt));
+      judged = new FutureTask<>(() -> judge(execution, diagnostics));
       judged.run();
     } finally {
       close(cluster);
@@ -175,6 +179,17 @@ public final class TrialRun {
   }
 
   /**
+   * Judges the run while the nodes still run, so that the threads of a stuck system can be dumped.
+   */
+  private Verdict judge(Execution execution, Diagnostics diagnostics) throws Exception {
+    Verdict verdict = Checking.verdict(settings, execution, clientsAt);
+    if (VerdictPolicy.isStuck(verdict)) {
+      problems.addAll(diagnostics.dumpThreads());
+    }
+    return verdict;
+  }
+
+  /**
    * Returns the verdict, unless the checker failed or an error aborted a run without a violation.
    */
   private Verdict verdict(FutureTask<Verdict> judged, Execution execution) {
@@ -213,6 +228,7 @@ public final class TrialRun {
         .directory()
         .flatMap(folder -> diagram.store(folder, history, settings.faults().kinds(), verdict))
         .ifPresent(problems::add);
+    Reruns.note(verdict);
     Function<RunOutput.Report, Result> result =
         report -> new Result(settings.faults(), execution, verdict, report);
     return result.apply(

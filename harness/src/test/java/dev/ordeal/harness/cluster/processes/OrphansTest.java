@@ -75,11 +75,7 @@ class OrphansTest {
     var children =
         childrenAfter(
             owner -> {
-              var reapers =
-                  owner
-                      .descendants()
-                      .filter(OrphansTest::isReaper)
-                      .toList();
+              var reapers = owner.descendants().filter(OrphansTest::isReaper).toList();
               assertThat(reapers).isNotEmpty();
               reapers.forEach(ProcessHandle::destroyForcibly);
               reapers.forEach(reaper -> reaper.onExit().join());

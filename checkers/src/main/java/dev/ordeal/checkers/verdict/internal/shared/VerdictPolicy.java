@@ -1,6 +1,8 @@
 package dev.ordeal.checkers.verdict.internal.shared;
 
+import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Gap.Category;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
@@ -8,6 +10,7 @@ import dev.ordeal.history.internal.shared.FinalHeal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -30,6 +33,8 @@ public final class VerdictPolicy {
       boolean isRepeatable,
       boolean showsNoViolation,
       InExploration exploration) {}
+
+  private static final Set<String> LIVENESS = Set.of("no-progress", "stalled-effect", "no-leader");
 
   private VerdictPolicy() {}
 
@@ -85,6 +90,12 @@ public final class VerdictPolicy {
   /** Returns how an exploration treats a run whose most serious finding is this one. */
   public static InExploration inExploration(Gap finding) {
     return row(finding).exploration();
+  }
+
+  /** Returns whether the system had not recovered, or not finished its work, when the run ended. */
+  public static boolean isStuck(Verdict verdict) {
+    return verdict.anomalies().stream().map(Anomaly::name).anyMatch(LIVENESS::contains)
+        || findings(verdict).stream().anyMatch(gap -> gap.category() == Category.NOT_RECOVERED);
   }
 
   private static boolean allows(Verdict verdict, Predicate<Row> column) {

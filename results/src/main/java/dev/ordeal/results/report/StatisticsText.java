@@ -12,25 +12,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Formats the statistics of a run for the HTML report. */
-final class PageStatistics {
-  private static final int VALUE_WIDTH = 200;
+/** Formats the statistics of a run . */
+final class StatisticsText {
+  private static final int VALUE_WIDTH = 80;
 
-  private PageStatistics() {}
+  private StatisticsText() {}
 
   /** Returns the texts by label. A text is empty if nothing was measured. */
   static Map<String, String> of(Conclusion conclusion, UnaryOperator<String> faultNames) {
     var texts = new LinkedHashMap<String, String>();
     Optional<Verdict> verdict = conclusion.verdict();
-    texts.put("checks", verdict.map(PageStatistics::checks).orElse(""));
-    texts.put("statistics", verdict.map(PageStatistics::statistics).orElse(""));
+    texts.put("checks", verdict.map(StatisticsText::checks).orElse(""));
+    texts.put("statistics", verdict.map(StatisticsText::statistics).orElse(""));
     verdict.flatMap(Recovery::in).ifPresent(one -> texts.putAll(RecoveryText.all(one, faultNames)));
     texts.put("metrics", FigureText.text(conclusion.figures()));
     texts.put("phases", PhaseText.text(conclusion.phases()));
     return texts;
   }
 
-  private static String checks(Verdict verdict) {
+  static String checks(Verdict verdict) {
     var texts = new ArrayList<String>();
     for (Map.Entry<String, Verdict> part : verdict.parts().entrySet()) {
       texts.add(part.getKey() + " " + part.getValue().validity().name().toLowerCase(Locale.ROOT));
@@ -38,12 +38,16 @@ final class PageStatistics {
     return String.join(", ", texts);
   }
 
-  /** Formats the statistics of a verdict, or else of its parts. Lists are meant for programs. */
-  private static String statistics(Verdict verdict) {
+  /** Formats the statistics of a verdict, or else of its parts. Zeros and lists are omitted. */
+  static String statistics(Verdict verdict) {
     var texts = new ArrayList<String>();
     for (String name : verdict.stats().keySet()) {
       Object value = verdict.stats().get(name);
-      if (!Recovery.isStat(name) && !JudgedPart.isStat(name) && !(value instanceof List)) {
+      boolean isZero = value instanceof Number number && number.longValue() == 0;
+      if (!isZero
+          && !Recovery.isStat(name)
+          && !JudgedPart.isStat(name)
+          && !(value instanceof List)) {
         texts.add(name + " " + ValueText.of(value, VALUE_WIDTH));
       }
     }
