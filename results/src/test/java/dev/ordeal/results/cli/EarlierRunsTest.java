@@ -12,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that runs stored by earlier releases in older formats can still be listed, shown, rechecked
@@ -124,6 +126,31 @@ class EarlierRunsTest {
     assertThat(store.resolve(run).resolve("report.html"))
         .content()
         .contains("mutual-exclusion", "\"diagram\":null");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hung, 0, Silenced connections were still waiting",
+    "bypassed, 2, app sometimes bypasses",
+    "lossy, 1, lost-effect",
+    "register, 1, stale-read"
+  })
+  void a_run_of_format_5_keeps_its_outcome_and_its_link_notes(String trial, int code, String text)
+      throws IOException {
+    Path runs = STORED.resolveSibling("format-5");
+    copy(runs);
+    String run = trial + "/" + runs.resolve(trial).toFile().list()[0];
+    assertThat(ordeal("show", run)).isEqualTo(code);
+    assertThat(out.toString()).contains(text);
+    // The second recheck reads what the first one wrote.
+    for (int times = 0; times < 2; times++) {
+      assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(code);
+      assertThat(store.resolve(run).resolve("verdict.json"))
+          .content()
+          .contains("\"version\": 6,", "obligations", text)
+          .doesNotContain("\"other\"");
+    }
+    assertThat(store.resolve(run).resolve("report.html")).content().contains(text);
   }
 
   @Test
