@@ -102,6 +102,14 @@ public final class Run {
   }
 
   /**
+   * Returns the verdict with the statistics and the command to reproduce the run, which {@link
+   * #text} omits if the run is valid.
+   */
+  public String details() {
+    return outcome == Outcome.VALID ? result.report().details() : text();
+  }
+
+  /**
    * Asserts that the checker found no violation and that the run has enough evidence.
    *
    * @throws ViolationError if the checker found a violation
@@ -168,7 +176,7 @@ public final class Run {
       List<String> names = ExpectedAnomalies.foundIn(this);
       var found = names.isEmpty() ? "none" : String.join(", ", names);
       throw new AssertionError(
-          "expected the anomaly " + expected.text() + ", but found " + found + "\n" + text());
+          "expected the anomaly " + expected.text() + ", but found " + found + "\n" + details());
     }
     assertions.expectedAnomaly = true;
     return this;
@@ -276,12 +284,12 @@ public final class Run {
     var crashes = unexplainedCrashes();
     if (!crashes.isEmpty()) {
       String found = String.join("\n", crashes);
-      throw new ViolationError("expected no crashes, but " + found + "\n" + text());
+      throw new ViolationError("expected no crashes, but " + found + "\n" + details());
     }
     if (!result.execution().areCrashesRecorded()) {
       throw new InconclusiveError(
           "crashes were not recorded: the backend cannot detect them, or the trial was aborted\n"
-              + text());
+              + details());
     }
   }
 
@@ -291,7 +299,7 @@ public final class Run {
     if (outcome == Outcome.INVALID && !assertions.expectedAnomaly) {
       throw new ViolationError(text());
     }
-    claim.accept(new RecoveryClaims(history, recovery(), text()));
+    claim.accept(new RecoveryClaims(history, recovery(), details()));
     return assertions.expectedAnomaly ? this : assertValid();
   }
 

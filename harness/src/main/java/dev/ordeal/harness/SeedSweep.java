@@ -114,7 +114,7 @@ final class SeedSweep {
       Trial one = trial.seed(seed).observedOnlyBy(beginningsFor(trial.observer()));
       Run run = lastAttempt(isOne ? one : one.quiet());
       if (!isExpected.test(run)) {
-        return Optional.of(surprise(seed, words(run), run.text()));
+        return Optional.of(surprise(seed, words(run), run.details()));
       }
       if (!isOne) {
         delete(run.directory());

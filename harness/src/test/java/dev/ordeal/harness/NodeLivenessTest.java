@@ -94,7 +94,7 @@ class NodeLivenessTest {
   @Test
   void a_slow_node_is_valid_and_is_named_by_the_claims_that_it_breaks() {
     Run run = run(POLLING, failing(NOT_SENT, 16)).assertValid();
-    assertThat(run.text()).contains("worst node:  n2 recovered after 11.");
+    assertThat(run.details()).contains("worst node:  n2 recovered after 11.");
     assertThat(
             StoredRun.open(run.directory())
                 .conclusion()

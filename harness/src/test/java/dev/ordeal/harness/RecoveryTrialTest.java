@@ -104,7 +104,7 @@ class RecoveryTrialTest {
     var run = stalled(STALL).assertValid();
     var stored = StoredRun.open(run.directory()).conclusion().orElseThrow();
     assertThat(stored.verdict().flatMap(Recovery::in)).contains(run.recovery());
-    assertThat(run.text())
+    assertThat(run.details())
         .containsPattern("recovery:    worst time from heal to first success: down (1\\.99|2\\.00)")
         .contains("with faults: 0.0 % of operations succeeded (baseline ");
   }
@@ -201,7 +201,7 @@ class RecoveryTrialTest {
   @Test
   void a_system_may_stop_under_a_fault_but_not_if_it_is_claimed_to_stay_available() {
     var run = stalled(ofMillis(1)).assertValid();
-    assertThat(run.text().lines().limit(3))
+    assertThat(run.details().lines().limit(3))
         .anyMatch(line -> line.contains("No operation succeeded during 2 of 2 down faults"));
     assertThatThrownBy(run::staysAvailable)
         .isInstanceOf(RecoveryError.class)
@@ -255,7 +255,7 @@ class RecoveryTrialTest {
     var trial = run.trial();
     var more = trial.workload(available.expects("read", DURING)).run();
     assertThat(more.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-    assertThat(more.text())
+    assertThat(more.details())
         .contains("missing:     No read operation succeeded during a fault (")
         .contains("hint:        if the system may be unavailable during that fault by design");
     assertThat(StoredRun.open(more.directory()).info().expected())

@@ -54,7 +54,7 @@ class TrialOutcomesTest {
     assertThat(run.verdict().evidence().faults().get("kill").applied()).isPositive();
     assertThat(run.verdict().evidence().faults().get("cut").inFlight()).isPositive();
     assertStored(run);
-    assertThat(run.text()).contains("register is VALID", "-Dordeal.seed=7");
+    assertThat(run.details()).contains("register is VALID", "-Dordeal.seed=7");
     assertThat(run.directory().resolve("data")).doesNotExist();
   }
 

@@ -27,7 +27,7 @@ class TrialPhasesTest {
   void phases_that_nodes_print_are_stored_and_shown_with_the_verdict() {
     var backend = SimulatedBackend.of(3, name -> new Telling(RegisterNode.sound().create(name)));
     var run = Registers.trial(store).on(backend).run().assertValid();
-    assertThat(run.text()).contains("phases:      boot 3 times, p50 2.0 ms, p99 2.0 ms");
+    assertThat(run.details()).contains("phases:      boot 3 times, p50 2.0 ms, p99 2.0 ms");
     var boot = StoredRun.open(run.directory()).conclusion().orElseThrow().phases().get(0);
     assertThat(boot.nodes()).containsOnlyKeys("n1", "n2", "n3");
     assertThat(boot.nodes().get("n2").max()).isEqualTo(Duration.ofMillis(2));
@@ -37,7 +37,7 @@ class TrialPhasesTest {
   void figures_that_nodes_print_are_stored_and_shown_with_the_verdict() {
     var backend = SimulatedBackend.of(3, name -> new Telling(RegisterNode.sound().create(name)));
     var run = Registers.trial(store).on(backend).run().assertValid();
-    assertThat(run.text())
+    assertThat(run.details())
         .contains("metrics:     votes min 1, mean 2, max 3 of 3 nodes (3 samples)");
     assertThat(StoredRun.open(run.directory()).conclusion().orElseThrow().figures())
         .containsExactly(new Figure("votes", "3 nodes", 3, 1, 2, 3));
@@ -45,7 +45,7 @@ class TrialPhasesTest {
 
   @Test
   void a_run_tells_how_fast_the_calm_was_also_without_faults() {
-    assertThat(Registers.trial(store).run().assertValid().text())
+    assertThat(Registers.trial(store).run().assertValid().details())
         .containsPattern(
             "baseline: +[0-9]+ successful operations/s without faults; latency p50 [0-9.]+ ms, p99"
                 + " [0-9.]+ ms\n");

@@ -16,6 +16,8 @@ import java.util.function.Consumer;
 
 /** The output of a run that emits nothing. It keeps what is needed to store the run later. */
 public final class NoOutput implements RunOutput {
+  private static final Path NOT_STORED = Path.of("not-stored");
+
   private final Instant started = Instant.now();
   private final List<String> problems;
   private TrialSettings settings;
@@ -38,7 +40,13 @@ public final class NoOutput implements RunOutput {
     @Override
     public String text() {
       var info = Describe.info(settings, cluster, started);
-      return VerdictText.render(info, history, conclusion, Path.of("not-stored"));
+      return VerdictText.render(info, history, conclusion, NOT_STORED);
+    }
+
+    @Override
+    public String details() {
+      return VerdictText.detailed(
+          Describe.info(settings, cluster, started), history, conclusion, NOT_STORED);
     }
   }
 

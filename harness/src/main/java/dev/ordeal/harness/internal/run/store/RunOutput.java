@@ -22,6 +22,9 @@ public interface RunOutput {
     Path directory();
 
     String text();
+
+    /** Returns the text with all notes and statistics, even if the run is valid. */
+    String details();
   }
 
   /** Announces the run. */

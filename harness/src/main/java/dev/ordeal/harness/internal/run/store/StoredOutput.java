@@ -14,6 +14,7 @@ import dev.ordeal.results.StoredFacts;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.report.VerdictText;
 import dev.ordeal.results.run.Conclusion;
+import dev.ordeal.results.run.NodeWork;
 import dev.ordeal.results.run.RunInfo;
 import dev.ordeal.results.run.RunInfo.ClusterInfo;
 import java.io.IOException;
@@ -22,10 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The output of an ordinary run: a run folder, the console and the trial's observer. */
@@ -39,7 +42,12 @@ public final class StoredOutput implements RunOutput {
   private @Nullable RunInfo info;
   private @Nullable RecordedFacts facts;
 
-  private record Stored(Path directory, String text) implements Report {}
+  private record Stored(Path directory, String text, Supplier<String> detailed) implements Report {
+    @Override
+    public String details() {
+      return detailed.get();
+    }
+  }
 
   public StoredOutput(TrialSettings settings, Instant started, List<String> problems) {
     this.settings = settings;
@@ -177,7 +185,14 @@ public final class StoredOutput implements RunOutput {
     } catch (RuntimeException lost) {
       text = concludeAnew(conclusion, history, lost);
     }
-    return new Stored(folder.directory(), text);
+    return new Stored(folder.directory(), text, () -> details(conclusion, history));
+  }
+
+  private String details(Conclusion conclusion, History history) {
+    RunInfo described = Objects.requireNonNull(info);
+    var work = NodeWork.in(folder.directory(), described.cluster().nodes());
+    return VerdictText.detailed(
+        described, history, conclusion.withSuppressed(problems).with(work), folder.directory());
   }
 
   /** The verdict comes first, because it releases the disk space that was reserved for it. */
