@@ -112,6 +112,32 @@ class ConnectionFaultsTest {
   }
 
   @Test
+  void a_client_without_open_connections_has_its_next_one_silenced() throws Exception {
+    try (Rig rig = Rig.echo()) {
+      add(rig, "silence", "");
+      assertSilent(rig.connect());
+      await().until(() -> rig.wire().get("/ordeal/faults/f").body().contains("1"));
+
+      assertThat(Rig.echo(rig.connect(), 2)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void an_idle_connection_does_not_shield_a_client_that_connects_for_each_request()
+      throws Exception {
+    try (Rig rig = Rig.echo()) {
+      assertThat(Rig.echo(rig.connect(), 1)).isEqualTo(1);
+      add(rig, "silence", "");
+      try (Socket first = rig.connect()) {
+        assertThat(Rig.echo(first, 2)).isEqualTo(2);
+      }
+      await().until(() -> rig.wire().get("/ordeal/connections").body().strip().equals("[]"));
+
+      assertSilent(rig.connect());
+    }
+  }
+
+  @Test
   void the_server_learns_when_the_client_gives_up_a_silent_connection() throws Exception {
     var ended = new CountDownLatch(1);
     Upstream.Handler noting =

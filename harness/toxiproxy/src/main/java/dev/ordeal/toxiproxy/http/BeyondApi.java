@@ -197,6 +197,7 @@ final class BeyondApi {
     JsonArray unanswered = new JsonArray();
     use.unanswered().forEach(since -> unanswered.add(since.toString()));
     object.add("unanswered", unanswered);
+    object.addProperty("requests", use.requests());
     return object;
   }
 

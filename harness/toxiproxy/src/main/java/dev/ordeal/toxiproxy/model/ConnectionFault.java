@@ -22,7 +22,7 @@ public record ConnectionFault(Kind kind, double probability, int status) {
     LOSE_AND_RESET,
     /** Discards a response, and silences its connection. */
     LOSE_AND_SILENCE,
-    /** Silences the connections that are open when the fault is added. */
+    /** Silences the connections that are open when the fault is added, or else the next one. */
     SILENCE,
     /** Responds to an HTTP/1.1 request with an error, and does not forward it. */
     HTTP_BEFORE,

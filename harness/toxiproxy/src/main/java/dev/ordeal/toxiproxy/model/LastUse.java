@@ -12,6 +12,7 @@ import org.apiguardian.api.API;
  * @param upstream when a client last connected or sent a byte
  * @param downstream when the upstream last sent a byte
  * @param unanswered for each open silenced connection with a request, since when it has waited
+ * @param requests how often a client has connected or sent data
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
@@ -19,7 +20,17 @@ public record LastUse(
     String proxy,
     Optional<Instant> upstream,
     Optional<Instant> downstream,
-    List<Instant> unanswered) {
+    List<Instant> unanswered,
+    long requests) {
+  /** Creates an instance without a count of requests. */
+  public LastUse(
+      String proxy,
+      Optional<Instant> upstream,
+      Optional<Instant> downstream,
+      List<Instant> unanswered) {
+    this(proxy, upstream, downstream, unanswered, 0);
+  }
+
   /** Creates an instance for a proxy without silenced connections. */
   public LastUse(String proxy, Optional<Instant> upstream, Optional<Instant> downstream) {
     this(proxy, upstream, downstream, List.of());

@@ -174,9 +174,9 @@ final class Clients implements Connection.Owner {
     ConnectionFaults.Active active = faults.add(name, fault);
     resources.events().add("fault_added", proxy, name + ": " + fault);
     if (fault.kind() == ConnectionFault.Kind.SILENCE) {
-      List.copyOf(connections).stream()
-          .filter(connection -> connection.isSubjectTo(faults))
-          .forEach(connection -> connection.silence(active::count, false));
+      var open = connections.stream().filter(one -> one.isSubjectTo(faults)).toList();
+      open.forEach(connection -> connection.silence(active::count, false));
+      active.awaitRequest(open.isEmpty());
     }
   }
 
@@ -196,6 +196,9 @@ final class Clients implements Connection.Owner {
   @Override
   public void ended(Connection connection) {
     connections.remove(connection);
+    if (connection.isSubjectTo(faults)) {
+      faults.connectionEnded();
+    }
     ConnectionView view = connection.view();
     resources
         .events()
@@ -255,7 +258,8 @@ final class Clients implements Connection.Owner {
   /** Returns when a client other than a probe last used the proxy. */
   LastUse lastUse() {
     var unanswered = silent.stream().flatMap(one -> at(one.firstRequest()).stream()).toList();
-    return new LastUse(proxy, at(ofAll.upstream()), at(ofAll.downstream()), unanswered);
+    return new LastUse(
+        proxy, at(ofAll.upstream()), at(ofAll.downstream()), unanswered, ofAll.upstream().count());
   }
 
   private Optional<Instant> at(Moment moment) {

@@ -14,6 +14,7 @@ final class ConnectionFaults {
     private final ConnectionFault fault;
     private final SplittableRandom random;
     private long affected;
+    private boolean awaitsRequest;
 
     private Active(ConnectionFault fault, SplittableRandom random) {
       this.fault = fault;
@@ -22,6 +23,13 @@ final class ConnectionFaults {
 
     int status() {
       return fault.status();
+    }
+
+    /**
+     * Sets whether this silence takes the connection of the next request, if it affects no other.
+     */
+    void awaitRequest(boolean awaits) {
+      awaitsRequest = awaits;
     }
 
     void count() {
@@ -63,6 +71,21 @@ final class ConnectionFaults {
   long affected(String name) {
     Active one = active.get(name);
     return one == null ? 0 : one.affected;
+  }
+
+  /** A client that opens and ends connections during a silence may never use its older ones. */
+  void connectionEnded() {
+    active.values().forEach(one -> one.awaitRequest(one.fault.kind() == Kind.SILENCE));
+  }
+
+  /** Returns a silence that has affected nothing, because the client does not keep connections. */
+  @Nullable Active awaitingRequest() {
+    for (Active one : active.values()) {
+      if (one.awaitsRequest && one.affected == 0) {
+        return one;
+      }
+    }
+    return null;
   }
 
   /** Decides at random whether a fault of this kind affects the next message, and returns it. */

@@ -27,7 +27,12 @@ final class Exchanges {
 
   void fromClient(ByteBuffer bytes) {
     awaitsResponse = true;
-    http.fromClient(bytes);
+    Active silence = faults.isEmpty() ? null : faults.awaitingRequest();
+    if (silence == null) {
+      http.fromClient(bytes);
+    } else {
+      connection.silence(silence::count, true);
+    }
   }
 
   void fromServer(ByteBuffer bytes) {
