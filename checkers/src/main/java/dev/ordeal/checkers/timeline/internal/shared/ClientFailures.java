@@ -4,16 +4,20 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.Observers;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Confirms faults that the backend cannot probe, such as the kill of a library in the test's JVM.
  * Such a fault took effect if a client operation failed while it was active, with an error that did
  * not occur before the first fault. An unrelated outage can coincide with a fault, so this must
- * hold for more than half of the faults of its kind.
+ * hold for more than half of the faults of its kind. If it is the only one, the failures must also
+ * span at least half of its duration.
  */
 final class ClientFailures {
   private final History history;
@@ -32,22 +36,44 @@ final class ClientFailures {
       return faults;
     }
     var failures = new ClientFailures(history, faults.get(0).began().position());
-    var probed =
-        faults.stream()
-            .map(fault -> isUnverified(fault) ? fault.probed(failures.probe(fault)) : fault)
-            .toList();
-    return IntStream.range(0, faults.size())
-        .mapToObj(
-            i ->
-                isUnverified(faults.get(i)) && !isMostlyConfirmed(faults.get(i).kind(), probed)
-                    ? faults.get(i).probed(unconfirmed(faults.get(i)))
-                    : probed.get(i))
-        .toList();
+    var results = new IdentityHashMap<AppliedFault, AppliedFault>();
+    for (var ofKind : faults.stream().collect(Collectors.groupingBy(AppliedFault::kind)).values()) {
+      var probed =
+          ofKind.stream()
+              .map(fault -> isUnverified(fault) ? fault.probed(failures.probe(fault)) : fault)
+              .toList();
+      boolean isConvincing =
+          2 * probed.stream().filter(AppliedFault::isConfirmed).count() > ofKind.size()
+              && (ofKind.size() > 1 || failures.spanHalfOf(ofKind.get(0)));
+      for (int i = 0; i < ofKind.size(); i++) {
+        AppliedFault fault = ofKind.get(i);
+        results.put(
+            fault,
+            isConvincing || !isUnverified(fault)
+                ? probed.get(i)
+                : fault.probed(unconfirmed(fault)));
+      }
+    }
+    return faults.stream().map(fault -> results.getOrDefault(fault, fault)).toList();
   }
 
-  private static boolean isMostlyConfirmed(String kind, List<AppliedFault> faults) {
-    var ofKind = faults.stream().filter(fault -> fault.kind().equals(kind)).toList();
-    return 2 * ofKind.stream().filter(AppliedFault::isConfirmed).count() > ofKind.size();
+  /** Returns whether new failures cover at least half of the time for which a fault was active. */
+  private boolean spanHalfOf(AppliedFault fault) {
+    var times =
+        during(fault)
+            .boxed()
+            .flatMapToLong(at -> LongStream.of(history.time(history.partner(at)), history.time(at)))
+            .summaryStatistics();
+    long end = Math.min(fault.healing().time(), history.time(history.size() - 1));
+    return times.getCount() > 0
+        && 2 * (times.getMax() - times.getMin()) >= end - fault.applied().time();
+  }
+
+  /** Returns the positions of the new failures that overlap a fault. */
+  private IntStream during(AppliedFault fault) {
+    return IntStream.range(fault.began().position(), history.size())
+        .filter(at -> failure(at).filter(one -> !usual.contains(one)).isPresent())
+        .filter(at -> fault.overlaps(history.time(history.partner(at)), history.time(at)));
   }
 
   private static Probe unconfirmed(AppliedFault fault) {
@@ -59,14 +85,13 @@ final class ClientFailures {
   }
 
   private Probe probe(AppliedFault fault) {
-    for (int at = fault.began().position(); at < history.size(); at++) {
-      Optional<String> failure = failure(at).filter(one -> !usual.contains(one));
-      if (failure.isPresent()
-          && fault.overlaps(history.time(history.partner(at)), history.time(at))) {
-        return new Probe(Probe.Result.CONFIRMED, failure.get(), Moment.at(history, at));
-      }
-    }
-    return unconfirmed(fault);
+    return during(fault)
+        .mapToObj(
+            at ->
+                new Probe(
+                    Probe.Result.CONFIRMED, failure(at).orElseThrow(), Moment.at(history, at)))
+        .findFirst()
+        .orElseGet(() -> unconfirmed(fault));
   }
 
   private Optional<String> failure(int at) {

@@ -31,4 +31,25 @@ class ClientFailuresTest {
 
     assertThat(timeline.ofKind("kill").confirmed()).hasSize(confirmed);
   }
+
+  @ParameterizedTest
+  @CsvSource({"ok read, 0", "fail read ! closed, 1"})
+  void one_coincidence_does_not_confirm_a_single_kill(String later, int confirmed) {
+    var history =
+        History.parse(
+            """
+            1s nemesis invoke kill
+            1s nemesis info   kill {nodes [n1], unverified effect}
+            2s p0 invoke read
+            3s p0 fail read ! closed
+            7s p0 invoke read
+            8s p0 %s
+            9s nemesis invoke restart
+            9s nemesis info   restart
+            """
+                .formatted(later));
+
+    assertThat(FaultTimeline.of(history, Map.of("kill", "restart")).ofKind("kill").confirmed())
+        .hasSize(confirmed);
+  }
 }
