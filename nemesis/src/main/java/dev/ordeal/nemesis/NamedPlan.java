@@ -63,7 +63,10 @@ public sealed interface NamedPlan extends Plan
     NamedPlan possible = this;
     var lacks = new ArrayList<String>();
     for (Fault fault : new LinkedHashSet<>(faults())) {
-      var lack = lackFor(NamedPlans.fitted(fault, this, cluster), cluster);
+      var lack =
+          lackFor(NamedPlans.fitted(fault, this, cluster), cluster)
+              .or(() -> NamedPlans.lackOfLinks(fault, this, cluster))
+              .or(() -> NamedPlans.lackOfFreeLinks(fault, this, cluster));
       if (lack.isPresent() && possible.faults().contains(fault)) {
         possible = possible.without(fault);
         lacks.add("The fault '" + fault.words() + "' was left out: " + lack.get() + ".");

@@ -1,12 +1,16 @@
 package dev.ordeal.nemesis;
 
 import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.nemesis.internal.faults.LinkFaults;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.text.TimeText;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Helpers shared by the implementations of {@link NamedPlan}. */
@@ -20,13 +24,17 @@ final class NamedPlans {
 
   /**
    * Returns a fault of a named plan as it is injected among these nodes. A single node has links
-   * only to its clients, and fewer than three nodes have no minority.
+   * only to its clients, and fewer than three nodes have no minority, ring or bridge.
    */
   static Fault fitted(Fault fault, List<String> exempt, List<String> nodes) {
     long targeted = nodes.stream().filter(node -> !exempt.contains(node)).count();
     var aim = new LinkedHashMap<>(fault.aim());
     if (targeted == 1) {
       aim.replace(Parameters.SHAPE, Shape.CLIENTS.word());
+    }
+    if (targeted == 2) {
+      aim.replace(Parameters.SHAPE, Shape.MAJORITIES_RING.word(), Shape.ONE_PAIR.word());
+      aim.replace(Parameters.SHAPE, Shape.BRIDGE.word(), Shape.ONE_PAIR.word());
     }
     if (targeted == 1 || targeted == 2) {
       aim.replace(Parameters.TARGETS, Targets.minority().word(), Targets.one().word());
@@ -42,6 +50,46 @@ final class NamedPlans {
       aim.put(Parameters.EXEMPT, String.join(",", exempt));
     }
     return new Fault(fault.inject(), fault.heal(), aim);
+  }
+
+  /**
+   * Returns why a fault has no link to disturb: the plan may target only one service, whose
+   * replicas do not communicate. The replicas of a service without dependencies are expected to.
+   */
+  static Optional<String> lackOfLinks(Fault fault, NamedPlan plan, Cluster cluster) {
+    String shape = fitted(fault, plan, cluster).aim().get(Parameters.SHAPE);
+    var services = cluster.capability(Services.class).map(Services::all).orElse(List.of());
+    var traffic = cluster.capability(Traffic.class);
+    if (shape == null
+        || shape.equals(Shape.CLIENTS.word())
+        || services.isEmpty()
+        || traffic.isEmpty()) {
+      return Optional.empty();
+    }
+    var exempt = ClusterNames.nodes(plan.exempt(), cluster);
+    var targeted =
+        services.stream().filter(one -> !one.isJob() && !exempt.containsAll(one.nodes())).toList();
+    var nodes = targeted.stream().flatMap(one -> one.nodes().stream()).toList();
+    boolean hasLinks =
+        targeted.size() > 1
+            || targeted.stream()
+                .anyMatch(one -> one.nodes().size() > 1 && one.dependencies().isEmpty())
+            || Stream.concat(traffic.get().ever().stream(), traffic.get().pastTheNetwork().stream())
+                .anyMatch(link -> nodes.contains(link.from()) && nodes.contains(link.to()));
+    return hasLinks
+        ? Optional.empty()
+        : Optional.of("no link among " + String.join(", ", nodes) + " is declared or in use");
+  }
+
+  /** Returns why latency cannot take effect: back-to-back partitions cut the only link. */
+  static Optional<String> lackOfFreeLinks(Fault fault, NamedPlan plan, Cluster cluster) {
+    boolean isAlwaysCut =
+        plan instanceof Shifts
+            && plan.kinds().containsKey(LinkFaults.PARTITION.name())
+            && cluster.nodes().size() - ClusterNames.nodes(plan.exempt(), cluster).size() <= 2;
+    return isAlwaysCut && fault.inject().equals(LinkFaults.SLOW.name())
+        ? Optional.of("the only link is partitioned all the time")
+        : Optional.empty();
   }
 
   /** Returns every fault of a plan as it is injected among these nodes. */
