@@ -154,6 +154,10 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     LINK_UNVERIFIED(Category.UNDECIDED, Kind.LINK, ""),
     /** No fault took effect on a link that the plan should cover. */
     LINK_UNTESTED(Category.FAULT_MISSED, Kind.LINK, ""),
+    /** A link between services was in use, but no plan for dependencies covered it. */
+    LINK_UNPLANNED(Category.UNEXERCISED, Kind.LINK, ""),
+    /** The nodes keep no data on the disks that lost power. */
+    DISKS_BYPASSED(Category.MISWIRED, Kind.FAULT, "keep the nodes' data in place.data()"),
     /** Connections still waited for a response that a fault had dropped. */
     CONNECTIONS_HUNG(
         Category.NOT_RECOVERED,

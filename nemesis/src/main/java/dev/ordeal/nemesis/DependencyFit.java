@@ -5,7 +5,6 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,33 +82,7 @@ final class DependencyFit {
     if (dependencies.isEmpty() || replicas.isEmpty()) {
       throw failure("has no link to test: declare the dependencies with dependsOn(...)");
     }
-    services.all().stream()
-        .filter(one -> isUndeclared(one, app, services))
-        .forEach(one -> noteUndeclared(one, app));
     return new DependencyStages(app, replicas, dependencies, this::allows);
-  }
-
-  /**
-   * A service that no service declares is likely a dependency if the application has used it, or if
-   * it has none itself. The trial reports the use of other services when the run ends.
-   */
-  private boolean isUndeclared(Member other, Member app, Services services) {
-    if (other.equals(app)
-        || other.dependencies().contains(app.name())
-        || services.all().stream().anyMatch(one -> one.dependencies().contains(other.name()))) {
-      return false;
-    }
-    return (other.dependencies().isEmpty() && !other.isExempt())
-        || cluster.capability(Traffic.class).map(Traffic::ever).orElse(Set.of()).stream()
-            .anyMatch(
-                link -> app.nodes().contains(link.from()) && other.nodes().contains(link.to()));
-  }
-
-  private void noteUndeclared(Member other, Member app) {
-    lacks.put(
-        "link to " + other.name(),
-        "The link %s->%s had no faults: if it is used, declare it with dependsOn or depends_on."
-            .formatted(app.name(), other.name()));
   }
 
   private boolean allows(Fault fault) {

@@ -1,14 +1,18 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.nemesis.DependencyStages.Stage;
 import dev.ordeal.nemesis.DependencyStages.Step;
+import dev.ordeal.nemesis.internal.schedule.Confirmations;
 import dev.ordeal.nemesis.internal.schedule.Place;
 import dev.ordeal.nemesis.internal.schedule.ProgressMarks;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -21,12 +25,14 @@ import java.util.stream.Stream;
  * @param cycles returns the schedule of concurrent cycles
  * @param trialEnd the earliest time at which the trial may end
  * @param longest the longest time that the plan may take
+ * @param mayOverrun whether it may prolong the trial, to finish and to repeat unconfirmed faults
  */
 record DependencySchedule(
     DependencyStages stages,
     BiFunction<List<Cycle>, Place, Generator> cycles,
     long trialEnd,
-    long longest) {
+    long longest,
+    boolean mayOverrun) {
   private static final double SECOND = 1e9;
 
   /** The length of a pass for which the times of the stages are given. */
@@ -40,6 +46,9 @@ record DependencySchedule(
   /** A further crash begins only if it is likely to end within this share of its pass. */
   private static final double CRASH_SHARE = 0.4;
 
+  /** The longest time for repeats, before and again after the silence, as a share of the trial. */
+  private static final double REPEAT_SHARE = 0.4;
+
   /** The part of the plan that is being scheduled. */
   private record Pass(int number, long start, long end, boolean isLast, Place place) {
     Place at(String stage) {
@@ -47,13 +56,67 @@ record DependencySchedule(
     }
   }
 
-  Generator at(Place place) {
-    var required =
-        stages.required().flatMap(stage -> stage.steps().stream()).map(Step::fault).distinct();
-    var agenda = Map.of("faults", required.map(Fault::words).toList());
+  Generator at(DependenciesOf plan, Place place) {
+    var agenda = new LinkedHashMap<String, Object>();
+    agenda.put("faults", words(DependencyStages.faults(stages.required(), any -> true)));
+    agenda.put("auxiliary", words(stages.auxiliary()));
+    agenda.put("service", plan.service());
+    agenda.put("exempt", plan.exempt());
+    if (mayOverrun) {
+      agenda.put(PlanMarks.OPEN, true);
+    }
     return Generators.sequence(
         Generators.invoke(ProgressMarks.AGENDA, agenda),
-        later(now -> pass(1, now, Math.min(trialEnd, now + longest), place)));
+        later(now -> whole(now, Math.min(trialEnd, now + longest), place)),
+        mayOverrun
+            ? Generators.invoke(ProgressMarks.AGENDA, Map.of(PlanMarks.OPEN, false))
+            : Generators.nothing());
+  }
+
+  private static List<String> words(List<Fault> faults) {
+    return faults.stream().map(Fault::words).toList();
+  }
+
+  /** Other faults are repeated before the silence, after which a link may be idle for long. */
+  private Generator whole(long start, long end, Place place) {
+    var earlier =
+        DependencyRepeats.of(Stream.concat(stages.opening().stream(), stages.middle().stream()));
+    return new Confirmations(
+        pass(1, start, end, place),
+        Set.of(),
+        (confirmed, now) ->
+            Generators.sequence(
+                repeat(earlier, confirmed, 0, now, place.at("repeat")), closing(end - now, place)));
+  }
+
+  private Generator closing(long left, Place place) {
+    if (stages.closing().isEmpty()) {
+      return Generators.nothing();
+    }
+    Stage stage = stages.closing().get(0);
+    double scale = Math.max(LEAST_SCALE, left / SECOND / stage.length());
+    return new Confirmations(
+        timed(stage, scale, place.at("stage" + (stages.middle().size() + 1))),
+        Set.of(),
+        (confirmed, now) ->
+            repeat(DependencyRepeats.of(Stream.of(stage)), confirmed, 0, now, place.at("repeat")));
+  }
+
+  private Generator repeat(
+      DependencyRepeats repeats, Set<String> confirmed, int attempt, long start, Place place) {
+    return repeats
+        .stage(confirmed, attempt)
+        .filter(any -> mayOverrun)
+        .<Generator>map(
+            stage ->
+                new Confirmations(
+                    timed(stage, 1, place.at(String.valueOf(attempt + 1))),
+                    confirmed,
+                    (more, now) ->
+                        now - start < REPEAT_SHARE * longest
+                            ? repeat(repeats, more, attempt + 1, start, place)
+                            : Generators.nothing()))
+        .orElseGet(Generators::nothing);
   }
 
   /** Returns a generator that is built when it is first polled. */
@@ -91,7 +154,7 @@ record DependencySchedule(
         pass.isLast()
             ? Stream.concat(stages.middle().stream(), stages.closing().stream()).toList()
             : stages.middle();
-    if (index == all.size()) {
+    if (index == stages.middle().size()) {
       return Generators.nothing();
     }
     double left = all.subList(index, all.size()).stream().mapToDouble(Stage::length).sum();
@@ -108,7 +171,7 @@ record DependencySchedule(
         cycles.apply(steps, place), Generators.sleep(seconds(stage.length() * scale)));
   }
 
-  /** An unconfirmed fault is not retried, because its link may have no traffic to affect. */
+  /** An unconfirmed fault is not retried within its stage, which would delay the other links. */
   private static Cycle once(Step step, double scale) {
     Duration from = seconds(step.from() * scale);
     return new Cycle(

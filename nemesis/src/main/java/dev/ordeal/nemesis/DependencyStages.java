@@ -19,8 +19,20 @@ import java.util.stream.Stream;
  * crash by design, and the application sees the rest of such a fault on its links.
  */
 final class DependencyStages {
-  /** A fault and its time within a stage. */
-  record Step(Fault fault, double from, double lasting) {}
+  /**
+   * A fault and its time within a stage.
+   *
+   * @param isAuxiliary whether it only makes another fault more likely to expose a bug
+   */
+  record Step(Fault fault, double from, double lasting, boolean isAuxiliary) {
+    Step(Fault fault, double from, double lasting) {
+      this(fault, from, lasting, false);
+    }
+
+    static Step auxiliary(Fault fault, double from, double lasting) {
+      return new Step(fault, from, lasting, true);
+    }
+  }
 
   /** Faults that belong together, and the time until the next stage begins. */
   record Stage(List<Step> steps, double length) {}
@@ -92,8 +104,17 @@ final class DependencyStages {
   }
 
   List<Fault> faults() {
-    return Stream.concat(required(), crashes.stream())
+    return faults(Stream.concat(required(), crashes.stream()), any -> true);
+  }
+
+  List<Fault> auxiliary() {
+    return faults(Stream.concat(required(), crashes.stream()), Step::isAuxiliary);
+  }
+
+  static List<Fault> faults(Stream<Stage> stages, Predicate<Step> isWanted) {
+    return stages
         .flatMap(stage -> stage.steps().stream())
+        .filter(isWanted)
         .map(Step::fault)
         .distinct()
         .toList();
@@ -129,7 +150,7 @@ final class DependencyStages {
         steps.add(new Step(Fault.httpErrorAfter(link, 503, EACH_STATUS), 1, 4.5));
       } else {
         steps.add(new Step(Fault.loseResponses(link, STATEMENT_LOSS), 1, 4.5));
-        steps.add(new Step(Fault.slow(link, ofMillis(20)), 4, 1.5));
+        steps.add(Step.auxiliary(Fault.slow(link, ofMillis(20)), 4, 1.5));
       }
     }
     return new Stage(steps, 6);
@@ -156,7 +177,7 @@ final class DependencyStages {
                 ? Fault.partition(Shape.link(victim, dependency))
                 : Fault.slow(Shape.pair(victim, dependency), ofMillis(300));
         // Staggered, so that the second victim still produces work for the first.
-        steps.add(new Step(delay, 0.3 + 0.5 * i, 1.9 - 0.5 * i));
+        steps.add(Step.auxiliary(delay, 0.3 + 0.5 * i, 1.9 - 0.5 * i));
         steps.add(new Step(kill(victim), 1.6, 0.9));
       }
       stages.add(new Stage(steps, 2.5));
@@ -205,7 +226,8 @@ final class DependencyStages {
       String name = dependency.name();
       steps.add(
           pauses
-              ? new Step(Fault.slow(Shape.pair(app.name(), name), ofMillis(50)), from - 1.3, 1.5)
+              ? Step.auxiliary(
+                  Fault.slow(Shape.pair(app.name(), name), ofMillis(50)), from - 1.3, 1.5)
               : new Step(
                   Fault.slow(Shape.pair(victim, name), Duration.ofSeconds(30)), from, STANDSTILL));
     }

@@ -145,7 +145,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   /**
    * Returns a fault that silences the open connections for good, as a failover or a NAT timeout
    * does. New connections work. No heal ends the silence: only the side that connected can, by
-   * closing the connection.
+   * closing the connection. If that side keeps no connection open between requests, its next one is
+   * silenced.
    */
   public static Fault silence(Shape shape) {
     return of(ConnectionFaults.SILENCE, shape.word());

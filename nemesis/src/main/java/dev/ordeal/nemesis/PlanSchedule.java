@@ -138,8 +138,9 @@ record PlanSchedule(
               derived.stages(),
               (cycles, at) -> cycles(derived, cycles, Duration.ZERO, at),
               time.toNanos(),
-              longest.toNanos())
-          .at(place);
+              longest.toNanos(),
+              isReal() && longest.equals(time))
+          .at(derived, place);
     } else if (plan instanceof NamedPlan named) {
       return cycles(named, named.whole(), Duration.ZERO, place);
     } else if (plan instanceof Timeline timeline) {

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
@@ -20,13 +21,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -111,29 +112,85 @@ class DependenciesOfTest {
         .anyMatch(gap -> gap.matches("The trial ended before .*: .*partition app->pay refuse.*"));
   }
 
-  @Test
-  void a_link_on_which_nothing_is_confirmed_makes_the_run_inconclusive() throws IOException {
-    var plan = "dependencies-of app but lose-responses app->cache, silence app->cache, kill app";
-    Run run =
-        run(
-            Plan.parse(plan),
-            60,
-            world -> {
-              var cluster = SimulatedServices.of(world, Duration.ZERO);
-              var network = cluster.capability(Network.class).orElseThrow();
-              return new Lacking(cluster, Map.of(Network.class, Optional.of(new Sparing(network))));
-            });
-    assertThat(run.verdict().evidence().gaps())
-        .singleElement()
-        .asString()
-        .startsWith("No fault was confirmed between n1 and n4, n2 and n4.");
+  private static List<String> codes(Run run) {
+    return run.verdict().evidence().causes().stream().map(Gap::code).toList();
   }
 
-  /** A network whose faults miss the cache. */
-  private record Sparing(Network real) implements Network {
+  private Run sparing(String plan, BiPredicate<Link, Network.Disturbance> isSpared)
+      throws IOException {
+    return run(
+        Plan.parse(plan),
+        60,
+        world -> {
+          var cluster = SimulatedServices.of(world, Duration.ZERO);
+          var network = new Sparing(cluster.capability(Network.class).orElseThrow(), isSpared);
+          return new Lacking(cluster, Map.of(Network.class, Optional.of(network)));
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "dependencies-of app",
+        "partition app->db, every 9 s; and partition app->cache, every 7 s"
+      })
+  void a_link_on_which_nothing_is_confirmed_makes_the_run_inconclusive(String plan)
+      throws IOException {
+    assertThat(codes(sparing(plan, (link, any) -> link.to().equals("n4"))))
+        .containsExactly("link-untested:app->cache");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      classes = {
+        Network.Disturbance.Silencing.class,
+        Network.Disturbance.LosingResponses.class,
+        Network.Disturbance.Severed.class
+      })
+  void each_announced_kind_of_fault_must_take_effect_on_each_link(Class<?> kind)
+      throws IOException {
+    Run run =
+        sparing(
+            "dependencies-of app",
+            (link, fault) -> link.to().equals("n4") && kind.isInstance(fault));
+
+    assertThat(codes(run)).containsExactly("link-untested:app->cache");
+  }
+
+  @Test
+  void auxiliary_latency_need_not_be_confirmed() throws IOException {
+    sparing("dependencies-of app", (any, fault) -> fault instanceof Network.Disturbance.Slowed)
+        .assertValid();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"everything", "shifts within 1 s"})
+  void a_named_plan_fits_an_application_with_one_database(String plan) throws IOException {
+    assertThat(codes(run(plan + " exempting n2,cache,pay", 30, 0)))
+        .noneMatch(code -> code.matches("link-.*|.*:(slow|partition)"));
+  }
+
+  @Test
+  void a_named_plan_leaves_out_its_link_faults_if_no_link_remains() throws IOException {
+    var silent = Optional.of(new DirectTraffic(Set.of(), false));
+    Run run =
+        run(
+            Plan.parse("everything exempting db,cache,pay"),
+            20,
+            world ->
+                new Lacking(
+                    SimulatedServices.of(world, Duration.ZERO), Map.of(Traffic.class, silent)));
+
+    assertThat(run.verdict().evidence().faults())
+        .containsKey("kill")
+        .doesNotContainKeys("slow", "partition");
+  }
+
+  /** A network in which some faults have no effect. */
+  private record Sparing(Network real, BiPredicate<Link, Disturbance> isSpared) implements Network {
     @Override
     public Imposed impose(Set<Link> links, Disturbance disturbance) {
-      return links.stream().anyMatch(link -> link.to().equals("n4"))
+      return links.stream().anyMatch(link -> isSpared.test(link, disturbance))
           ? () -> {}
           : real.impose(links, disturbance);
     }
@@ -189,27 +246,6 @@ class DependenciesOfTest {
         .hasMessageContaining(message);
   }
 
-  @Test
-  void a_service_that_is_not_declared_as_a_dependency_is_noted() throws IOException {
-    Run run =
-        run(
-            Plan.dependenciesOf("app"),
-            60,
-            world -> {
-              var cluster = SimulatedServices.of(world, Duration.ZERO);
-              var all = new ArrayList<>(cluster.capability(Services.class).orElseThrow().all());
-              all.set(
-                  3,
-                  new Services.Member(
-                      "app", "processes", List.of("n1", "n2"), List.of("db"), false, true));
-              return new Lacking(cluster, Map.of(Services.class, Optional.of(new Services(all))));
-            });
-
-    assertThat(run.text())
-        .contains("The link app->cache had no faults")
-        .doesNotContain("app->db had");
-  }
-
   /**
    * Returns the services api (n1) and worker (n2), which share db. Only the worker uses bank. The
    * links of a job need no faults.
@@ -227,44 +263,34 @@ class DependenciesOfTest {
         Map.of(Services.class, Optional.of(new Services(services)), Traffic.class, traffic));
   }
 
-  private List<String> notes(Plan plan, Optional<Traffic> traffic) throws IOException {
-    return run(plan, 60, world -> withWorker(world, traffic)).verdict().evidence().notes();
+  private List<String> findings(
+      Plan plan, Map<Link, Long> requests, Map<Link, List<Duration>> unanswered)
+      throws IOException {
+    return codes(
+        run(
+            plan,
+            60,
+            world -> withWorker(world, Optional.of(new BusyTraffic(requests, unanswered)))));
   }
 
   @Test
-  void declared_links_without_faults_are_noted() throws IOException {
+  void each_declared_link_needs_a_plan_unless_it_is_idle_or_exempt() throws IOException {
     var api = Plan.dependenciesOf("api");
-    assertThat(notes(api, Optional.empty()))
-        .filteredOn(note -> note.contains("had no faults"))
-        .singleElement()
-        .asString()
-        .startsWith("These declared links had no faults: worker->db, worker->bank.");
-    assertThat(notes(Plan.together(api, Plan.dependenciesOf("worker")), Optional.empty()))
-        .noneMatch(note -> note.contains("had no faults"));
+    var requests = Map.of(new Link("n2", "n3"), 9L, new Link("n2", "n4"), 0L);
+
+    assertThat(findings(api, requests, Map.of())).containsExactly("link-unplanned:worker->db");
+    assertThat(findings(api.exempting("worker"), requests, Map.of())).isEmpty();
+    assertThat(findings(Plan.together(api, Plan.dependenciesOf("worker")), Map.of(), Map.of()))
+        .isEmpty();
   }
 
   @Test
-  void the_end_of_a_run_notes_undeclared_use_and_hung_connections() throws IOException {
-    var traffic =
-        new Observed(
-            Set.of(new Link("n1", "n4"), new Link("n4", "n1")),
-            Map.of(new Link("n1", "n3"), List.of(ofSeconds(12))));
-    assertThat(notes(Plan.dependenciesOf("api"), Optional.of(traffic)))
-        .anyMatch(note -> note.startsWith("The link api->bank was used, but had no faults"))
-        .anyMatch(note -> note.contains("1 on n1->n3 for up to 12 s"))
-        .noneMatch(note -> note.contains("bank->api"));
-  }
+  void undeclared_use_and_hung_connections_make_the_run_inconclusive() throws IOException {
+    var requests = Map.of(new Link("n1", "n4"), 9L, new Link("n4", "n1"), 0L);
+    var hung = Map.of(new Link("n1", "n3"), List.of(ofSeconds(120)));
 
-  private record Observed(Set<Link> ever, Map<Link, List<Duration>> unanswered) implements Traffic {
-    @Override
-    public Ear since(Duration ago) {
-      return () -> ever;
-    }
-
-    @Override
-    public boolean isAvoidable() {
-      return true;
-    }
+    assertThat(findings(Plan.dependenciesOf("api").exempting("worker"), requests, hung))
+        .containsExactlyInAnyOrder("link-unplanned:api->bank", "connections-hung:api->db");
   }
 
   @ParameterizedTest
@@ -284,21 +310,6 @@ class DependenciesOfTest {
     assertThat(run(plan, 10, world -> withWorker(world, Optional.empty())).text())
         .containsIgnoringWhitespaces("no node matches 'worker': n2 is down", "restartsOnExit()")
         .doesNotContain(".leader(");
-  }
-
-  @Test
-  void a_silence_that_was_never_confirmed_is_the_first_note() throws IOException {
-    Run run =
-        run(
-            Plan.dependenciesOf("app"),
-            60,
-            world -> {
-              var cluster = SimulatedServices.of(world, Duration.ZERO);
-              var network = cluster.capability(Network.class).orElseThrow();
-              return new Lacking(cluster, Map.of(Network.class, Optional.of(new Sparing(network))));
-            });
-    assertThat(run.verdict().evidence().notes().get(0))
-        .startsWith("Timeouts were not tested on app->cache:");
   }
 
   @Test
@@ -332,8 +343,10 @@ class DependenciesOfTest {
     Run mixed = run("power-loss all, once for 1 s", 10, 0);
     mixed.assertValid();
     assertThat(Rehearsal.hits(mixed)).contains("0.000 power-loss n1,n2,n3,n4");
-    assertThat(mixed.text()).doesNotContain("only killed");
-    assertThat(run("power-loss cache, once for 1 s", 10, 0).text()).contains("only killed");
+    assertThat(mixed.verdict().evidence().obligations()).asString().doesNotContain("only killed");
+    assertThat(run("power-loss cache, once for 1 s", 10, 0).verdict().evidence().obligations())
+        .asString()
+        .contains("only killed");
   }
 
   @Test

@@ -73,7 +73,7 @@ final class SimulatedServices {
         cluster,
         Map.of(
             Services.class, Optional.of(SERVICES),
-            Traffic.class, Optional.empty(),
+            Traffic.class, Optional.of(new BusyTraffic(Map.of(), Map.of())),
             Disks.class, Optional.of(proxy(Disks.class, exceptCache)),
             Processes.class, Optional.of(proxy(Processes.class, slowStart)),
             Jvms.class, Optional.of(proxy(Jvms.class, exceptDb)),

@@ -6,6 +6,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
@@ -15,6 +16,7 @@ import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.ForwardingCluster;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.results.RunStore;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,47 +24,42 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that the verdict has a note when the backend lacks the capability to inject or verify a
- * fault fully.
- */
+/** Tests the obligations of a run whose backend cannot inject or verify a fault fully. */
 class UntestedEffectsTest extends SimulatedFaults {
   @ParameterizedTest
   @ValueSource(strings = {"power-loss one, every 2 s", "everything"})
-  void a_power_loss_without_disks_is_reported_as_a_kill_in_the_first_note(String plan) {
-    String verdict = verdict(plan, without(Disks.class));
-
-    assertThat(verdict).contains("kill (instead of power-loss)");
-    assertThat(verdict.lines().filter(line -> line.contains("note:")))
-        .first()
-        .asString()
-        .contains("Unsynced writes were not tested");
+  void the_loss_of_unsynced_writes_does_not_apply_without_disks(String plan) {
+    assertThat(obligations(plan, without(Disks.class)))
+        .filteredOn(one -> one.status() == Obligation.Status.NOT_APPLICABLE)
+        .extracting(Obligation::subject)
+        .contains("loss of unsynced writes");
   }
 
   @Test
-  void a_partition_whose_traffic_cannot_be_observed_has_a_note() {
-    assertThat(verdict("partition halves, every 2 s", without(Traffic.class)))
-        .contains("It was not verified that the system uses the disturbed links");
+  void a_partition_whose_traffic_cannot_be_observed_is_unverified() {
+    assertThat(obligations("partition halves, every 2 s", without(Traffic.class)))
+        .flatExtracting(Obligation::codes)
+        .containsExactly("link-unverified:nodes");
   }
 
   @Test
-  void a_partition_of_nodes_whose_direct_connections_cannot_be_observed_has_a_note() {
+  void a_partition_of_nodes_whose_direct_connections_cannot_be_observed_is_unverified() {
     var blind = new DirectTraffic(Set.of(), true);
     var cluster = new Lacking(world.cluster(), Map.of(Traffic.class, Optional.of(blind)));
-    assertThat(verdict("partition halves, every 2 s", cluster))
-        .contains(
-            "not verified that the nodes communicate only through the proxies",
-            "use .packets() to cut those too");
+
+    assertThat(obligations("partition halves, every 2 s", cluster))
+        .flatExtracting(Obligation::codes)
+        .contains("link-unverified:nodes");
   }
 
   @Test
-  void a_backend_with_all_capabilities_has_neither_note() {
-    assertThat(verdict("power-loss one, every 2 s; and partition clients", world.cluster()))
-        .contains("power-loss: ")
-        .doesNotContain("instead of", "not tested", "not verified");
+  void a_backend_with_all_capabilities_meets_every_obligation() {
+    assertThat(obligations("power-loss one, every 2 s; and partition clients", world.cluster()))
+        .extracting(Obligation::status)
+        .containsOnly(Obligation.Status.MET);
   }
 
-  private String verdict(String plan, Cluster cluster) {
+  private List<Obligation> obligations(String plan, Cluster cluster) {
     var pings =
         new Workload(
             "pings",
@@ -80,8 +77,9 @@ class UntestedEffectsTest extends SimulatedFaults {
         .store(RunStore.at(folder.resolve("runs")).withoutReports())
         .quiet()
         .run()
-        .text()
-        .replaceAll("\n {10,}", " ");
+        .verdict()
+        .evidence()
+        .obligations();
   }
 
   private Cluster without(Class<?> missing) {

@@ -54,6 +54,14 @@ public interface Traffic {
     return Map.of();
   }
 
+  /**
+   * Returns, for each link that is a proxy, how often its sender has connected or sent data. The
+   * default is an empty map.
+   */
+  default Map<Link, Long> requests() {
+    return Map.of();
+  }
+
   /** An observation of the traffic since a point in time. */
   interface Ear {
 

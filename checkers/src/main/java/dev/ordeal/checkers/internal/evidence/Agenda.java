@@ -1,109 +1,95 @@
 package dev.ordeal.checkers.internal.evidence;
 
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Gap.Cause;
+import dev.ordeal.checkers.facts.internal.shared.PlainFields;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Compares the faults that a plan announced with those that it injected. The tallies by kind cannot
- * show that a kind of fault reached one link, but not another.
+ * What a plan announced when it began.
  *
- * @param injections the injections of each announced fault, by its plan text
+ * @param service the service whose links it tests
+ * @param exempt the services and nodes that it spares
+ * @param faults the plan text of the faults that it must inject
+ * @param auxiliary the plan text of the faults that only make other faults more likely to expose a
+ *     bug, and so need not be confirmed
  */
-record Agenda(Map<String, List<AppliedFault>> injections) {
+record Agenda(String service, List<String> exempt, List<String> faults, List<String> auxiliary) {
   private static final int MOST_LISTED = 3;
-  private static final String SILENCE = "silence ";
 
-  static Agenda of(FaultTimeline timeline) {
-    History history = timeline.history();
-    var injections = new LinkedHashMap<String, List<AppliedFault>>();
+  static List<Agenda> in(History history) {
+    var agendas = new LinkedHashSet<Agenda>();
     for (int at = 0; at < history.size(); at++) {
-      if (history.process(at) == Op.NEMESIS
-          && history.f(at).equals(PlanMarks.AGENDA)
-          && history.get(at).value() instanceof Map<?, ?> value
-          && value.get("faults") instanceof List<?> faults) {
-        for (Object fault : faults) {
-          // The id of an injection is the text of its fault, and a number.
-          injections.put(
-              String.valueOf(fault),
-              timeline.faults().stream().filter(one -> one.id().startsWith(fault + " #")).toList());
-        }
+      if (history.process(at) == Op.NEMESIS && history.f(at).equals(PlanMarks.AGENDA)) {
+        agendas.add(of(PlainFields.of(history.get(at).value())));
       }
     }
-    return new Agenda(injections);
+    return agendas.stream().filter(agenda -> !agenda.faults.isEmpty()).toList();
   }
 
-  List<Gap> gaps() {
+  private static Agenda of(PlainFields fields) {
+    var faults = fields.texts("faults");
+    // Up to run format 5, an agenda did not list its auxiliary faults.
+    var auxiliary =
+        fields.map().containsKey("auxiliary")
+            ? fields.texts("auxiliary")
+            : faults.stream().filter(text -> text.startsWith("slow ")).toList();
+    return new Agenda(fields.text("service"), fields.texts("exempt"), faults, auxiliary);
+  }
+
+  static boolean isAuxiliary(AppliedFault fault, List<Agenda> agendas) {
+    return agendas.stream().anyMatch(agenda -> isAmong(fault, agenda.auxiliary));
+  }
+
+  /** The id of an injection is the text of its fault, and a number. */
+  private static boolean isAmong(AppliedFault fault, List<String> texts) {
+    return texts.stream().anyMatch(text -> fault.id().startsWith(text + " #"));
+  }
+
+  /** Returns the findings that the tallies by kind cannot show, except those about links. */
+  List<Gap> gaps(FaultTimeline timeline) {
     var gaps = new ArrayList<Gap>();
-    var missing = injections.keySet().stream().filter(one -> of(one).isEmpty()).toList();
+    var missing =
+        faults.stream()
+            .filter(
+                text -> timeline.faults().stream().noneMatch(one -> isAmong(one, List.of(text))))
+            .toList();
     if (!missing.isEmpty()) {
       gaps.add(
           new Gap(
-              Gap.Cause.FAULT_NOT_APPLIED,
+              Cause.FAULT_NOT_APPLIED,
               "The trial ended before every link and node had met its faults; not injected: %s."
                   .formatted(listed(missing))));
     }
-    var untested = untestedLinks();
-    if (!untested.isEmpty()) {
-      gaps.add(
-          new Gap(
-              Gap.Cause.LINK_UNTESTED,
-              ("No fault was confirmed between %s. Does the service use the address that Ordeal"
-                      + " gave it? If it is idle on purpose, use exempting(...) on the plan.")
-                  .formatted(listed(untested))));
+    for (String kind : timeline.kinds().keySet()) {
+      var all = timeline.ofKind(kind);
+      var own =
+          all.applied().stream()
+              .filter(one -> one.targets().links().isEmpty() && isAmong(one, faults))
+              .toList();
+      if (!own.isEmpty()
+          && !all.confirmed().isEmpty()
+          && Collections.disjoint(own, all.confirmed())) {
+        gaps.add(
+            Gap.of(
+                Cause.FAULT_UNCONFIRMED,
+                kind,
+                "No %s of %s was confirmed to take effect."
+                    .formatted(kind, String.join(", ", own.get(0).targets().nodes()))));
+      }
     }
     return gaps;
   }
 
-  List<String> notes() {
-    var unconfirmed =
-        injections.keySet().stream()
-            .filter(one -> !of(one).isEmpty())
-            .filter(one -> of(one).stream().noneMatch(AppliedFault::isConfirmed))
-            .collect(Collectors.partitioningBy(one -> one.startsWith(SILENCE)));
-    var notes = new ArrayList<String>();
-    // No gap, because a correct client may open a connection for each request.
-    for (String silence : unconfirmed.getOrDefault(true, List.of())) {
-      notes.add(
-          ("Timeouts were not tested on %s: no silenced connection carried data. Raise the rate; if"
-                  + " each request opens a connection, use Fault.loseResponsesSilently.")
-              .formatted(silence.substring(SILENCE.length())));
-    }
-    var others = unconfirmed.getOrDefault(false, List.of());
-    if (!others.isEmpty()) {
-      notes.add("Injected, but never confirmed: " + listed(others) + ".");
-    }
-    return notes;
-  }
-
-  private List<AppliedFault> of(String fault) {
-    return injections.getOrDefault(fault, List.of());
-  }
-
-  /** Returns the pairs of nodes between which faults were injected, but none was confirmed. */
-  private List<String> untestedLinks() {
-    var isTested = new TreeMap<String, Boolean>();
-    for (AppliedFault fault : injections.values().stream().flatMap(List::stream).toList()) {
-      for (var link : fault.targets().links()) {
-        var ends = Stream.of(link.from(), link.to()).sorted().toList();
-        isTested.merge(String.join(" and ", ends), fault.isConfirmed(), Boolean::logicalOr);
-      }
-    }
-    isTested.values().removeIf(tested -> tested);
-    return List.copyOf(isTested.keySet());
-  }
-
-  private static String listed(List<String> all) {
+  static String listed(List<String> all) {
     int shown = Math.min(MOST_LISTED, all.size());
     return String.join(", ", all.subList(0, shown))
         + (shown < all.size() ? " and " + (all.size() - shown) + " more" : "");

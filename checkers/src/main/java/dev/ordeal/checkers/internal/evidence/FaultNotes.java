@@ -2,6 +2,8 @@ package dev.ordeal.checkers.internal.evidence;
 
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.NoteKind;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.internal.Frequencies;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.Crash;
@@ -15,28 +17,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Writes the remarks in a verdict about faults that did not happen as planned. These remarks do not
- * change whether the run passes.
- */
+/** Reports the faults that did not happen as planned. */
 final class FaultNotes {
   /** A shortfall is worth a note if it concerns at least one in this many faults of a kind. */
   private static final int SHARE = 3;
 
   private static final String ONLY_KILLS =
-      "Unsynced writes were not tested: power-loss only killed the nodes. Use withDisks(), and keep"
-          + " the nodes' data in place.data().";
+      "power-loss only killed the nodes. Use withDisks(), and keep the nodes' data in place.data()";
+
   private static final String UNUSED_DISKS =
       "Unsynced writes were not tested: power-loss only killed the nodes, because their data"
-          + " folders were empty. Keep the nodes' data in place.data().";
-  private static final String UNVERIFIED_TRAFFIC =
-      "It was not verified that the system uses the disturbed links: the proxies do not report"
-          + " traffic. For containers, use ProxyServer.embedded() or .packets().";
-
-  private static final String UNVERIFIED_BYPASS =
-      "It was not verified that the nodes communicate only through the proxies: their sockets could"
-          + " not be read. Network faults miss direct connections; use .packets() to cut those"
-          + " too.";
+          + " folders were empty.";
 
   private FaultNotes() {}
 
@@ -44,22 +35,30 @@ final class FaultNotes {
   static Evidence of(FaultTimeline timeline) {
     return Evidence.noting(NoteKind.CRASH, Crash.sentences(Crash.in(timeline)))
         .and(Evidence.noting(NoteKind.UNTESTED, untested(timeline)))
-        .and(Evidence.noting(NoteKind.FAILED_STEP, failedHeals(timeline)));
+        .and(Evidence.noting(NoteKind.FAILED_STEP, failedHeals(timeline)))
+        .and(unsyncedWrites(timeline));
+  }
+
+  /** Without disks, a power loss is documented as a kill. With them, the user expects more. */
+  private static Evidence unsyncedWrites(FaultTimeline timeline) {
+    var kills =
+        timeline.kinds().keySet().stream()
+            .map(timeline::ofKind)
+            .filter(KindRecord::isAppliedAsKill)
+            .toList();
+    if (timeline.faults().stream().anyMatch(AppliedFault::foundDisksUnused)) {
+      return Evidence.missing(
+          kills.stream()
+              .map(kind -> Gap.of(Gap.Cause.DISKS_BYPASSED, kind.kind(), UNUSED_DISKS))
+              .toList());
+    }
+    var loss = Obligation.open(Obligation.Kind.FAULT, "loss of unsynced writes");
+    return Evidence.of(kills.isEmpty() ? List.of() : List.of(loss.notApplicable(ONLY_KILLS)));
   }
 
   private static List<String> untested(FaultTimeline timeline) {
     var notes = new ArrayList<String>();
     var kinds = timeline.kinds().keySet().stream().map(timeline::ofKind).toList();
-    if (kinds.stream().anyMatch(KindRecord::isAppliedAsKill)) {
-      boolean hasDisks = timeline.faults().stream().anyMatch(AppliedFault::foundDisksUnused);
-      notes.add(hasDisks ? UNUSED_DISKS : ONLY_KILLS);
-    }
-    if (timeline.faults().stream().anyMatch(AppliedFault::isTrafficUnverified)) {
-      notes.add(UNVERIFIED_TRAFFIC);
-    }
-    if (timeline.faults().stream().anyMatch(AppliedFault::isBypassUnverified)) {
-      notes.add(UNVERIFIED_BYPASS);
-    }
     kinds.forEach(kind -> unconfirmed(kind).ifPresent(notes::add));
     kinds.forEach(kind -> unapplied(kind).ifPresent(notes::add));
     return notes;

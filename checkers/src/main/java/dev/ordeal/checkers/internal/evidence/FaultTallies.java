@@ -28,6 +28,7 @@ import java.util.Set;
 final class FaultTallies {
   private final FaultTimeline timeline;
   private final boolean requiresProbes;
+  private final List<Agenda> agendas;
   private final Map<String, FaultTally> all = new LinkedHashMap<>();
 
   /**
@@ -37,6 +38,7 @@ final class FaultTallies {
    */
   FaultTallies(FaultTimeline timeline, boolean requiresProbes) {
     this.timeline = timeline;
+    this.agendas = Agenda.in(timeline.history());
     for (String name : timeline.kinds().keySet()) {
       KindRecord kind = timeline.ofKind(name);
       all.put(name, requiresProbes || kind.isProbed() ? probed(kind) : unprobed(kind));
@@ -58,6 +60,10 @@ final class FaultTallies {
             met.add(
                 Obligation.open(Kind.FAULT, kind)
                     .met(confirmed + ", with " + tally.inFlight() + " operations in flight"));
+          } else if (isAuxiliary(timeline.ofKind(kind))) {
+            met.add(
+                Obligation.open(Kind.FAULT, kind)
+                    .notApplicable("not confirmed, but it only supports other faults"));
           }
         });
     return met;
@@ -68,7 +74,7 @@ final class FaultTallies {
     all.forEach(
         (name, tally) -> {
           KindRecord kind = timeline.ofKind(name);
-          if (requiresProbes || kind.isProbed()) {
+          if ((requiresProbes || kind.isProbed()) && !isAuxiliary(kind)) {
             gap(kind, tally).ifPresent(gaps::add);
             FaultOverlaps.of(kind, timeline).ifPresent(gaps::add);
           }
@@ -82,6 +88,11 @@ final class FaultTallies {
         .filter(kind -> !kind.getValue().unprobed().isEmpty() && kind.getValue().inFlight() == 0)
         .map(Map.Entry::getKey)
         .collect(toSet());
+  }
+
+  private boolean isAuxiliary(KindRecord kind) {
+    return !kind.applied().isEmpty()
+        && kind.applied().stream().allMatch(fault -> Agenda.isAuxiliary(fault, agendas));
   }
 
   private Optional<Gap> gap(KindRecord kind, FaultTally tally) {

@@ -1,22 +1,202 @@
 package dev.ordeal.checkers.internal.evidence;
 
 import dev.ordeal.checkers.Evidence;
-import dev.ordeal.checkers.Evidence.NoteKind;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Gap.Cause;
+import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.Obligation.Kind;
+import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
+import dev.ordeal.checkers.facts.internal.shared.LinkUse;
 import dev.ordeal.checkers.facts.internal.shared.RunFacts;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Decides whether the links of a run carried the real traffic and met their faults. */
 public final class LinkRule {
-  private LinkRule() {}
+  private final FaultTimeline timeline;
+  private final LinkFacts links;
+  private final LinkWiring wiring;
+  private final List<Agenda> agendas;
+  private final List<Gap> gaps = new ArrayList<>();
+  private final List<Obligation> settled = new ArrayList<>();
 
-  /** Returns the obligations and findings about links. */
+  private LinkRule(FaultTimeline timeline, LinkFacts links) {
+    this.timeline = timeline;
+    this.links = links;
+    this.wiring = LinkWiring.of(links, timeline.history());
+    this.agendas = Agenda.in(timeline.history());
+  }
+
+  /** Returns the obligations and findings about links. Only measurements meet an obligation. */
   public static Evidence check(RunFacts facts) {
-    var agenda = Agenda.of(facts.timeline());
-    var notes = new ArrayList<>(agenda.notes());
-    if (facts.recorded().measurements().get("links") instanceof List<?> measured) {
-      measured.forEach(note -> notes.add(String.valueOf(note)));
+    var measured = LinkFacts.in(facts.recorded());
+    var rule = new LinkRule(facts.timeline(), measured.orElse(LinkFacts.NONE));
+    rule.checkAll(
+        facts.recorded().declared().stream()
+            .filter(one -> one.kind() == Kind.LINK)
+            .map(Obligation::subject)
+            .toList());
+    return Evidence.missing(rule.gaps)
+        .and(Evidence.of(measured.isPresent() ? rule.settled : List.of()));
+  }
+
+  private void checkAll(List<String> declared) {
+    agendas.forEach(agenda -> gaps.addAll(agenda.gaps(timeline)));
+    var faults = new HashMap<String, List<AppliedFault>>();
+    for (AppliedFault fault : timeline.faults()) {
+      fault.targets().links().stream()
+          .map(link -> links.subject(link.from(), link.to()))
+          .distinct()
+          .forEach(subject -> faults.computeIfAbsent(subject, any -> new ArrayList<>()).add(fault));
     }
-    return Evidence.missing(agenda.gaps()).and(Evidence.noting(NoteKind.UNTESTED, notes));
+    var uses =
+        links.uses().stream()
+            .collect(Collectors.groupingBy(use -> links.subject(use.from(), use.to())));
+    var subjects = new TreeSet<>(declared);
+    subjects.addAll(faults.keySet());
+    subjects.addAll(uses.keySet());
+    for (String name : subjects) {
+      var subject =
+          new Subject(
+              name,
+              declared.contains(name),
+              faults.getOrDefault(name, List.of()),
+              uses.getOrDefault(name, List.of()));
+      if (subject.faults.isEmpty()) {
+        checkSpared(subject);
+      } else {
+        checkDisturbed(subject);
+      }
+    }
+    links.silenced().stream().filter(one -> one.hung() > 0).map(this::hung).forEach(gaps::add);
+  }
+
+  /** The links that share one obligation, with their faults and their traffic. */
+  private record Subject(
+      String name, boolean isDeclared, List<AppliedFault> faults, List<LinkUse> uses) {
+    boolean isIdle() {
+      return !uses.isEmpty() && uses.stream().noneMatch(LinkUse::isUsed);
+    }
+  }
+
+  private void notApplicable(Subject subject, String reason) {
+    if (subject.isDeclared) {
+      settled.add(Obligation.open(Kind.LINK, subject.name).notApplicable(reason));
+    }
+  }
+
+  /** Only a plan with an agenda claims to cover the links between services. */
+  private void checkSpared(Subject subject) {
+    var ends = List.of(subject.name.split("->"));
+    if (agendas.isEmpty()
+        || links.services().stream().filter(one -> ends.contains(one.name())).count() < 2) {
+      notApplicable(subject, "no fault of the plan selected it");
+    } else if (subject.isIdle()) {
+      notApplicable(subject, "it carried no traffic");
+    } else if (agendas.stream()
+        .anyMatch(
+            agenda ->
+                !Collections.disjoint(agenda.exempt(), ends)
+                    || (subject.isDeclared && agenda.service().equals(ends.get(0))))) {
+      notApplicable(subject, "the plan left it out");
+    } else {
+      gaps.add(
+          Gap.of(
+              Cause.LINK_UNPLANNED,
+              subject.name,
+              subject.isDeclared
+                  ? "The link %s had no faults: add Plan.dependenciesOf(\"%s\") with Plan.together."
+                      .formatted(subject.name, ends.get(0))
+                  : "The link %s was used, but had no faults: declare it with dependsOn."
+                      .formatted(subject.name)));
+    }
+  }
+
+  private void checkDisturbed(Subject subject) {
+    var faults = subject.faults.stream().filter(fault -> !fault.needsNoTraffic()).toList();
+    if (faults.isEmpty()) {
+      notApplicable(subject, "its faults are declared withoutTraffic()");
+      return;
+    }
+    wiring.gap(subject.name, faults, subject.uses).ifPresent(gaps::add);
+    unconfirmed(subject, faults).ifPresent(gaps::add);
+    long confirmed = faults.stream().filter(AppliedFault::isConfirmed).count();
+    if (subject.isIdle()) {
+      notApplicable(subject, "it carried no traffic");
+    } else if (confirmed == 0) {
+      notApplicable(subject, "no fault took effect on it");
+    } else {
+      long requests = subject.uses.stream().mapToLong(LinkUse::requests).sum();
+      settled.add(
+          Obligation.open(Kind.LINK, subject.name)
+              .met(
+                  "%d of %d faults confirmed".formatted(confirmed, faults.size())
+                      + (requests == 0 ? "" : ", " + requests + " requests, no bypass seen")));
+    }
+  }
+
+  /**
+   * Each kind of fault that the plan aims at a link by name must take effect there. A link that
+   * random faults select needs any one of them, if it is in use.
+   */
+  private Optional<Gap> unconfirmed(Subject subject, List<AppliedFault> faults) {
+    var groups = new LinkedHashMap<String, List<AppliedFault>>();
+    for (AppliedFault fault : faults) {
+      fault
+          .namedShape()
+          .filter(any -> !Agenda.isAuxiliary(fault, agendas))
+          .map(shape -> links.services().isEmpty() ? fault.kind() + " " + shape : fault.kind())
+          .ifPresent(name -> groups.computeIfAbsent(name, any -> new ArrayList<>()).add(fault));
+    }
+    if (groups.isEmpty() && subject.uses.stream().anyMatch(LinkUse::isUsed)) {
+      groups.put("any fault", faults);
+    }
+    // A fault of several links is confirmed by the traffic of one, which an idle link is not.
+    boolean isUnused = subject.isDeclared && subject.isIdle();
+    groups
+        .values()
+        .removeIf(
+            group ->
+                group.stream().allMatch(this::isReportedByKind)
+                    || (!isUnused && group.stream().anyMatch(AppliedFault::isConfirmed)));
+    return groups.values().stream()
+        .findFirst()
+        .map(
+            first ->
+                isUnused
+                    ? "It carried no traffic: is its address in use?"
+                    : "Last observation: " + first.get(first.size() - 1).probe().observation())
+        .map(
+            why ->
+                "Never confirmed on %s: %s. %s"
+                    .formatted(
+                        LinkWiring.name(subject.name),
+                        Agenda.listed(List.copyOf(groups.keySet())),
+                        FaultNotes.sentence(why)))
+        .map(text -> Gap.of(Cause.LINK_UNTESTED, subject.name, text));
+  }
+
+  /** Outside a stack, a second finding would add nothing to that about the kind of fault. */
+  private boolean isReportedByKind(AppliedFault fault) {
+    return links.services().isEmpty()
+        && timeline.faults().stream()
+            .noneMatch(one -> one.kind().equals(fault.kind()) && one.isConfirmed());
+  }
+
+  private Gap hung(LinkFacts.Silenced link) {
+    return Gap.of(
+        Cause.CONNECTIONS_HUNG,
+        links.subject(link.from(), link.to()),
+        ("%s still waited for %s on %d of its silenced connections after %d s: its timeout is"
+                + " longer than that, or missing.")
+            .formatted(link.from(), link.to(), link.hung(), link.longest().toSeconds()));
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Traffic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +47,13 @@ record JointTraffic(List<Traffic> parts) implements Traffic {
           .forEach(
               (link, ages) -> all.computeIfAbsent(link, any -> new ArrayList<>()).addAll(ages));
     }
+    return all;
+  }
+
+  @Override
+  public Map<Link, Long> requests() {
+    var all = new LinkedHashMap<Link, Long>();
+    parts.forEach(part -> all.putAll(part.requests()));
     return all;
   }
 

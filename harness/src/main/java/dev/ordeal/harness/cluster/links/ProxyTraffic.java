@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,19 @@ final class ProxyTraffic implements Traffic {
       }
     }
     return ages;
+  }
+
+  @Override
+  public Map<Link, Long> requests() {
+    var counts = new LinkedHashMap<Link, Long>();
+    for (JsonElement one : ask().getAsJsonArray("proxies")) {
+      var use = one.getAsJsonObject();
+      var link = links.get(use.get("proxy").getAsString());
+      if (link != null) {
+        counts.merge(link, use.get("requests").getAsLong(), Long::sum);
+      }
+    }
+    return counts;
   }
 
   private JsonObject ask() {

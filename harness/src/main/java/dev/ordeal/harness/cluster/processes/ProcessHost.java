@@ -25,6 +25,8 @@ import dev.ordeal.harness.internal.reaper.OrphanSweep;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.StartingHost;
+import dev.ordeal.harness.internal.sockets.LocalSockets;
+import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -299,10 +301,11 @@ final class ProcessHost extends StartingHost {
   }
 
   @Override
-  protected Map<String, List<Long>> childPids() {
-    var pids = new HashMap<String, List<Long>>();
-    processes.forEach((name, process) -> pids.put(name, process.pids()));
-    return pids;
+  protected Map<String, NodeSockets> sockets(LocalSockets local) {
+    var sockets = new HashMap<String, NodeSockets>();
+    processes.forEach(
+        (name, process) -> sockets.put(name, local.of(process.pids()).at(addresses(name))));
+    return sockets;
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.ordeal.harness.cluster.processes;
 
-import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.relay.PortMirror;
+import dev.ordeal.harness.internal.sockets.TcpSocket;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -126,7 +126,7 @@ final class RelayUplink implements Uplink {
   @Override
   public synchronized void refresh(String address, NamespaceKeeper node) {
     nodes.put(address, node);
-    var table = DirectConnections.tables(platform.proc(), node.pid()).stream();
+    var table = TcpSocket.tables(platform.proc(), node.pid()).stream();
     Optional.ofNullable(mirror).ifPresent(open -> open.mirror(address, ports(table, address)));
   }
 

@@ -11,6 +11,10 @@ import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.ServiceHost;
 import dev.ordeal.harness.internal.services.ServiceSpec;
+import dev.ordeal.harness.internal.sockets.AddressedServer;
+import dev.ordeal.harness.internal.sockets.LocalSockets;
+import dev.ordeal.harness.internal.sockets.NodeSockets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +37,9 @@ final class RunningHost extends ServiceHost {
 
   /** The error of each node whose latest start action failed. */
   private final Map<String, String> failures = new ConcurrentHashMap<>();
+
+  /** The local processes that last served each node's address. */
+  private final Map<String, List<Long>> servers = new ConcurrentHashMap<>();
 
   RunningHost(ServiceSpec spec, RunningRunner runner, ClusterParts parts) {
     super(spec, parts);
@@ -63,6 +70,22 @@ final class RunningHost extends ServiceHost {
 
   @Override
   protected void launchFirst(List<Node> nodes) {}
+
+  @Override
+  protected Map<String, NodeSockets> sockets(LocalSockets local) {
+    var sockets = new HashMap<String, NodeSockets>();
+    homes.keySet().forEach(name -> sockets.put(name, sockets(name, local).at(addresses(name))));
+    return sockets;
+  }
+
+  private NodeSockets sockets(String name, LocalSockets local) {
+    if (runner.addresses().get(spec().nodeNames().indexOf(name)) instanceof AddressedServer known) {
+      return NodeSockets.unread(NodeSockets.View.HIDDEN).at(known.addresses());
+    }
+    var found = local.ofServer(addresses(name).get(0), servers.getOrDefault(name, List.of()));
+    servers.put(name, found.pids());
+    return found;
+  }
 
   /** A library has no port to probe, so its readiness check serves as its probe. */
   @Override

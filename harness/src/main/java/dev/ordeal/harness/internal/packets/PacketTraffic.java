@@ -108,6 +108,11 @@ final class PacketTraffic implements Traffic {
   }
 
   @Override
+  public Map<Link, Long> requests() {
+    return clients.map(Traffic::requests).orElse(Map.of());
+  }
+
+  @Override
   public boolean isAvoidable() {
     return false;
   }

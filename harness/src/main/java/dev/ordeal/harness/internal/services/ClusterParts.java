@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** What the {@link ServiceHost}s of one cluster share. */
 public final class ClusterParts {
@@ -21,6 +23,7 @@ public final class ClusterParts {
   private final Agents agents = new Agents(this::logFile);
   private final LoopbackPorts ports = new LoopbackPorts();
   private final Map<String, ServiceHost> hosts = new LinkedHashMap<>();
+  private final Map<String, AtomicLong> lookups = new ConcurrentHashMap<>();
 
   ClusterParts(Site site, Topology topology) {
     this.site = site;
@@ -72,6 +75,16 @@ public final class ClusterParts {
    */
   public ServiceHost host(String node) {
     return Objects.requireNonNull(hosts.get(topology.of(node).name()));
+  }
+
+  /** Returns the host of a node to which the caller, which is no node, is about to connect. */
+  public ServiceHost visit(String node) {
+    lookups(node).incrementAndGet();
+    return host(node);
+  }
+
+  AtomicLong lookups(String node) {
+    return lookups.computeIfAbsent(node, any -> new AtomicLong());
   }
 
   /** Returns how the proxies or the network of the cluster have failed, if they have. */

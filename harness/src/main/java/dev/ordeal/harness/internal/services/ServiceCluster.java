@@ -22,12 +22,10 @@ import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.internal.shared.JvmPoints;
 import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.Steps;
-import dev.ordeal.harness.internal.nodes.BypassDetector;
-import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.nodes.Launcher;
 import dev.ordeal.harness.internal.nodes.Supervisor;
 import dev.ordeal.harness.internal.packets.PacketLinks;
-import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import java.io.UncheckedIOException;
@@ -35,7 +33,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -54,7 +51,6 @@ public final class ServiceCluster implements Cluster {
   private final ClusterParts parts;
   private final Supervisor supervisor;
   private final ServiceProcesses processes;
-  private final BypassDetector bypass = new BypassDetector(this::directConnections);
   private final Capabilities capabilities = new Capabilities();
   private final Thread atExit = new Thread(this::close, "ordeal-close-cluster");
   private volatile List<Node> nodes = List.of();
@@ -71,6 +67,7 @@ public final class ServiceCluster implements Cluster {
         .withAny(Network.class, this::network)
         .withSingle(Probes.class, this::probes)
         .withAny(Traffic.class, this::traffic)
+        .withAny(ProxiedLinks.class, this::proxied)
         .withAny(Leadership.class, () -> first(host -> host.leadership(nodesOf(host.spec()))));
     if (startsNodes()) {
       capabilities.with(Deaths.class, () -> processes).with(Logs.class, parts::logs);
@@ -233,25 +230,13 @@ public final class ServiceCluster implements Cluster {
   }
 
   private Optional<Traffic> traffic() {
-    if (parts.wiring().isEmpty()) {
-      return Optional.empty();
-    }
-    return first(ServiceHost::packets)
-        .map(PacketLinks::traffic)
-        .or(() -> parts.wiring().mesh().traffic(Set::of).map(bypass::addTo));
+    return first(ServiceHost::packets).map(PacketLinks::traffic).or(this::proxied);
   }
 
-  private DirectConnections directConnections() {
-    var pids = new TreeMap<String, List<Long>>();
-    var tables = new TreeMap<String, Optional<List<String>>>();
-    for (ServiceHost host : parts.hosts()) {
-      pids.putAll(host.childPids());
-      tables.putAll(host.socketTables());
-    }
-    var ofContainers = DirectConnections.inNamespaces(tables);
-    return pids.isEmpty()
-        ? ofContainers
-        : DirectConnections.between(Proc.LOCAL, pids).and(ofContainers);
+  private Optional<ServiceTraffic> proxied() {
+    return parts.wiring().isEmpty()
+        ? Optional.empty()
+        : parts.wiring().mesh().traffic(Set::of).map(seen -> new ServiceTraffic(parts, seen));
   }
 
   @Override

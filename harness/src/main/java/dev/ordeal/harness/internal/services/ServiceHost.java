@@ -10,7 +10,10 @@ import dev.ordeal.harness.cluster.links.LinkLayout;
 import dev.ordeal.harness.internal.Capabilities;
 import dev.ordeal.harness.internal.nodes.Launcher;
 import dev.ordeal.harness.internal.packets.PacketLinks;
+import dev.ordeal.harness.internal.sockets.LocalSockets;
+import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,14 +89,15 @@ public abstract class ServiceHost implements Launcher, AutoCloseable {
     return Optional.empty();
   }
 
-  /** Returns the nodes' process ids, if they are children of this JVM. */
-  protected Map<String, List<Long>> childPids() {
-    return Map.of();
-  }
+  /** Returns the current sockets of each node, given those of this machine. */
+  protected abstract Map<String, NodeSockets> sockets(LocalSockets local);
 
-  /** Returns the socket table of each node that has a network namespace of its own. */
-  protected Map<String, Optional<List<String>>> socketTables() {
-    return Map.of();
+  /** Returns the direct addresses of a node's declared ports. */
+  protected final List<InetSocketAddress> addresses(String node) {
+    return spec.ports().stream()
+        .map(port -> address(node, port))
+        .map(at -> new InetSocketAddress(at.host(), at.port()))
+        .toList();
   }
 
   /** Returns the JVM of a node, if it has one whose threads can be dumped. */

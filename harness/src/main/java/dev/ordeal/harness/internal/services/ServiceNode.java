@@ -46,7 +46,7 @@ final class ServiceNode implements Node {
   public HostPort direct(String nodeOrService, String port) {
     var node = parts.topology().firstNode(nodeOrService);
     requirePort(node, port);
-    return parts.host(node).address(node, port);
+    return parts.visit(node).address(node, port);
   }
 
   private void requirePort(String node, String port) {

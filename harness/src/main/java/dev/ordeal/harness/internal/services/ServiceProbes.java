@@ -23,7 +23,7 @@ final class ServiceProbes implements Probes {
             node -> topology.of(node).nodes().probe(),
             node -> !topology.of(node).isStarted(),
             parts.wiring()::probeEntrance,
-            node -> parts.host(node.name()).probedAddress(node),
+            node -> parts.visit(node.name()).probedAddress(node),
             parts.wiring()::probesComeFrom);
   }
 

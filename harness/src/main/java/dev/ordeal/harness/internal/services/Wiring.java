@@ -35,6 +35,10 @@ public final class Wiring implements Network {
     return servers.stream().filter(server -> isKnown && server.carries(link)).findFirst();
   }
 
+  boolean carries(Link link) {
+    return server(link).isPresent();
+  }
+
   private boolean isEnd(String name) {
     return name.equals(CLIENTS) || topology.nodes().contains(name);
   }

@@ -9,14 +9,17 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A service for tests, with one request line per connection: {@code call ADDRESS} returns the name
  * of the service at that address, {@code env NAME} an environment variable, {@code read PATH} a
- * file, and anything else its own name. In an address, {@code $NAME} stands for a variable.
+ * file, and anything else its own name. {@code hold ADDRESS} keeps a connection open. In an
+ * address, {@code $NAME} stands for a variable.
  */
 public final class Caller implements AutoCloseable {
   static final String UNREACHABLE = "unreachable";
@@ -29,6 +32,7 @@ public final class Caller implements AutoCloseable {
   private static final Thread WORKER = new Thread(Caller::work, "worker");
 
   private final String name;
+  private final List<Socket> held = new CopyOnWriteArrayList<>();
   private final ServerSocket server = new ServerSocket();
 
   Caller(String name, String host, int port) throws IOException {
@@ -74,6 +78,7 @@ public final class Caller implements AutoCloseable {
             case "call" ->
                 ask(words[1].startsWith("$") ? variable(words[1].substring(1)) : words[1], "name");
             case "retire" -> retire();
+            case "hold" -> hold(words[1].split(":", -1));
             case "exit" -> exit();
             case "env" -> variable(words[1]);
             case "read" -> Files.readString(Path.of(words[1]));
@@ -93,6 +98,11 @@ public final class Caller implements AutoCloseable {
   private static String retire() {
     RETIRED.release();
     return "retired";
+  }
+
+  private String hold(String[] address) throws IOException {
+    held.add(new Socket(address[0], Integer.parseInt(address[1])));
+    return name;
   }
 
   private static String exit() {

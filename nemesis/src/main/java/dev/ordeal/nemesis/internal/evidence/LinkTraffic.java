@@ -1,6 +1,5 @@
 package dev.ordeal.nemesis.internal.evidence;
 
-import dev.ordeal.checkers.timeline.internal.shared.Observations;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Grudge.Link;
@@ -110,14 +109,9 @@ public final class LinkTraffic {
     return isInUse(drawn.links()) ? drawn : first;
   }
 
-  /** Returns what the backend cannot observe about the use of these links, if anything. */
-  public Optional<String> unverified(Set<Link> disturbed) {
-    if (traffic.isEmpty()) {
-      return Optional.of("traffic");
-    }
-    return !disturbed.stream().allMatch(UnusedLinks::isOfClients) && traffic.get().mayMissBypass()
-        ? Optional.of(Observations.BYPASS)
-        : Optional.empty();
+  /** Returns whether the backend can observe which links the system uses. */
+  public boolean isObservable() {
+    return traffic.isPresent();
   }
 
   private boolean isInUse(Set<Link> links) {

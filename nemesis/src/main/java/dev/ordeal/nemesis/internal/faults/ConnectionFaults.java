@@ -48,8 +48,8 @@ public final class ConnectionFaults {
                   "silence connections",
                   any -> new Disturbance.Silencing(),
                   "connections silenced and then used",
-                  "no silenced connection carried data: the system may open a connection for each"
-                      + " request, or may not use these links"));
+                  "no silenced connection carried data: the links were idle; let the fault last"
+                      + " longer"));
 
   /** Responds to some HTTP requests with an error status. */
   public static final FaultKind HTTP_ERROR =

@@ -144,8 +144,8 @@ public final class LinkFaults {
       var observer = new LinkObserver(cluster, probe, claim, traffic);
       undo.add(observer::end);
       observer.begin(probeWait(Duration.ofNanos(System.nanoTime() - start)));
-      if (!isSilenceMeant) {
-        traffic.unverified(grudge.links()).ifPresent(aspect -> done.put("unverified", aspect));
+      if (!isSilenceMeant && !traffic.isObservable()) {
+        done.put("unverified", "traffic");
       }
       var decided = observer.decided();
       if (decided.isEmpty()) {

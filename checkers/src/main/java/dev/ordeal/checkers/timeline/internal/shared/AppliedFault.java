@@ -84,6 +84,16 @@ public record AppliedFault(
     return NemesisValue.of(injection.value()).isBypassUnverified();
   }
 
+  /** Returns whether the plan states that the system need not use the disturbed links. */
+  public boolean needsNoTraffic() {
+    return NemesisValue.of(injection.value()).needsNoTraffic();
+  }
+
+  /** Returns the shape, such as {@code app->db}, if the plan names both ends of the links. */
+  public Optional<String> namedShape() {
+    return NemesisValue.of(injection.value()).namedShape();
+  }
+
   /** Returns whether it can make a node lose data on disk. */
   public boolean losesDiskData() {
     return LOSE_DISK_DATA.contains(kind) && !isAppliedAsKill();

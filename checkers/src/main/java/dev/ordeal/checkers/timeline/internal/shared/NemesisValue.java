@@ -23,6 +23,8 @@ public final class NemesisValue {
   private static final String NODES = "nodes";
   private static final String DRAW = "draw";
   private static final Set<String> BOOKKEEPING = Set.of(LATE, DRAW, "unverified");
+  private static final Pattern NAMED_ENDS =
+      Pattern.compile("(?!rest(->|\\|)).+(->|\\|)(?!rest$).+");
   private static final Pattern MILLIS = Pattern.compile("([0-9]{1,12}) ms");
   private static final long MAX_LATE_MILLIS = Duration.ofDays(365).toMillis();
 
@@ -76,6 +78,19 @@ public final class NemesisValue {
 
   boolean isBypassUnverified() {
     return Observations.BYPASS.equals(fields.get("unverified"));
+  }
+
+  boolean needsNoTraffic() {
+    return "none".equals(fields.get("traffic"));
+  }
+
+  /** Returns the shape of a link fault, if it names both ends of its links. */
+  Optional<String> namedShape() {
+    return fields.entrySet().stream()
+        .filter(field -> field.getValue() instanceof Map<?, ?>)
+        .map(field -> String.valueOf(field.getKey()))
+        .filter(NAMED_ENDS.asMatchPredicate())
+        .findFirst();
   }
 
   boolean isTrafficUnverified() {

@@ -16,6 +16,11 @@ public final class PlanMarks {
   /** Lists, under the key {@code faults}, the faults that the plan must inject, as plan text. */
   public static final String AGENDA = "agenda";
 
+  /**
+   * The field of an agenda mark that is true when a plan begins, and false when it has finished.
+   */
+  public static final String OPEN = "open";
+
   private static final Set<String> ALL =
       Set.of("phase", WATCH, "unwatch", HIT, SKIP, AGENDA, PointTable.MARK, FinalHeal.LATE_REPORT);
 

@@ -9,6 +9,8 @@ import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.running.NodeAction;
 import dev.ordeal.harness.cluster.running.RunningRunner;
 import dev.ordeal.harness.internal.ports.Listening;
+import dev.ordeal.harness.internal.sockets.AddressedServer;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -26,8 +28,7 @@ public record AdoptedContainers(int port, List<Supplier<? extends ContainerState
   /** Returns the runner of a service that consists of the containers. */
   public RunningRunner runner() {
     var addresses =
-        containers.stream()
-            .<Supplier<String>>map(container -> () -> address(container.get()).toString());
+        containers.stream().<Supplier<String>>map(container -> new Server(this, container));
     var start = on(AdoptedContainers::start);
     return new RunningRunner(addresses.toList(), Map.of(), this::isListening, List.of())
         .with(Deed.KILL, on((engine, id) -> engine.killContainerCmd(id).exec()), start)
@@ -36,6 +37,20 @@ public record AdoptedContainers(int port, List<Supplier<? extends ContainerState
             Deed.PAUSE,
             on((engine, id) -> engine.pauseContainerCmd(id).exec()),
             on((engine, id) -> engine.unpauseContainerCmd(id).exec()));
+  }
+
+  private record Server(AdoptedContainers all, Supplier<? extends ContainerState> container)
+      implements AddressedServer {
+    @Override
+    public String get() {
+      return all.address(container.get()).toString();
+    }
+
+    @Override
+    public List<InetSocketAddress> addresses() {
+      var state = container.get();
+      return ContainerSockets.addresses(state.getCurrentContainerInfo(), state.getHost());
+    }
   }
 
   private static void start(DockerClient engine, String id) {

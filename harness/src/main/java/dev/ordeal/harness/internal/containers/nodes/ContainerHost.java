@@ -28,6 +28,8 @@ import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.StartingHost;
+import dev.ordeal.harness.internal.sockets.LocalSockets;
+import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
 import dev.ordeal.results.internal.shared.Secrets;
 import java.nio.file.Path;
@@ -318,8 +320,8 @@ final class ContainerHost extends StartingHost {
   }
 
   @Override
-  protected Map<String, Optional<List<String>>> socketTables() {
-    return ContainerSockets.tables(Proc.LOCAL, containers);
+  protected Map<String, NodeSockets> sockets(LocalSockets local) {
+    return ContainerSockets.of(Proc.LOCAL, containers);
   }
 
   /** Removes all containers of the cluster at once, which is faster than service by service. */

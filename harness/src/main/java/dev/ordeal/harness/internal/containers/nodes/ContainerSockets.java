@@ -1,18 +1,25 @@
 package dev.ordeal.harness.internal.containers.nodes;
 
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.containers.engine.Engine;
-import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.sockets.NodeSockets;
+import dev.ordeal.harness.internal.sockets.TcpSocket;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Reads the TCP socket tables of the nodes' containers, without privileges. Each container has its
@@ -25,35 +32,66 @@ final class ContainerSockets {
 
   private ContainerSockets() {}
 
-  /** Returns the direct connections that exist now between the containers that are not paused. */
-  static Map<String, Optional<List<String>>> tables(
-      Proc proc, Map<String, NodeContainer> containers) {
-    var tables = new ConcurrentHashMap<String, Optional<List<String>>>();
+  /** Returns the current sockets of each container. One that is down or paused has none. */
+  static Map<String, NodeSockets> of(Proc proc, Map<String, NodeContainer> containers) {
+    var sockets = new ConcurrentHashMap<String, NodeSockets>();
     InParallel.run(
         "reading sockets",
         containers.entrySet(),
-        node -> tables.put(node.getKey(), tables(proc, node.getValue())));
-    return tables;
+        node -> sockets.put(node.getKey(), of(proc, node.getValue())));
+    return sockets;
   }
 
-  /** Returns no lines for a node that is down or paused, and empty if they cannot be read. */
-  private static Optional<List<String>> tables(Proc proc, NodeContainer container) {
+  private static NodeSockets of(Proc proc, NodeContainer container) {
+    var none = NodeSockets.inNamespace(List.of());
+    var hidden = NodeSockets.unread(NodeSockets.View.HIDDEN);
     if (container.engine().isLost()) {
-      return Optional.of(List.of());
+      return none;
     }
     try {
-      var lines = container.activePid().flatMap(pid -> read(proc, container, pid));
-      return lines.isEmpty() && container.activePid().isEmpty() ? Optional.of(List.of()) : lines;
+      return container
+          .activePid()
+          .flatMap(pid -> read(proc, container, pid))
+          .map(NodeSockets::inNamespace)
+          .orElseGet(() -> container.activePid().isEmpty() ? none : hidden)
+          .at(
+              container
+                  .inspect()
+                  .flatMap(container::networkOwner)
+                  .map(found -> addresses(found, container.engine().host()))
+                  .orElse(List.of()));
     } catch (IllegalStateException engineFailure) {
-      return Optional.empty();
+      return hidden;
     }
+  }
+
+  /**
+   * Returns a container's own IP addresses, and the ports that its engine's host publishes for it.
+   */
+  static List<InetSocketAddress> addresses(InspectContainerResponse container, String host) {
+    var addresses = new ArrayList<InetSocketAddress>();
+    var settings = container.getNetworkSettings();
+    settings.getNetworks().values().stream()
+        .flatMap(network -> Stream.of(network.getIpAddress(), network.getGlobalIPv6Address()))
+        .filter(address -> address != null && !address.isEmpty())
+        .forEach(address -> addresses.add(new InetSocketAddress(address, 0)));
+    Stream.ofNullable(settings.getPorts())
+        .flatMap(ports -> ports.getBindings().values().stream())
+        .filter(Objects::nonNull)
+        .flatMap(Arrays::stream)
+        .map(binding -> Integer.parseInt(binding.getHostPortSpec()))
+        .forEach(
+            port ->
+                addresses.addAll(
+                    List.of(new InetSocketAddress(host, port), new InetSocketAddress(port))));
+    return addresses;
   }
 
   private static Optional<List<String>> read(Proc proc, NodeContainer container, long pid) {
     var id = container.id();
     // The process id of a remote engine would refer to an unrelated local process.
     boolean isHere = proc.lines(pid + "/cgroup").stream().anyMatch(line -> line.contains(id));
-    return Optional.of(isHere ? DirectConnections.tables(proc, pid) : List.<String>of())
+    return Optional.of(isHere ? TcpSocket.tables(proc, pid) : List.<String>of())
         .filter(ContainerSockets::isTable)
         .or(() -> Optional.of(cat(container.engine(), id)).filter(ContainerSockets::isTable));
   }

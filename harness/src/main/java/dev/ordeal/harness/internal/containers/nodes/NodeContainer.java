@@ -305,7 +305,7 @@ final class NodeContainer {
   }
 
   /** Returns the container whose network a running container uses: its sidecar, or itself. */
-  private Optional<InspectContainerResponse> networkOwner(InspectContainerResponse container) {
+  Optional<InspectContainerResponse> networkOwner(InspectContainerResponse container) {
     var mode = String.valueOf(container.getHostConfig().getNetworkMode());
     return mode.startsWith(Sidecar.MODE) && Boolean.TRUE.equals(container.getState().getRunning())
         ? inspect(mode.substring(Sidecar.MODE.length()))
@@ -323,7 +323,7 @@ final class NodeContainer {
     return inspect().map(InspectContainerResponse::getState);
   }
 
-  private Optional<InspectContainerResponse> inspect() {
+  Optional<InspectContainerResponse> inspect() {
     return Optional.ofNullable(id()).flatMap(this::inspect);
   }
 

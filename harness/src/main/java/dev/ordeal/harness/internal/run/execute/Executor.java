@@ -49,7 +49,7 @@ public final class Executor {
         output.markStart();
       }
       driver.drive();
-      facts = measured(facts, links, driver.history());
+      facts = measured(facts, links);
     } catch (Throwable thrown) {
       failure = driver.explained(thrown);
     }
@@ -78,10 +78,12 @@ public final class Executor {
   }
 
   /** If the measurement fails, the obligations of the links stay open. */
-  private RecordedFacts measured(RecordedFacts facts, LinkAudit links, History history) {
+  private RecordedFacts measured(RecordedFacts facts, LinkAudit links) {
     try {
       return Bounded.interruptibly(
-          "the check of the links", settings.stepTimeout(), () -> links.addedTo(facts, history));
+          "the check of the links",
+          settings.stepTimeout().plus(links.timeLimit()),
+          () -> links.addedTo(facts));
     } catch (Throwable failure) {
       problems.add("could not check the links at the end of the run: " + failure);
       return facts;

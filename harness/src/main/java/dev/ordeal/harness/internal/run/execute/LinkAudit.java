@@ -1,132 +1,145 @@
 package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
+import dev.ordeal.checkers.facts.internal.shared.LinkUse;
 import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
-import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
-import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Services;
-import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
-import dev.ordeal.history.History;
+import dev.ordeal.harness.internal.sockets.ProxiedLinks;
+import dev.ordeal.harness.internal.sockets.SocketWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
-/** Notes on the links at the end of a run, about defects that a valid verdict may have missed. */
+/** Declares what a run must show about its links, and measures how the system uses them. */
 final class LinkAudit implements AutoCloseable {
-  /** A younger request is likely still within its timeout. */
-  private static final Duration SUSPICIOUS = Duration.ofSeconds(3);
+  private static final Set<String> LINK_FAULTS =
+      Set.of("partition", "slow", "narrow", "reset", "lose-responses", "silence", "http-error");
+
+  /** Client libraries commonly default to a timeout of 30 s or a minute. */
+  private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(70);
+
+  private static final Duration POLL = Duration.ofMillis(200);
 
   private final TrialSettings settings;
   private final Cluster cluster;
+  private final List<LinkFacts.Service> services;
+  private final boolean isNeeded;
+  private final Optional<SocketWatch> watch;
 
   /** Begins the audit, before the setup hooks and the first operation. */
   LinkAudit(TrialSettings settings, Cluster cluster) {
     this.settings = settings;
     this.cluster = cluster;
+    this.services =
+        cluster.capability(Services.class).stream()
+            .flatMap(all -> all.all().stream())
+            .filter(one -> !one.isJob())
+            .map(one -> new LinkFacts.Service(one.name(), one.nodes(), one.dependencies()))
+            .toList();
+    var proxies = cluster.capability(ProxiedLinks.class);
+    this.isNeeded =
+        !Collections.disjoint(settings.faults().kinds().keySet(), LINK_FAULTS)
+            && (proxies.isPresent()
+                || !services.isEmpty()
+                || cluster.capability(Traffic.class).filter(Traffic::isAvoidable).isPresent());
+    this.watch = proxies.filter(any -> isNeeded).map(SocketWatch::start);
   }
 
   /** Returns what the run must show about its links. */
   List<Obligation> obligations() {
-    return List.of();
+    var subjects = new ArrayList<>(LinkFacts.declaredBy(services));
+    if (subjects.isEmpty()) {
+      subjects.add(
+          services.isEmpty() && cluster.nodes().size() > 1 ? LinkFacts.NODES : LinkFacts.CLIENTS);
+    }
+    return isNeeded
+        ? subjects.stream().map(link -> Obligation.open(Obligation.Kind.LINK, link)).toList()
+        : List.of();
+  }
+
+  /** Returns how long a node may wait on a silenced connection, and so how long the audit waits. */
+  Duration timeLimit() {
+    return settings.hasDeadline() ? settings.recovery() : LONGEST_TIMEOUT;
   }
 
   /** Returns the facts with the measurements of a run that has reached its end. */
-  RecordedFacts addedTo(RecordedFacts facts, History history) {
-    return facts.with("links", of(cluster, history, settings.faults().kinds()));
+  RecordedFacts addedTo(RecordedFacts facts) throws InterruptedException {
+    if (!isNeeded) {
+      return facts;
+    }
+    var traffic = cluster.capability(Traffic.class);
+    return new LinkFacts(
+            services,
+            watch.isPresent()
+                ? watch.get().finish()
+                : traffic.map(LinkAudit::uses).orElse(List.of()),
+            traffic.isPresent() ? silenced(traffic.get()) : List.of(),
+            watch.isEmpty() && traffic.filter(Traffic::mayMissBypass).isPresent())
+        .addedTo(facts);
+  }
+
+  /** Returns what a custom backend reports, whose sockets cannot be sampled. */
+  private static List<LinkUse> uses(Traffic traffic) {
+    var uses = new ArrayList<LinkUse>();
+    traffic
+        .requests()
+        .forEach(
+            (link, count) ->
+                uses.add(new LinkUse(link.from(), link.to(), count, List.of(), 0, false, false)));
+    return uses;
+  }
+
+  /** Waits until the nodes have given up their silenced connections, or one has waited too long. */
+  private List<LinkFacts.Silenced> silenced(Traffic traffic) {
+    var first = unanswered(traffic);
+    var last = first;
+    long end = System.nanoTime() + timeLimit().toNanos();
+    while (!last.isEmpty()
+        && last.values().stream().allMatch(ages -> overdue(ages) == 0)
+        && System.nanoTime() - end < 0) {
+      Waiting.pause(POLL);
+      last = unanswered(traffic);
+    }
+    var silenced = new ArrayList<LinkFacts.Silenced>();
+    for (var link : first.entrySet()) {
+      var left = last.getOrDefault(link.getKey(), List.of());
+      var longest = Collections.max(overdue(left) > 0 ? left : link.getValue());
+      silenced.add(
+          new LinkFacts.Silenced(
+              link.getKey().from(),
+              link.getKey().to(),
+              link.getValue().size(),
+              overdue(left),
+              longest));
+    }
+    return silenced;
+  }
+
+  private long overdue(List<Duration> ages) {
+    return ages.stream().filter(age -> age.compareTo(timeLimit()) >= 0).count();
+  }
+
+  /** The timeouts of the test's own clients are not under test. */
+  private static Map<Link, List<Duration>> unanswered(Traffic traffic) {
+    var ofNodes = new HashMap<>(traffic.unanswered());
+    ofNodes.keySet().removeIf(link -> link.from().equals(Network.CLIENTS));
+    return ofNodes;
   }
 
   @Override
-  public void close() {}
-
-  /** Returns the notes. The cluster must still be open. */
-  static List<String> of(Cluster cluster, History history, Map<String, String> kinds) {
-    var notes = new ArrayList<String>();
-    if (kinds.containsKey("silence") || kinds.containsKey("lose-responses")) {
-      cluster.capability(Traffic.class).ifPresent(all -> notes.addAll(hung(all.unanswered())));
-    }
-    var services = cluster.capability(Services.class);
-    // Only a plan with an agenda is expected to cover the links between services.
-    if (services.isPresent()
-        && history.stream().anyMatch(op -> op.isNemesis() && op.f().equals(PlanMarks.AGENDA))) {
-      var disturbed =
-          FaultTimeline.of(history, kinds).faults().stream()
-              .flatMap(fault -> fault.targets().links().stream())
-              .map(link -> new Link(link.from(), link.to()))
-              .collect(Collectors.toSet());
-      notes.addAll(spared(cluster, services.get().all(), disturbed));
-    }
-    return notes;
-  }
-
-  static List<String> hung(Map<Link, List<Duration>> unanswered) {
-    var links = new ArrayList<String>();
-    unanswered.forEach(
-        (link, ages) -> {
-          var old = ages.stream().filter(age -> age.compareTo(SUSPICIOUS) >= 0).toList();
-          if (!old.isEmpty()) {
-            links.add(
-                "%d on %s->%s for up to %d s"
-                    .formatted(
-                        old.size(), link.from(), link.to(), Collections.max(old).toSeconds()));
-          }
-        });
-    Collections.sort(links);
-    return links.isEmpty()
-        ? List.of()
-        : List.of(
-            "Silenced connections were still waiting for a response when the run ended: "
-                + String.join(", ", links)
-                + ". Their socket timeout is longer than that, or missing.");
-  }
-
-  private static List<String> spared(Cluster cluster, List<Member> all, Set<Link> disturbed) {
-    var used = cluster.capability(Traffic.class).map(Traffic::ever).orElse(Set.of());
-    var declared = new ArrayList<String>();
-    var notes = new ArrayList<String>();
-    for (Member from : all) {
-      for (Member to : all) {
-        if (from.equals(to) || joins(disturbed, from, to) || joins(disturbed, to, from)) {
-          continue;
-        }
-        String link = from.name() + "->" + to.name();
-        if (from.dependencies().contains(to.name())) {
-          // A job has ended before the faults begin.
-          if (!from.isJob()) {
-            declared.add(link);
-          }
-        } else if (joins(used, from, to) && isOthersDependency(to, from, all)) {
-          notes.add(
-              "The link %s was used, but had no faults: declare it with dependsOn or depends_on."
-                  .formatted(link));
-        }
-      }
-    }
-    if (!declared.isEmpty()) {
-      notes.add(
-          "These declared links had no faults: "
-              + String.join(", ", declared)
-              + ". Plan.dependenciesOf tests the links of one service; give each service a plan.");
-    }
-    return notes;
-  }
-
-  private static boolean joins(Set<Link> links, Member from, Member to) {
-    return links.stream()
-        .anyMatch(link -> from.nodes().contains(link.from()) && to.nodes().contains(link.to()));
-  }
-
-  /** Traffic includes responses, so only a service with dependencies counts as the caller. */
-  private static boolean isOthersDependency(Member to, Member from, List<Member> all) {
-    return !from.dependencies().isEmpty()
-        && !to.dependencies().contains(from.name())
-        && all.stream().anyMatch(one -> one.dependencies().contains(to.name()));
+  public void close() {
+    watch.ifPresent(SocketWatch::close);
   }
 }

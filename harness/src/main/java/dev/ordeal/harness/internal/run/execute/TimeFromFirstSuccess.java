@@ -11,14 +11,18 @@ import java.time.Duration;
  * first successful operation, so that a system that starts slowly does not use up the time meant
  * for faults. If no operation succeeds, the limit counts from the start of the trial.
  */
-record TimeFromFirstSuccess(Generator work, Duration time) implements Generator {
+record TimeFromFirstSuccess(Generator work, Duration time, int agendas) implements Generator {
+  TimeFromFirstSuccess(Generator work, Duration time) {
+    this(work, time, 0);
+  }
+
   @Override
   public Next next(Context context) {
     long end = time.toNanos();
     if (context.time() >= end) {
       return new Exhausted();
     }
-    Next next = work.next(context).withRest(rest -> new TimeFromFirstSuccess(rest, time));
+    Next next = work.next(context).withRest(rest -> new TimeFromFirstSuccess(rest, time, agendas));
     if (next instanceof Pending pending) {
       return new Pending(Math.min(pending.wake(), end), pending.rest());
     }
@@ -29,7 +33,7 @@ record TimeFromFirstSuccess(Generator work, Duration time) implements Generator 
   public Generator update(Context context, Op event) {
     Generator updated = work.update(context, event);
     return event.type() == Op.Type.OK && !Observers.isObservation(event.f())
-        ? updated.timeLimit(time)
-        : new TimeFromFirstSuccess(updated, time);
+        ? new AgendaTimeLimit(updated, context.time(), time.toNanos(), agendas)
+        : new TimeFromFirstSuccess(updated, time, agendas + AgendaTimeLimit.opened(event));
   }
 }

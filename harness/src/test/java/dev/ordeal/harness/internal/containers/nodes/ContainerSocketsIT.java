@@ -11,9 +11,11 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.containers.TestNodes;
 import dev.ordeal.harness.cluster.testnode.TestNodeCommand;
-import dev.ordeal.harness.internal.nodes.DirectConnections;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.services.ServiceCluster;
+import dev.ordeal.harness.internal.sockets.LocalSockets;
+import dev.ordeal.harness.internal.sockets.NodeSockets;
+import dev.ordeal.harness.internal.sockets.SocketSample;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -54,21 +57,25 @@ class ContainerSocketsIT {
       assertThat(traffic.pastTheNetwork()).isEqualTo(direct);
       assertThat(traffic.mayMissBypass()).isFalse();
 
-      assertThat(DirectConnections.inNamespaces(ContainerSockets.tables(Proc.ABSENT, nodes)))
+      assertThat(views(nodes))
           .as("a remote engine, and an image without cat")
-          .isEqualTo(new DirectConnections(Set.of(), false));
+          .containsOnly(NodeSockets.View.HIDDEN);
 
       installCat(nodes);
-      assertThat(DirectConnections.inNamespaces(ContainerSockets.tables(Proc.ABSENT, nodes)))
-          .isEqualTo(new DirectConnections(direct, true));
+      assertThat(
+              new SocketSample(
+                      new LocalSockets(Proc.LOCAL), ContainerSockets.of(Proc.ABSENT, nodes))
+                  .bypassed())
+          .isEqualTo(direct);
 
       cluster.capability(Processes.class).orElseThrow().pause(on.node(1));
-      assertThat(
-              DirectConnections.inNamespaces(ContainerSockets.tables(Proc.ABSENT, nodes))
-                  .isComplete())
-          .isTrue();
+      assertThat(views(nodes)).containsOnly(NodeSockets.View.NAMESPACE);
       cluster.capability(Processes.class).orElseThrow().resume(on.node(1));
     }
+  }
+
+  private static Stream<NodeSockets.View> views(Map<String, NodeContainer> nodes) {
+    return ContainerSockets.of(Proc.ABSENT, nodes).values().stream().map(NodeSockets::view);
   }
 
   private static List<String> onlyN2Bypasses(NodePlace place) {

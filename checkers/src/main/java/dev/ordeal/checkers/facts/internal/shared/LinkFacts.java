@@ -1,0 +1,140 @@
+package dev.ordeal.checkers.facts.internal.shared;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What was measured about the links of a run.
+ *
+ * @param services the services except jobs; empty unless the cluster is a stack
+ * @param uses the links that are proxies
+ * @param silenced the requests that waited on silenced connections when the final phase ended
+ * @param mayMissBypass whether a backend without proxies reports that it cannot see all connections
+ */
+public record LinkFacts(
+    List<Service> services, List<LinkUse> uses, List<Silenced> silenced, boolean mayMissBypass) {
+  /** The subject that stands for the links of the clients. */
+  public static final String CLIENTS = "clients";
+
+  /** The subject that stands for the links between nodes that belong to no named service. */
+  public static final String NODES = "nodes";
+
+  /** The facts of a run whose links were not measured. */
+  public static final LinkFacts NONE = new LinkFacts(List.of(), List.of(), List.of(), false);
+
+  private static final String KEY = "links";
+
+  /** A service, its nodes, and the services to which it declares links. */
+  public record Service(String name, List<String> nodes, List<String> dependencies) {
+    private Map<String, Object> plain() {
+      return new TreeMap<>(Map.of("name", name, "nodes", nodes, "dependencies", dependencies));
+    }
+
+    private static Service of(PlainFields fields) {
+      return new Service(fields.text("name"), fields.texts("nodes"), fields.texts("dependencies"));
+    }
+  }
+
+  /**
+   * The silenced connections of a link on which the sender waited for a response.
+   *
+   * @param waiting their number when the final phase ended
+   * @param hung the number that the sender did not close within the time limit
+   * @param longest the longest wait that was observed
+   */
+  public record Silenced(String from, String to, long waiting, long hung, Duration longest) {
+    private Map<String, Object> plain() {
+      return new TreeMap<>(
+          Map.of(
+              "from",
+              from,
+              "to",
+              to,
+              "waiting",
+              waiting,
+              "hung",
+              hung,
+              "longest-ms",
+              longest.toMillis()));
+    }
+
+    private static Silenced of(PlainFields fields) {
+      return new Silenced(
+          fields.text("from"),
+          fields.text("to"),
+          fields.number("waiting"),
+          fields.number("hung"),
+          Duration.ofMillis(fields.number("longest-ms")));
+    }
+  }
+
+  /** Returns the measurements of a run, if it has any. */
+  public static Optional<LinkFacts> in(RecordedFacts recorded) {
+    return Optional.ofNullable(recorded.measurements().get(KEY))
+        .map(PlainFields::of)
+        .map(
+            fields ->
+                new LinkFacts(
+                    fields.each("services", Service::of),
+                    fields.each("uses", LinkUse::of),
+                    fields.each("silenced", Silenced::of),
+                    fields.flag("may-miss-bypass")));
+  }
+
+  /** Returns a copy of the recorded facts with these measurements. */
+  public RecordedFacts addedTo(RecordedFacts recorded) {
+    var plain = new LinkedHashMap<String, Object>();
+    plain.put("services", services.stream().map(Service::plain).toList());
+    plain.put("uses", uses.stream().map(LinkUse::plain).toList());
+    plain.put("silenced", silenced.stream().map(Silenced::plain).toList());
+    plain.put("may-miss-bypass", mayMissBypass);
+    return recorded.with(KEY, plain);
+  }
+
+  /** Returns the subjects of the links that some services declare, such as {@code app->db}. */
+  public static List<String> declaredBy(List<Service> services) {
+    return services.stream()
+        .flatMap(
+            from ->
+                services.stream()
+                    .filter(to -> from.dependencies().contains(to.name()))
+                    .map(to -> from.name() + "->" + to.name()))
+        .toList();
+  }
+
+  /** Returns the service of a node; empty for a job, and outside a stack. */
+  public Optional<Service> serviceOf(String node) {
+    return services.stream().filter(one -> one.nodes().contains(node)).findFirst();
+  }
+
+  /**
+   * Returns the subject of the obligation that covers both directions between two ends. Replicas
+   * share one, and the service that calls the other comes first.
+   */
+  public String subject(String one, String other) {
+    if (one.equals(CLIENTS) || other.equals(CLIENTS)) {
+      return CLIENTS;
+    }
+    if (services.isEmpty()) {
+      return NODES;
+    }
+    Service first = serviceOf(one).orElse(new Service(one, List.of(), List.of()));
+    Service second = serviceOf(other).orElse(new Service(other, List.of(), List.of()));
+    int lead = rank(first, second) - rank(second, first);
+    return lead > 0 || (lead == 0 && first.name().compareTo(second.name()) < 0)
+        ? first.name() + "->" + second.name()
+        : second.name() + "->" + first.name();
+  }
+
+  private int rank(Service from, Service to) {
+    boolean calls =
+        uses.stream()
+            .filter(LinkUse::isUsed)
+            .anyMatch(use -> from.nodes().contains(use.from()) && to.nodes().contains(use.to()));
+    return from.dependencies().contains(to.name()) ? 2 : calls ? 1 : 0;
+  }
+}

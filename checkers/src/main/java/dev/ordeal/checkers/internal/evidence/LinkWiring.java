@@ -1,0 +1,145 @@
+package dev.ordeal.checkers.internal.evidence;
+
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Gap.Cause;
+import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
+import dev.ordeal.checkers.facts.internal.shared.LinkUse;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTargets.Link;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Decides whether the real traffic passed through the proxies that some faults disturbed.
+ *
+ * @param successes the successful operations of the load
+ * @param observations the calls of observers, each of which may open a direct connection
+ */
+record LinkWiring(LinkFacts links, long successes, long observations) {
+  static LinkWiring of(LinkFacts links, History history) {
+    long successes = 0;
+    long observations = 0;
+    for (int at = 0; at < history.size() && !links.uses().isEmpty(); at++) {
+      successes += history.type(at) == Op.Type.OK && Observers.isLoad(history, at) ? 1 : 0;
+      observations +=
+          history.type(at) == Op.Type.INVOKE && Observers.isObservation(history.f(at)) ? 1 : 0;
+    }
+    return new LinkWiring(links, successes, observations);
+  }
+
+  /** Returns a finding if traffic bypassed the links of a subject, or may have. */
+  Optional<Gap> gap(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
+    var disturbed =
+        faults.stream()
+            .flatMap(fault -> fault.targets().links().stream())
+            .collect(Collectors.toSet());
+    var targeted =
+        uses.stream()
+            .filter(
+                use ->
+                    disturbed.contains(new Link(use.from(), use.to()))
+                        || disturbed.contains(new Link(use.to(), use.from())))
+            .toList();
+    var direct =
+        targeted.stream()
+            .filter(use -> !use.directPorts().isEmpty())
+            .map(
+                use ->
+                    "%s to port %d of %s".formatted(use.from(), use.directPorts().get(0), use.to()))
+            .toList();
+    long requests = uses.stream().mapToLong(LinkUse::requests).sum();
+    if (!direct.isEmpty()) {
+      return Optional.of(
+          Gap.of(
+              Cause.LINK_BYPASSED,
+              subject,
+              "Direct connections bypassed %s, so faults missed them: %s."
+                  .formatted(name(subject), Agenda.listed(direct))));
+    }
+    return blindness(subject, faults, targeted)
+        .or(
+            () ->
+                targeted.stream()
+                    .filter(use -> isDoubtful(use, requests))
+                    .findFirst()
+                    .map(use -> doubt(use, requests)))
+        .map(
+            why ->
+                Gap.of(
+                    Cause.LINK_UNVERIFIED,
+                    subject,
+                    "It was not verified that the real traffic uses %s: %s."
+                        .formatted(name(subject), why)));
+  }
+
+  private Optional<String> blindness(
+      String subject, List<AppliedFault> faults, List<LinkUse> targeted) {
+    if (faults.stream().anyMatch(AppliedFault::isTrafficUnverified)) {
+      return Optional.of(
+          "the proxies do not report traffic. For containers, use ProxyServer.embedded()");
+    }
+    boolean isBlind =
+        !subject.equals(LinkFacts.CLIENTS)
+            && (links.mayMissBypass()
+                || faults.stream().anyMatch(AppliedFault::isBypassUnverified));
+    return targeted.stream()
+        .filter(use -> use.isHidden() && isCaller(use))
+        .map(LinkUse::from)
+        .findFirst()
+        .or(() -> Optional.of("the nodes").filter(any -> isBlind))
+        .map(
+            ("the sockets of %s could not be read. A process must run as this user, and a container"
+                    + " on a remote engine needs cat")
+                ::formatted);
+  }
+
+  /** A dependency has a proxy to its dependent as well, but is not expected to connect. */
+  private boolean isCaller(LinkUse use) {
+    return use.isUsed()
+        || links.services().isEmpty()
+        || links
+            .serviceOf(use.from())
+            .flatMap(
+                from ->
+                    links.serviceOf(use.to()).map(to -> from.dependencies().contains(to.name())))
+            .orElse(false);
+  }
+
+  /**
+   * A direct connection of unknown owner may be an observer's. It is doubtful if there is one for
+   * most operations, or if it lasts while most operations send nothing through the proxies.
+   */
+  private boolean isDoubtful(LinkUse use, long requests) {
+    boolean isSparse = 2 * requests < successes;
+    return isCaller(use)
+        && (isSparse
+            ? hasStrays(use) || use.isHeldDirectly()
+            : hasStrays(use) && !use.from().equals(LinkFacts.CLIENTS));
+  }
+
+  private boolean hasStrays(LinkUse use) {
+    return successes > 0 && 2 * (use.strays() - observations) > successes;
+  }
+
+  private String doubt(LinkUse use, long requests) {
+    String direct =
+        hasStrays(use)
+            ? use.strays() + " short connections went"
+            : "the test's JVM stayed connected";
+    return ("the proxies carried %d requests for %d operations, while %s directly to %s. Does it"
+            + " advertise its own address? If only test code connects directly, waive this")
+        .formatted(requests, successes, direct, use.to());
+  }
+
+  static String name(String subject) {
+    return switch (subject) {
+      case LinkFacts.CLIENTS -> "the links of the clients";
+      case LinkFacts.NODES -> "the links between the nodes";
+      default -> "the link " + subject;
+    };
+  }
+}

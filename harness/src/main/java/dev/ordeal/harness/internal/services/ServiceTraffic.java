@@ -1,0 +1,88 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.sockets.LocalSockets;
+import dev.ordeal.harness.internal.sockets.NodeSockets;
+import dev.ordeal.harness.internal.sockets.ProxiedLinks;
+import dev.ordeal.harness.internal.sockets.SocketSample;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The traffic that a cluster's proxies report, together with the connections that bypass them. */
+record ServiceTraffic(ClusterParts parts, Traffic proxied) implements Traffic, ProxiedLinks {
+  @Override
+  public Ear since(Duration ago) {
+    return proxied.since(ago);
+  }
+
+  @Override
+  public Set<Link> ever() {
+    return proxied.ever();
+  }
+
+  @Override
+  public boolean isAvoidable() {
+    return proxied.isAvoidable();
+  }
+
+  @Override
+  public Map<Link, List<Duration>> unanswered() {
+    return proxied.unanswered();
+  }
+
+  @Override
+  public Map<Link, Long> requests() {
+    return proxied.requests();
+  }
+
+  @Override
+  public Set<Link> pastTheNetwork() {
+    return sample().bypassed().stream().filter(parts.wiring()::carries).collect(Collectors.toSet());
+  }
+
+  @Override
+  public boolean mayMissBypass() {
+    return sample().nodes().entrySet().stream()
+        .filter(node -> parts.topology().of(node.getKey()).isStarted())
+        .anyMatch(node -> node.getValue().view() == NodeSockets.View.HIDDEN);
+  }
+
+  @Override
+  public SocketSample sample() {
+    var local = new LocalSockets(Proc.LOCAL);
+    var nodes = new TreeMap<String, NodeSockets>();
+    parts.hosts().forEach(host -> nodes.putAll(host.sockets(local)));
+    return new SocketSample(local, nodes);
+  }
+
+  @Override
+  public Map<InetSocketAddress, String> entrances() {
+    var entrances = new HashMap<InetSocketAddress, String>();
+    for (Link link : requests().keySet()) {
+      if (!isContainer(link.to()) && !isContainer(Topology.proxySide(link.from(), link.to()))) {
+        for (String port : parts.topology().of(link.to()).ports()) {
+          var proxy = parts.wiring().entrance(link.from(), link.to(), port);
+          entrances.put(new InetSocketAddress(proxy.host(), proxy.port()), link.to());
+        }
+      }
+    }
+    return entrances;
+  }
+
+  private boolean isContainer(String node) {
+    return parts.topology().of(node).kind() == Runner.Kind.CONTAINERS;
+  }
+
+  @Override
+  public long lookups(String node) {
+    return parts.lookups(node).get();
+  }
+}

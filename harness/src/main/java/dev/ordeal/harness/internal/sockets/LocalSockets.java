@@ -1,0 +1,138 @@
+package dev.ordeal.harness.internal.sockets;
+
+import dev.ordeal.harness.internal.platform.Proc;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The TCP sockets in this JVM's network namespace at one moment, read without privileges. */
+public final class LocalSockets {
+  static final long THIS_JVM = ProcessHandle.current().pid();
+
+  private static final String SOCKET = "socket:[";
+
+  private final Proc proc;
+  private final boolean hasProc;
+  private final List<TcpSocket> all;
+  private final Map<InetAddress, Boolean> isLocal = new HashMap<>();
+
+  /** Reads the sockets. */
+  public LocalSockets(Proc proc) {
+    this.proc = proc;
+    this.hasProc = proc.exists();
+    this.all = hasProc ? TcpSocket.parse(TcpSocket.tables(proc, THIS_JVM)) : Lsof.sockets();
+  }
+
+  List<TcpSocket> all() {
+    return all;
+  }
+
+  /** Returns the sockets that some processes have open. */
+  public NodeSockets of(List<Long> pids) {
+    var keys = new HashSet<Long>();
+    // This JVM listens for its proxies, so an empty table is one that could not be read.
+    boolean isReadable = !all.isEmpty();
+    for (long pid : pids) {
+      isReadable &= addKeys(pid, keys);
+    }
+    var own = all.stream().filter(socket -> keys.contains(socket.key())).toList();
+    var ports = own.stream().filter(TcpSocket::isListening).map(TcpSocket::local).toList();
+    return new NodeSockets(
+        isReadable ? NodeSockets.View.PROCESSES : NodeSockets.View.HIDDEN, pids, own, ports);
+  }
+
+  /**
+   * Returns the sockets of the server at an address.
+   *
+   * @param earlier the processes that served it last; all processes are searched if they no longer
+   *     do
+   */
+  public NodeSockets ofServer(InetSocketAddress address, List<Long> earlier) {
+    var listeners =
+        all.stream()
+            .filter(socket -> socket.isListening() && leadsTo(address, socket.local()))
+            .map(TcpSocket::key)
+            .toList();
+    if (listeners.isEmpty()) {
+      return NodeSockets.unread(NodeSockets.View.HIDDEN);
+    } else if (holdsAny(THIS_JVM, listeners)) {
+      return NodeSockets.unread(NodeSockets.View.TEST_JVM);
+    }
+    var pids =
+        !earlier.isEmpty() && earlier.stream().allMatch(pid -> holdsAny(pid, listeners))
+            ? earlier
+            : ProcessHandle.allProcesses()
+                .map(ProcessHandle::pid)
+                .filter(pid -> holdsAny(pid, listeners))
+                .toList();
+    return pids.isEmpty() ? NodeSockets.unread(NodeSockets.View.HIDDEN) : of(pids);
+  }
+
+  private boolean holdsAny(long pid, List<Long> wanted) {
+    var keys = new HashSet<Long>();
+    return addKeys(pid, keys) && !Collections.disjoint(keys, wanted);
+  }
+
+  /** Returns whether a connection to an address reaches a listener of this machine. */
+  boolean leadsTo(InetSocketAddress address, InetSocketAddress listener) {
+    return address.equals(listener)
+        || (address.getPort() == listener.getPort()
+            && !address.isUnresolved()
+            && listener.getAddress().isAnyLocalAddress()
+            && isLocal.computeIfAbsent(address.getAddress(), LocalSockets::isOfThisMachine));
+  }
+
+  private static boolean isOfThisMachine(InetAddress host) {
+    try {
+      return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
+    } catch (SocketException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  /** Returns false if the process is running but may not be inspected. */
+  private boolean addKeys(long pid, Set<Long> keys) {
+    if (!hasProc) {
+      keys.add(pid);
+      return true;
+    }
+    Path folder = proc.of(pid).resolve("fd");
+    String[] descriptors = folder.toFile().list();
+    boolean isReadable = false;
+    for (String descriptor : descriptors == null ? new String[0] : descriptors) {
+      var target = target(folder.resolve(descriptor));
+      isReadable |= target.isPresent();
+      target.flatMap(LocalSockets::key).ifPresent(keys::add);
+    }
+    // A process that has ended has no command line, even while it is a zombie.
+    return isReadable || proc.lines(pid + "/cmdline").isEmpty();
+  }
+
+  /** Returns what a file descriptor refers to, or empty if it is closed or may not be read. */
+  static Optional<String> target(Path descriptor) {
+    try {
+      return Optional.of(Files.readSymbolicLink(descriptor).toString());
+    } catch (IOException closed) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the key of a descriptor's target, if that is a socket. */
+  static Optional<Long> key(String target) {
+    return target.startsWith(SOCKET)
+        ? Optional.of(Long.parseLong(target, SOCKET.length(), target.length() - 1, 10))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,47 @@
+package dev.ordeal.harness.internal.sockets;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The TCP sockets of a node at one moment.
+ *
+ * @param pids its processes, if they share this JVM's network namespace
+ * @param addresses where it is reached without a proxy; port 0 stands for all ports of a host
+ */
+public record NodeSockets(
+    View view, List<Long> pids, List<TcpSocket> sockets, List<InetSocketAddress> addresses) {
+  /** How the sockets of a node are told from all others. */
+  public enum View {
+    /** By its network namespace, whose table also has its closed connections. */
+    NAMESPACE,
+    /** By the file descriptors of its processes. */
+    PROCESSES,
+    /** Not at all, because it shares a process with the proxies and the observers. */
+    TEST_JVM,
+    /** Not at all, because they cannot be read. */
+    HIDDEN
+  }
+
+  /** Returns a node of which no socket is known. */
+  public static NodeSockets unread(View view) {
+    return new NodeSockets(view, List.of(), List.of(), List.of());
+  }
+
+  /** Returns a node with a table of its own. Its loopback interface leads to no other node. */
+  public static NodeSockets inNamespace(List<String> table) {
+    var outward =
+        TcpSocket.parse(table).stream()
+            .filter(socket -> !socket.local().getAddress().isLoopbackAddress())
+            .toList();
+    return new NodeSockets(View.NAMESPACE, List.of(), outward, List.of());
+  }
+
+  /** Returns a copy that is also reached at the given addresses. */
+  public NodeSockets at(List<InetSocketAddress> more) {
+    var resolved = more.stream().filter(address -> !address.isUnresolved());
+    return new NodeSockets(
+        view, pids, sockets, Stream.concat(resolved, addresses.stream()).toList());
+  }
+}

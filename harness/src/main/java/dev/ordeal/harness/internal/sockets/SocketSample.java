@@ -1,0 +1,75 @@
+package dev.ordeal.harness.internal.sockets;
+
+import dev.ordeal.harness.cluster.Grudge.Link;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The sockets of this machine and of a cluster's nodes at one moment. */
+public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
+  /** A TCP connection. */
+  record Connection(InetSocketAddress client, InetSocketAddress server) {
+    static Connection openedBy(TcpSocket socket) {
+      return new Connection(socket.local(), socket.remote());
+    }
+
+    static Connection acceptedBy(TcpSocket socket) {
+      return new Connection(socket.remote(), socket.local());
+    }
+  }
+
+  /** Returns the node that an address reaches without a proxy. */
+  Optional<String> nodeAt(InetSocketAddress address) {
+    // Running services may share a process, so the earlier address of a node is the better match.
+    String best = null;
+    int rank = Integer.MAX_VALUE;
+    for (var node : nodes.entrySet()) {
+      var addresses = node.getValue().addresses();
+      for (int i = 0; i < Math.min(rank, addresses.size()); i++) {
+        var own = addresses.get(i);
+        if (own.getPort() == 0
+            ? own.getAddress().equals(address.getAddress())
+            : local.leadsTo(address, own)) {
+          best = node.getKey();
+          rank = i;
+        }
+      }
+    }
+    return Optional.ofNullable(best);
+  }
+
+  /** Returns the links that an open connection bypasses. */
+  public Set<Link> bypassed() {
+    return Set.copyOf(direct(socket -> socket.key() != 0).values());
+  }
+
+  /** Returns the connections between nodes that some of their sockets show. */
+  Map<Connection, Link> direct(Predicate<TcpSocket> isWanted) {
+    var found = new HashMap<Connection, Link>();
+    nodes.forEach(
+        (name, node) -> {
+          var ports =
+              node.sockets().stream()
+                  .filter(TcpSocket::isListening)
+                  .map(socket -> socket.local().getPort())
+                  .collect(Collectors.toSet());
+          for (TcpSocket socket : node.sockets()) {
+            var peer = nodeAt(socket.remote()).filter(other -> !other.equals(name));
+            if (peer.isEmpty() || !isWanted.test(socket)) {
+              continue;
+            }
+            // Only the side that closes first remembers a connection, so both sides count.
+            if (ports.contains(socket.local().getPort())) {
+              found.put(Connection.acceptedBy(socket), new Link(peer.get(), name));
+            } else {
+              found.put(Connection.openedBy(socket), new Link(name, peer.get()));
+            }
+          }
+        });
+    return found;
+  }
+}

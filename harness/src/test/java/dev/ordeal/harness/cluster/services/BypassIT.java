@@ -1,0 +1,73 @@
+package dev.ordeal.harness.cluster.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.internal.sockets.ProxiedLinks;
+import dev.ordeal.harness.internal.sockets.SocketWatch;
+import dev.ordeal.harness.junit.RequiresContainers;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.wait.strategy.Wait;
+
+/** Tests that connections past the links are found for containers, also after they have closed. */
+@RequiresContainers
+@Tag("engine")
+@Tag("long")
+class BypassIT {
+  @TempDir private Path folder;
+
+  private static SocketWatch watch(Cluster cluster) {
+    return SocketWatch.start(cluster.capability(ProxiedLinks.class).orElseThrow());
+  }
+
+  private static List<String> bypassed(SocketWatch watch) throws InterruptedException {
+    return watch.finish().stream()
+        .filter(use -> !use.directPorts().isEmpty())
+        .map(use -> use.from() + "->" + use.to())
+        .toList();
+  }
+
+  @Test
+  void one_short_connection_between_containers_is_found() throws Exception {
+    var app = Callers.container("app", 7000).dependsOn(Callers.container("db", 7001));
+    try (var cluster = Callers.open(Stack.of(app), folder)) {
+      for (String address : List.of("db.node:7001", "db:7001")) {
+        try (var watch = watch(cluster)) {
+          assertThat(Callers.ask(cluster, "app", "call " + address)).isEqualTo("db");
+          assertThat(Caller.ask(Callers.node(cluster, "app").direct("db"), "name")).isEqualTo("db");
+
+          assertThat(bypassed(watch))
+              .isEqualTo(address.startsWith("db:") ? List.of() : List.of("app->db"));
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_process_that_uses_a_published_port_is_found(boolean isAdopted) throws Exception {
+    try (var db = new GenericContainer<>(Callers.IMAGE.build())) {
+      db.withCommand(Caller.class.getName(), "db", "0.0.0.0", "7001")
+          .withExposedPorts(7001)
+          .waitingFor(Wait.forLogMessage("listening\\s*", 1));
+      if (isAdopted) {
+        db.start();
+      }
+      try (var cluster =
+              Callers.open(
+                  Stack.of(Callers.process("app").dependsOn(Service.container("db", db))), folder);
+          var watch = watch(cluster)) {
+        Callers.ask(cluster, "app", "hold " + db.getHost() + ":" + db.getFirstMappedPort());
+
+        assertThat(bypassed(watch)).containsExactly("app->db");
+      }
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.ordeal.harness.internal.sockets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.internal.platform.Proc;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how socket tables are read and matched. */
+class SocketSampleTest {
+  private static final String LISTENER = "0: 00000000:1B58 00000000:0000 0A 0:0 0:0 0 0 0 1";
+
+  @TempDir private Path root;
+
+  private LocalSockets local() throws IOException {
+    Files.createFile(Files.createDirectory(root.resolve("self")).resolve("status"));
+    Files.writeString(
+        Files.createDirectories(root.resolve(LocalSockets.THIS_JVM + "/net")).resolve("tcp"),
+        LISTENER);
+    return new LocalSockets(new Proc(root));
+  }
+
+  private static NodeSockets container(String host, String... rows) {
+    return NodeSockets.inNamespace(List.of(rows)).at(List.of(new InetSocketAddress(host, 0)));
+  }
+
+  @Test
+  void an_unreadable_process_is_hidden_unless_it_has_ended() throws IOException {
+    var local = local();
+    var command = Files.createFile(Files.createDirectory(root.resolve("0")).resolve("cmdline"));
+    assertThat(local.of(List.of(0L)).view()).isEqualTo(NodeSockets.View.PROCESSES);
+
+    Files.writeString(command, "server");
+    assertThat(local.of(List.of(0L)).view()).isEqualTo(NodeSockets.View.HIDDEN);
+  }
+
+  @Test
+  void a_loopback_connection_in_a_container_reaches_no_other_node() throws IOException {
+    var app = container("10.0.0.1", "1: 0100007F:9C40 0100007F:1B58 01 0:0 0:0 0 0 0 2");
+    var db = container("10.0.0.2", LISTENER).at(List.of(new InetSocketAddress(7000)));
+
+    assertThat(new SocketSample(local(), Map.of("app", app, "db", db)).bypassed()).isEmpty();
+  }
+
+  @Test
+  void a_closed_connection_is_found_at_whichever_end_remembers_it() throws IOException {
+    var app = container("10.0.0.1", "1: 0100000A:9C40 0300000A:2000 06 0:0 0:0 0 0 0 0");
+    var db =
+        container(
+            "10.0.0.2",
+            LISTENER,
+            "1: 0200000A:1B58 0000000000000000FFFF00000100000A:9C41 06 0:0 0:0 0 0 0 0");
+    var sample =
+        new SocketSample(local(), Map.of("app", app, "db", db, "cache", container("10.0.0.3")));
+
+    assertThat(sample.direct(any -> true).values())
+        .containsExactlyInAnyOrder(new Link("app", "db"), new Link("app", "cache"));
+  }
+
+  @Test
+  void the_output_of_lsof_gives_each_socket_its_process() {
+    assertThat(Lsof.parse(List.of("p7", "f3", "n*:80", "n*:*", "p8", "n[::1]:5000->[::1]:80")))
+        .containsExactly(
+            new TcpSocket(
+                new InetSocketAddress("0.0.0.0", 80), new InetSocketAddress("0.0.0.0", 0), 7),
+            new TcpSocket(new InetSocketAddress("::1", 5000), new InetSocketAddress("::1", 80), 8));
+  }
+}

@@ -1,0 +1,88 @@
+package dev.ordeal.systems.links;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A server that stores ids, with one line per request: {@code add ID}, {@code ids}, and {@code
+ * ports}, which advertises its main port and a second one that Ordeal does not know.
+ */
+public final class Ledger {
+  private final Set<String> ids = ConcurrentHashMap.newKeySet();
+  private final List<ServerSocket> servers;
+
+  Ledger(int port) throws IOException {
+    var host = InetAddress.getLoopbackAddress();
+    servers = List.of(new ServerSocket(port, 200, host), new ServerSocket(0, 200, host));
+    servers.forEach(server -> new Thread(() -> accept(server)).start());
+  }
+
+  /** Takes the main port. */
+  public static void main(String[] args) throws IOException {
+    var unused = new Ledger(Integer.parseInt(args[0]));
+  }
+
+  int port() {
+    return servers.get(0).getLocalPort();
+  }
+
+  void stop() throws IOException {
+    for (ServerSocket server : servers) {
+      server.close();
+    }
+  }
+
+  private void accept(ServerSocket server) {
+    try {
+      while (true) {
+        var socket = server.accept();
+        new Thread(() -> serve(socket)).start();
+      }
+    } catch (IOException closed) {
+      // The ledger has been stopped.
+    }
+  }
+
+  private void serve(Socket socket) {
+    try (socket) {
+      var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+      for (String line; (line = in.readLine()) != null; ) {
+        socket.getOutputStream().write((response(line) + "\n").getBytes(UTF_8));
+      }
+    } catch (IOException reset) {
+      // The client sees the connection end.
+    }
+  }
+
+  private String response(String request) {
+    if (request.startsWith("add ")) {
+      ids.addAll(List.of(request.substring("add ".length()).split(" ")));
+    }
+    return switch (request) {
+      case "ids" -> String.join(" ", ids);
+      case "ports" -> port() + " " + servers.get(1).getLocalPort();
+      default -> "ok";
+    };
+  }
+
+  /** Sends a request to a ledger, and returns the words of its response. */
+  static List<String> call(Socket socket, String request) throws IOException {
+    socket.getOutputStream().write((request + "\n").getBytes(UTF_8));
+    String line =
+        new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
+    if (line == null) {
+      throw new EOFException();
+    }
+    return line.isEmpty() ? List.of() : List.of(line.split(" "));
+  }
+}

@@ -1,0 +1,168 @@
+package dev.ordeal.systems.links;
+
+import static dev.ordeal.systems.links.LinkObligationsTest.LOSSES;
+import static dev.ordeal.systems.links.LinkObligationsTest.codes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.client.Client;
+import dev.ordeal.harness.cluster.services.FaultLink;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.nemesis.Plan;
+import dev.ordeal.systems.links.Forwarder.Trait;
+import dev.ordeal.workloads.Actions;
+import dev.ordeal.workloads.Effect;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests the obligations of links on real processes, with correct and with miswired applications.
+ */
+@Tag("long")
+@ExtendWith(OrdealExtension.class)
+class LinkObligationsTrial {
+  @Test
+  void an_outage_exposes_the_bug(Trial trial) {
+    Forwarders.trial(trial, Trait.LOSSY).run().assertAnomaly("lost-effect");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BYPASSES", "BYPASSES_TO_SECOND_PORT"})
+  void short_connections_past_the_link_are_found(Trait bypass, Trial trial) {
+    Run run =
+        Forwarders.trial(trial, bypass, Trait.NO_POOL).faults(LOSSES).time(ofSeconds(8)).run();
+
+    assertThat(codes(run))
+        .containsAnyOf("link-bypassed:app->ledger", "link-unverified:app->ledger");
+  }
+
+  @Test
+  void a_connection_for_each_request_meets_every_fault_beside_a_direct_observer(Trial trial) {
+    var orders =
+        Forwarders.orders()
+            .always(node -> Forwarders.ids(node).stream().filter(String::isBlank).toList());
+
+    Forwarders.trial(trial, Trait.NO_POOL)
+        .workload(orders)
+        .faults(Plan.dependenciesOf("app"))
+        .time(ofSeconds(20))
+        .run()
+        .assertValid();
+  }
+
+  @Test
+  void faults_are_repeated_until_they_meet_sparse_traffic(Trial trial) {
+    Forwarders.trial(trial, Trait.BATCHES)
+        .faults(Plan.parse("dependencies-of app but kill app, pause app"))
+        .time(ofSeconds(40))
+        .run()
+        .assertValid();
+  }
+
+  @Test
+  void everything_fits_one_dependency(Trial trial) {
+    Forwarders.trial(trial).faults(Plan.everything()).time(ofSeconds(25)).run().assertValid();
+  }
+
+  @Test
+  void a_pool_in_which_some_connections_hang_is_inconclusive(Trial trial) {
+    Run run =
+        Forwarders.trial(trial, Trait.NO_TIMEOUT)
+            .faults(Plan.parse("silence app->ledger, once for 1 s after 1 s"))
+            .recovery(ofSeconds(10))
+            .run();
+
+    assertThat(codes(run)).containsExactly("connections-hung:app->ledger");
+  }
+
+  @Test
+  void a_running_dependency_can_be_bypassed(Trial trial) throws IOException {
+    var ledger = new Ledger(0);
+    try {
+      var stack = Stack.of(Forwarders.app(running(ledger), Trait.BYPASSES));
+      assertThat(codes(Forwarders.trial(trial).on(stack).faults(LOSSES).run()))
+          .contains("link-bypassed:app->ledger");
+    } finally {
+      ledger.stop();
+    }
+  }
+
+  private static Service running(Ledger ledger) {
+    return Service.running("ledger", () -> "127.0.0.1:" + ledger.port()).probe(Forwarders.PING);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CACHES_PORT", "NO_POOL", "BYPASSES CACHES_PORT", "BYPASSES NO_POOL"})
+  void an_application_in_this_jvm_is_told_from_a_connected_observer(String names, Trial trial)
+      throws IOException {
+    var traits = Stream.of(names.split(" ")).map(Trait::valueOf).toList();
+    var ledger = new Ledger(0);
+    try (var link = FaultLink.between("app", running(ledger));
+        var observer = new Socket(InetAddress.getLoopbackAddress(), ledger.port())) {
+      var app = new Forwarder(0, link.address().port(), traits);
+      var stack = Stack.of(Service.running("app", app::address).dependsOn(link));
+      var orders =
+          Forwarders.orders().eventually(Effect.atMostOnce(() -> Ledger.call(observer, "ids")));
+      Run run =
+          Forwarders.trial(trial)
+              .on(stack)
+              .workload(orders)
+              .faults(LOSSES)
+              .time(ofSeconds(5))
+              .run();
+      app.stop();
+
+      if (traits.contains(Trait.BYPASSES)) {
+        assertThat(codes(run)).contains("link-unverified:app->ledger");
+      } else {
+        run.assertValid();
+      }
+    } finally {
+      ledger.stop();
+    }
+  }
+
+  @Test
+  void a_handshake_of_the_clients_does_not_show_that_they_use_their_links(Trial trial) {
+    Client.Connector connector =
+        node -> {
+          var direct = node.direct("ledger");
+          var socket = new Socket(direct.host(), direct.port());
+          var calls = new AtomicInteger();
+          return Client.on(
+                  "order",
+                  op -> {
+                    if (calls.getAndIncrement() % 10 == 0) {
+                      new Socket(node.address().getAddress(), node.address().getPort()).close();
+                    }
+                    Ledger.call(socket, "add " + op.value());
+                    return op.ok();
+                  })
+              .closing(socket);
+        };
+    var ledger = Service.java("ledger", Ledger.class).arguments("${port}").probe(Forwarders.PING);
+    Run run =
+        trial
+            .on(Stack.of(ledger))
+            .workload(
+                Actions.of("order", connector).eventually(Effect.exactlyOnce(Forwarders::ids)))
+            .faults(Plan.parse("partition clients, 1 s of every 2 s"))
+            .time(ofSeconds(7))
+            .run();
+
+    assertThat(codes(run)).contains("link-unverified:clients");
+  }
+}
