@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides whether the links of a run carried the real traffic and met their faults. */
 public final class LinkRule {
@@ -70,7 +71,10 @@ public final class LinkRule {
               declared.contains(name),
               faults.getOrDefault(name, List.of()),
               uses.getOrDefault(name, List.of()));
-      if (subject.faults.isEmpty()) {
+      var bypass = wiring.bypassed(name, timeline.faults(), subject.uses);
+      if (bypass.isPresent()) {
+        gaps.add(bypass.get());
+      } else if (subject.faults.isEmpty()) {
         checkSpared(subject);
       } else {
         checkDisturbed(subject);
@@ -82,8 +86,12 @@ public final class LinkRule {
   /** The links that share one obligation, with their faults and their traffic. */
   private record Subject(
       String name, boolean isDeclared, List<AppliedFault> faults, List<LinkUse> uses) {
+    boolean isUsed() {
+      return uses.stream().anyMatch(LinkUse::isUsed);
+    }
+
     boolean isIdle() {
-      return !uses.isEmpty() && uses.stream().noneMatch(LinkUse::isUsed);
+      return !uses.isEmpty() && !isUsed();
     }
   }
 
@@ -126,7 +134,7 @@ public final class LinkRule {
       notApplicable(subject, "its faults are declared withoutTraffic()");
       return;
     }
-    wiring.gap(subject.name, faults, subject.uses).ifPresent(gaps::add);
+    wiring.unverified(subject.name, faults, subject.uses).ifPresent(gaps::add);
     unconfirmed(subject, faults).ifPresent(gaps::add);
     long confirmed = faults.stream().filter(AppliedFault::isConfirmed).count();
     if (subject.isIdle()) {
@@ -153,10 +161,11 @@ public final class LinkRule {
       fault
           .namedShape()
           .filter(any -> !Agenda.isAuxiliary(fault, agendas))
+          .filter(any -> (subject.isDeclared && !links.services().isEmpty()) || hasTwoEnds(fault))
           .map(shape -> links.services().isEmpty() ? fault.kind() + " " + shape : fault.kind())
           .ifPresent(name -> groups.computeIfAbsent(name, any -> new ArrayList<>()).add(fault));
     }
-    if (groups.isEmpty() && subject.uses.stream().anyMatch(LinkUse::isUsed)) {
+    if (groups.isEmpty() && subject.isUsed()) {
       groups.put("any fault", faults);
     }
     // A fault of several links is confirmed by the traffic of one, which an idle link is not.
@@ -167,21 +176,36 @@ public final class LinkRule {
             group ->
                 group.stream().allMatch(this::isReportedByKind)
                     || (!isUnused && group.stream().anyMatch(AppliedFault::isConfirmed)));
-    return groups.values().stream()
-        .findFirst()
-        .map(
-            first ->
-                isUnused
-                    ? "It carried no traffic: is its address in use?"
-                    : "Last observation: " + first.get(first.size() - 1).probe().observation())
-        .map(
-            why ->
-                "Never confirmed on %s: %s. %s"
-                    .formatted(
-                        LinkWiring.name(subject.name),
-                        Agenda.listed(List.copyOf(groups.keySet())),
-                        FaultNotes.sentence(why)))
-        .map(text -> Gap.of(Cause.LINK_UNTESTED, subject.name, text));
+    if (groups.isEmpty()) {
+      return Optional.empty();
+    }
+    var first = groups.values().iterator().next();
+    AppliedFault last = first.get(first.size() - 1);
+    String why =
+        isUnused
+            ? "It carried no traffic: is its address in use?"
+            : "Last observation: " + last.probe().observation();
+    String text =
+        "Never confirmed on %s: %s. %s"
+            .formatted(
+                LinkFacts.name(subject.name),
+                Agenda.listed(List.copyOf(groups.keySet())),
+                FaultNotes.sentence(why));
+    // A link that is neither declared nor seen in use has no obligation of its own.
+    return Optional.of(
+        subject.isDeclared || subject.isUsed()
+            ? Gap.of(Cause.LINK_UNTESTED, subject.name, text)
+            : Gap.of(Cause.FAULT_UNCONFIRMED, last.kind(), text));
+  }
+
+  /** Returns whether a fault's links join just two services, or two nodes outside a stack. */
+  private boolean hasTwoEnds(AppliedFault fault) {
+    return fault.targets().links().stream()
+            .flatMap(link -> Stream.of(link.from(), link.to()))
+            .map(node -> links.serviceOf(node).map(LinkFacts.Service::name).orElse(node))
+            .distinct()
+            .count()
+        <= 2;
   }
 
   /** Outside a stack, a second finding would add nothing to that about the kind of fault. */

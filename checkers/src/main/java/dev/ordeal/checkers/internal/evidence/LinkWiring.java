@@ -11,7 +11,6 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.Observers;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Decides whether the real traffic passed through the proxies that some faults disturbed.
@@ -31,35 +30,39 @@ record LinkWiring(LinkFacts links, long successes, long observations) {
     return new LinkWiring(links, successes, observations);
   }
 
-  /** Returns a finding if traffic bypassed the links of a subject, or may have. */
-  Optional<Gap> gap(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
-    var disturbed =
-        faults.stream()
-            .flatMap(fault -> fault.targets().links().stream())
-            .collect(Collectors.toSet());
-    var targeted =
+  /**
+   * Returns a finding if a node bypassed a link that a fault selected or could have. Random shapes
+   * prefer the links with traffic, and so avoid just those that are bypassed.
+   */
+  Optional<Gap> bypassed(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
+    return LinkFacts.bypass(
+        subject,
         uses.stream()
+            .filter(use -> !use.directPorts().isEmpty())
             .filter(
                 use ->
-                    disturbed.contains(new Link(use.from(), use.to()))
-                        || disturbed.contains(new Link(use.to(), use.from())))
-            .toList();
-    var direct =
-        targeted.stream()
-            .filter(use -> !use.directPorts().isEmpty())
-            .map(
-                use ->
-                    "%s to port %d of %s".formatted(use.from(), use.directPorts().get(0), use.to()))
+                    faults.stream()
+                        .anyMatch(
+                            fault ->
+                                !fault.needsNoTraffic()
+                                    && (disturbs(fault, use)
+                                        || fault.maySelect(use.from(), use.to()))))
+            .toList());
+  }
+
+  private static boolean disturbs(AppliedFault fault, LinkUse use) {
+    var disturbed = fault.targets().links();
+    return disturbed.contains(new Link(use.from(), use.to()))
+        || disturbed.contains(new Link(use.to(), use.from()));
+  }
+
+  /** Returns a finding if traffic may have bypassed the disturbed links of a subject unseen. */
+  Optional<Gap> unverified(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
+    var targeted =
+        uses.stream()
+            .filter(use -> faults.stream().anyMatch(fault -> disturbs(fault, use)))
             .toList();
     long requests = uses.stream().mapToLong(LinkUse::requests).sum();
-    if (!direct.isEmpty()) {
-      return Optional.of(
-          Gap.of(
-              Cause.LINK_BYPASSED,
-              subject,
-              "Direct connections bypassed %s, so faults missed them: %s."
-                  .formatted(name(subject), Agenda.listed(direct))));
-    }
     return blindness(subject, faults, targeted)
         .or(
             () ->
@@ -73,7 +76,7 @@ record LinkWiring(LinkFacts links, long successes, long observations) {
                     Cause.LINK_UNVERIFIED,
                     subject,
                     "It was not verified that the real traffic uses %s: %s."
-                        .formatted(name(subject), why)));
+                        .formatted(LinkFacts.name(subject), why)));
   }
 
   private Optional<String> blindness(
@@ -133,13 +136,5 @@ record LinkWiring(LinkFacts links, long successes, long observations) {
     return ("the proxies carried %d requests for %d operations, while %s directly to %s. Does it"
             + " advertise its own address? If only test code connects directly, waive this")
         .formatted(requests, successes, direct, use.to());
-  }
-
-  static String name(String subject) {
-    return switch (subject) {
-      case LinkFacts.CLIENTS -> "the links of the clients";
-      case LinkFacts.NODES -> "the links between the nodes";
-      default -> "the link " + subject;
-    };
   }
 }

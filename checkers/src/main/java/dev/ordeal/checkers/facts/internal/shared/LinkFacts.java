@@ -1,6 +1,8 @@
 package dev.ordeal.checkers.facts.internal.shared;
 
+import dev.ordeal.checkers.Gap;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +106,39 @@ public record LinkFacts(
                     .filter(to -> from.dependencies().contains(to.name()))
                     .map(to -> from.name() + "->" + to.name()))
         .toList();
+  }
+
+  /**
+   * Returns a finding for each bypassed link, with faults or without, except those of some nodes.
+   */
+  public List<Gap> bypasses(Collection<String> exempt) {
+    return uses.stream()
+        .filter(use -> !exempt.contains(use.from()) && !exempt.contains(use.to()))
+        .flatMap(use -> bypass(subject(use.from(), use.to()), List.of(use)).stream())
+        .toList();
+  }
+
+  /** Returns a finding if some of the links of a subject had direct connections. */
+  public static Optional<Gap> bypass(String subject, List<LinkUse> uses) {
+    var direct = uses.stream().filter(use -> !use.directPorts().isEmpty()).toList();
+    String others = direct.size() > 1 ? ", and " + (direct.size() - 1) + " more" : "";
+    return direct.stream()
+        .findFirst()
+        .map(
+            use ->
+                "Direct connections bypassed %s, so faults missed them: %s to port %d of %s%s."
+                    .formatted(
+                        name(subject), use.from(), use.directPorts().get(0), use.to(), others))
+        .map(text -> Gap.of(Gap.Cause.LINK_BYPASSED, subject, text));
+  }
+
+  /** Returns a subject as part of a sentence. */
+  public static String name(String subject) {
+    return switch (subject) {
+      case CLIENTS -> "the links of the clients";
+      case NODES -> "the links between the nodes";
+      default -> "the link " + subject;
+    };
   }
 
   /** Returns the service of a node; empty for a job, and outside a stack. */

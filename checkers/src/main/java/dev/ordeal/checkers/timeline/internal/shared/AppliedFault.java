@@ -94,6 +94,11 @@ public record AppliedFault(
     return NemesisValue.of(injection.value()).namedShape();
   }
 
+  /** Returns whether its random shape could have selected the link between two nodes. */
+  public boolean maySelect(String one, String other) {
+    return !targets.links().isEmpty() && NemesisValue.of(injection.value()).maySelect(one, other);
+  }
+
   /** Returns whether it can make a node lose data on disk. */
   public boolean losesDiskData() {
     return LOSE_DISK_DATA.contains(kind) && !isAppliedAsKill();

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ public final class NemesisValue {
   private static final Set<String> BOOKKEEPING = Set.of(LATE, DRAW, "unverified");
   private static final Pattern NAMED_ENDS =
       Pattern.compile("(?!rest(->|\\|)).+(->|\\|)(?!rest$).+");
+  private static final Pattern ANY_ENDS = Pattern.compile("(?!clients$|halves$)[^|>]+");
   private static final Pattern MILLIS = Pattern.compile("([0-9]{1,12}) ms");
   private static final long MAX_LATE_MILLIS = Duration.ofDays(365).toMillis();
 
@@ -86,11 +88,21 @@ public final class NemesisValue {
 
   /** Returns the shape of a link fault, if it names both ends of its links. */
   Optional<String> namedShape() {
+    return shapes().filter(NAMED_ENDS.asMatchPredicate()).findFirst();
+  }
+
+  /** Returns whether a link fault's shape names no node, and does not exempt these two. */
+  boolean maySelect(String one, String other) {
+    var exempt = List.of(text("exempt").orElse("").split(","));
+    return shapes().anyMatch(ANY_ENDS.asMatchPredicate())
+        && !exempt.contains(one)
+        && !exempt.contains(other);
+  }
+
+  private Stream<String> shapes() {
     return fields.entrySet().stream()
         .filter(field -> field.getValue() instanceof Map<?, ?>)
-        .map(field -> String.valueOf(field.getKey()))
-        .filter(NAMED_ENDS.asMatchPredicate())
-        .findFirst();
+        .map(field -> String.valueOf(field.getKey()));
   }
 
   boolean isTrafficUnverified() {

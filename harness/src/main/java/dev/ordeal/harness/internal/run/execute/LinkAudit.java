@@ -9,7 +9,6 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Traffic;
-import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.sockets.SocketWatch;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** Declares what a run must show about its links, and measures how the system uses them. */
 final class LinkAudit implements AutoCloseable {
@@ -54,7 +54,9 @@ final class LinkAudit implements AutoCloseable {
             && (proxies.isPresent()
                 || !services.isEmpty()
                 || cluster.capability(Traffic.class).filter(Traffic::isAvoidable).isPresent());
-    this.watch = proxies.filter(any -> isNeeded).map(SocketWatch::start);
+    // An exploration must learn of a bypass even from a run that has no link fault.
+    boolean hasDependencies = !LinkFacts.declaredBy(services).isEmpty();
+    this.watch = proxies.filter(any -> isNeeded || hasDependencies).map(SocketWatch::start);
   }
 
   /** Returns what the run must show about its links. */
@@ -76,7 +78,7 @@ final class LinkAudit implements AutoCloseable {
 
   /** Returns the facts with the measurements of a run that has reached its end. */
   RecordedFacts addedTo(RecordedFacts facts) throws InterruptedException {
-    if (!isNeeded) {
+    if (!isNeeded && watch.isEmpty()) {
       return facts;
     }
     var traffic = cluster.capability(Traffic.class);
@@ -102,14 +104,14 @@ final class LinkAudit implements AutoCloseable {
   }
 
   /** Waits until the nodes have given up their silenced connections, or one has waited too long. */
-  private List<LinkFacts.Silenced> silenced(Traffic traffic) {
+  private List<LinkFacts.Silenced> silenced(Traffic traffic) throws InterruptedException {
     var first = unanswered(traffic);
     var last = first;
     long end = System.nanoTime() + timeLimit().toNanos();
     while (!last.isEmpty()
         && last.values().stream().allMatch(ages -> overdue(ages) == 0)
         && System.nanoTime() - end < 0) {
-      Waiting.pause(POLL);
+      TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
       last = unanswered(traffic);
     }
     var silenced = new ArrayList<LinkFacts.Silenced>();

@@ -7,6 +7,7 @@ import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.generator.ProcessSet;
+import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import org.junit.jupiter.api.Test;
 
@@ -36,5 +37,19 @@ class TimeFromFirstSuccessTest {
   private static Context at(long seconds) {
     var processes = ProcessSet.of(1, false);
     return new Context(ofSeconds(seconds).toNanos(), processes, processes, 1);
+  }
+
+  @Test
+  void an_open_agenda_doubles_the_time_until_it_is_closed() {
+    Generator open = work.update(at(0), READ.ok()).update(at(1), agenda(true));
+
+    assertThat(open.next(at(19))).isInstanceOf(Generator.Emit.class);
+    assertThat(open.next(at(20))).isInstanceOf(Generator.Exhausted.class);
+    assertThat(open.update(at(12), agenda(false)).next(at(12)))
+        .isInstanceOf(Generator.Exhausted.class);
+  }
+
+  private static Op agenda(boolean isOpen) {
+    return History.parse("nemesis invoke agenda\nnemesis info agenda {open " + isOpen + "}").get(1);
   }
 }
