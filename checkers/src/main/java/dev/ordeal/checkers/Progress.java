@@ -2,6 +2,7 @@ package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.progress.ProgressExemptions;
+import dev.ordeal.checkers.internal.progress.Requests;
 import dev.ordeal.checkers.timeline.internal.shared.NemesisValue;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.FailureCause;
@@ -10,11 +11,13 @@ import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -37,8 +40,9 @@ import org.jspecify.annotations.Nullable;
  * indeterminate outcomes. Occasional timeouts, each of which starts a new process, therefore do not
  * hide a violation.
  *
- * <p>{@link #refusable} and {@link #contended} exempt further processes, which the verdict mentions
- * in a note.
+ * <p>{@link #refusable} and {@link #contended} exempt further processes, which the verdict lists as
+ * obligations that do not apply. In the history of a trial, the requests must also have gone
+ * unserved for the last half of the recovery time. Otherwise the verdict is unknown.
  *
  * <p>A history without a final phase is never invalid. It is valid if no fault is still active and
  * every client was served, and unknown otherwise.
@@ -156,7 +160,7 @@ public final class Progress implements Checker {
     var unserved = unserved(history, heal, attempts);
     unserved.keySet().removeIf(FailedStart.explainsProcess(history, satisfied > 0)::test);
     long late = attempts.values().stream().filter(Attempts::unsatisfied).count() - unserved.size();
-    List<String> notes = satisfied == 0 ? List.of() : removeExempt(history, heal, unserved);
+    List<String> exempt = satisfied == 0 ? List.of() : removeExempt(history, heal, unserved);
     var anomalies = new ArrayList<Anomaly>();
     unserved.forEach((process, tried) -> anomalies.add(noProgress(history, heal, process, tried)));
     var stats = new LinkedHashMap<String, @Nullable Object>();
@@ -169,7 +173,7 @@ public final class Progress implements Checker {
           ? Verdict.unknown(
                   Gap.Cause.NODE_NOT_REACHED, "no client could ever connect to request " + what)
               .withStats(stats)
-          : Verdict.of(anomalies).withStats(stats);
+          : ifStuck(history, unserved.keySet(), anomalies).withStats(stats);
     }
     if (satisfied == 0) {
       String why =
@@ -179,27 +183,56 @@ public final class Progress implements Checker {
       return Verdict.unknown(Gap.Cause.FINAL_STATE_UNKNOWN, why).withStats(stats);
     }
     String reason = satisfied + " processes completed " + f + " in the final phase";
-    var evidence = new Evidence(Map.of(), Map.of(), List.of(), notes);
+    var obligation = Obligation.open(Obligation.Kind.OPERATION, f + " by every client");
+    var evidence =
+        exempt.isEmpty()
+            ? Evidence.none()
+            : Evidence.of(List.of(obligation.notApplicable(String.join(" ", exempt))));
     return new Verdict(Validity.VALID, List.of(), reason, evidence, stats, Map.of());
   }
 
-  /** Removes the processes that a correct system may leave unserved, and returns notes on them. */
+  /** A trial must show that one of the processes, or all clients of its node, are stuck. */
+  private Verdict ifStuck(History history, Set<Integer> processes, List<Anomaly> anomalies) {
+    FinalWindow window = FinalWindow.in(history).orElse(null);
+    if (window == null) {
+      return Verdict.of(anomalies);
+    }
+    int nodes = Math.max(1, window.settings().nodes().size());
+    int[] finals =
+        history.invocations().filter(at -> at > window.heal() && history.f(at).equals(f)).toArray();
+    boolean isStuck =
+        processes.stream()
+            .flatMap(
+                one ->
+                    Stream.<IntPredicate>of(
+                        at -> history.process(at) == one,
+                        at -> history.process(at) % nodes == one % nodes))
+            .anyMatch(
+                row -> Requests.of(history, IntStream.of(finals).filter(row)).isStuck(window));
+    return isStuck
+        ? Verdict.of(anomalies)
+        : Verdict.unknown(
+            Gap.Cause.NODE_NOT_RECOVERED,
+            anomalies.get(0).because() + ", but the requests did not cover the recovery time");
+  }
+
+  /** Removes the processes that a correct system may leave unserved, and returns the reasons. */
   private List<String> removeExempt(History history, Op heal, Map<Integer, Attempts> unserved) {
     if (kind == Kind.PLAIN || unserved.isEmpty()) {
       return List.of();
     }
     var exemptions = new ProgressExemptions(history, heal, f);
-    var notes = new ArrayList<String>();
+    var reasons = new ArrayList<String>();
     remove(
             unserved,
             exemptions::isAtStandby,
             "their nodes rejected the requests, as a standby node would")
-        .ifPresent(notes::add);
+        .ifPresent(reasons::add);
     if (kind == Kind.CONTENDED) {
       String why = "other processes were still acquiring it when the recovery time ended";
-      remove(unserved, exemptions::isOutrun, why).ifPresent(notes::add);
+      remove(unserved, exemptions::isOutrun, why).ifPresent(reasons::add);
     }
-    return notes;
+    return reasons;
   }
 
   private Optional<String> remove(

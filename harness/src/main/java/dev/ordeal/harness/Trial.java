@@ -104,6 +104,7 @@ public final class Trial {
   private Observer observer = Observer.NONE;
   private List<SetupHook> hooks = List.of();
   private Optional<List<String>> fragileNodes = Optional.empty();
+  private Optional<List<String>> standbys = Optional.empty();
   private List<String> waivers = List.of();
 
   private Trial(String name) {
@@ -134,6 +135,7 @@ public final class Trial {
     observer = other.observer;
     hooks = other.hooks;
     fragileNodes = other.fragileNodes;
+    standbys = other.standbys;
     waivers = other.waivers;
   }
 
@@ -226,6 +228,15 @@ public final class Trial {
   }
 
   /**
+   * Returns a copy of this trial in which exactly the given nodes or services may end as standbys,
+   * which reject requests while another node serves them. Without arguments, every node must serve.
+   * By default, a node may be a standby if it never served concurrently with other nodes.
+   */
+  public Trial standbys(String... nodes) {
+    return with(trial -> trial.standbys = Optional.of(List.of(nodes)));
+  }
+
+  /**
    * Returns a copy of this trial that can be valid despite the given findings. The verdict lists
    * the obligations that were waived. By default, every finding makes a run inconclusive.
    *
@@ -283,8 +294,10 @@ public final class Trial {
 
   /**
    * Returns a copy of this trial with the given recovery time: the maximum duration of the final
-   * phase, which runs after all faults are healed. The default is 20 seconds. Only the write with
-   * which a ready-made workload checks that writes work again may follow later.
+   * phase, which runs after all faults are healed. The default is 20 seconds, extended to at most 5
+   * minutes while the system makes progress or the machine is busy. A time that is set here is not
+   * extended. Only the write with which a ready-made workload checks that writes work again may
+   * follow later.
    */
   public Trial recovery(Duration newRecovery) {
     return with(trial -> trial.recovery = Optional.of(newRecovery));
@@ -400,6 +413,7 @@ public final class Trial {
         checkerLimit.filter(limit -> limit.compareTo(stepTimeout) < 0).orElse(stepTimeout),
         hooks.stream().<TrialSettings.Hook>map(hook -> hook::run).toList(),
         fragileNodes,
+        standbys,
         waivers,
         store,
         quiet,

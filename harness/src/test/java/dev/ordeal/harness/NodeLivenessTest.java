@@ -169,8 +169,8 @@ class NodeLivenessTest {
 
   @Test
   void a_node_that_was_asked_for_less_than_the_recovery_time_is_no_violation() {
-    Run once = run(eachProcess(invoke("read")), failing(NOT_SENT, 99)).assertValid();
-    assertThat(once.text()).contains("note:        n2 was not seen to recover");
+    Run once = run(eachProcess(invoke("read")), failing(NOT_SENT, 99));
+    assertThat(once.text()).contains("is INCONCLUSIVE", "n2 was not seen to recover");
     assertThatThrownBy(() -> once.recoversWithin(ofSeconds(5)))
         .isInstanceOf(InconclusiveError.class);
     assertThat(run(POLLING.timeLimit(ofSeconds(4)), failing(NOT_SENT, 99)).outcome())

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.EvidenceOf;
 import dev.ordeal.checkers.Expectations;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.Run;
@@ -24,6 +25,7 @@ import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.cluster.simulated.SimulatedBackend;
 import dev.ordeal.harness.cluster.simulated.SimulatedHost;
 import dev.ordeal.harness.cluster.simulated.SimulatedNode;
+import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
 import java.io.IOException;
@@ -142,7 +144,11 @@ class CrashTest {
 
   @Test
   void a_first_crash_in_the_final_phase_is_followed_by_a_start() throws IOException {
-    assertSurvivedCrash(processes("", FINISH));
+    Run run = processes("", FINISH);
+    assertThat(run.verdict().evidence().causes())
+        .extracting(Gap::code)
+        .containsExactly("node-not-recovered:n1");
+    assertThat(Files.readString(run.directory().resolve("n1.log"))).contains("start 2 of n1");
   }
 
   @Test
@@ -192,6 +198,10 @@ class CrashTest {
 
   /** Runs a trial of one simulated node, whose incarnations throw after these times. */
   private Run throwingAfter(Duration... times) {
+    return throwing(times).run();
+  }
+
+  private Trial throwing(Duration... times) {
     var due = new ArrayDeque<>(List.of(times));
     var node =
         new SimulatedNode() {
@@ -210,9 +220,24 @@ class CrashTest {
             host.send(src, Map.of("type", "ok", "in_reply_to", body.get("msg_id")));
           }
         };
-    return connected(RpcClient.connector(ofSeconds(1)))
-        .on(SimulatedBackend.of(1, name -> node))
-        .run();
+    return connected(RpcClient.connector(ofSeconds(1))).on(SimulatedBackend.of(1, name -> node));
+  }
+
+  @Test
+  void a_simulated_node_that_crashes_after_its_last_response_has_not_recovered() {
+    var workload =
+        new Workload(
+            "crashing",
+            RpcClient.connector(ofSeconds(1)),
+            invoke(WORK).repeat().stagger(ofMillis(10)),
+            Generators.sequence(invoke(FINISH), Generators.sleep(ofSeconds(2))),
+            "progress",
+            new Progress(FINISH, "a response"));
+
+    Run run = throwing(ofSeconds(2)).workload(workload.ignoring(WORK)).run();
+
+    assertThat(run.text())
+        .contains("is INCONCLUSIVE", "n1 was not seen to recover: it crashed at 2.000s");
   }
 
   @Test

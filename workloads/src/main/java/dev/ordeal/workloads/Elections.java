@@ -72,7 +72,7 @@ public final class Elections {
         "election",
         connector,
         poll,
-        LeaderPolling.of(poll, within),
+        LeaderPolling.of(POLL, within),
         "election-" + promise + "-within-" + within.toMillis() + "ms",
         checker);
   }

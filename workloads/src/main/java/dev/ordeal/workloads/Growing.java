@@ -6,6 +6,7 @@ import static dev.ordeal.harness.generator.Generators.invoke;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.internal.FinalRead;
+import dev.ordeal.workloads.internal.Goal;
 import dev.ordeal.workloads.internal.Polling;
 import dev.ordeal.workloads.internal.WriteProbe;
 import java.time.Duration;
@@ -31,11 +32,11 @@ final class Growing {
   }
 
   static Generator finalPhase(String add, String read) {
-    return WriteProbe.after(finalReads(read), number -> Op.invoke(add, number));
+    return WriteProbe.following(finalReads(read), number -> Op.invoke(add, number));
   }
 
   /** Polls until all nodes return the same elements, including every acknowledged one. */
-  private static Generator finalReads(String read) {
+  private static Goal.Factory finalReads(String read) {
     return Polling.of(
         written ->
             List.of(

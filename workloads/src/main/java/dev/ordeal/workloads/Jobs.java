@@ -15,6 +15,7 @@ import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.internal.Backlog.Guarantee;
 import dev.ordeal.workloads.internal.Draining;
+import dev.ordeal.workloads.internal.Goal;
 import dev.ordeal.workloads.internal.WriteProbe;
 import java.time.Duration;
 import java.util.function.Function;
@@ -53,7 +54,7 @@ public final class Jobs {
 
   /** Returns a workload that checks that no job is lost and no job is delivered twice. */
   public static Workload once(Client.Connector connector) {
-    Generator end = Draining.of(Guarantee.ONCE, Duration.ZERO);
+    Goal.Factory end = Draining.of(Guarantee.ONCE, Duration.ZERO);
     return workload(connector, turn(Jobs::done), end, ServiceCheckers.jobsOnce());
   }
 
@@ -65,7 +66,7 @@ public final class Jobs {
    */
   public static Workload durable(Client.Connector connector) {
     Generator work = turn(LONG_PAUSE, Jobs::done);
-    Generator end = Draining.of(Guarantee.DURABLE, Duration.ZERO);
+    Goal.Factory end = Draining.of(Guarantee.DURABLE, Duration.ZERO);
     return workload(connector, work, end, ServiceCheckers.durableJobs());
   }
 
@@ -79,15 +80,15 @@ public final class Jobs {
    */
   public static Workload atLeastOnce(Client.Connector connector, Duration again) {
     Checker checker = ServiceCheckers.jobsAgainAfter(again);
-    Generator end = Draining.of(Guarantee.UNTIL_ACKNOWLEDGED, again);
+    Goal.Factory end = Draining.of(Guarantee.UNTIL_ACKNOWLEDGED, again);
     return workload(connector, turn(Jobs::mostlyDone), end, checker);
   }
 
   private static Workload workload(
-      Client.Connector connector, Generator work, Generator end, Checker checker) {
+      Client.Connector connector, Generator work, Goal.Factory end, Checker checker) {
     Generator puts = Numbered.ops((random, number, context) -> Op.invoke("enqueue", number));
     Generator all = any(puts.stagger(PACE), eachProcess(work.repeat()));
-    Generator probed = WriteProbe.after(end, number -> Op.invoke("enqueue", number));
+    Generator probed = WriteProbe.following(end, number -> Op.invoke("enqueue", number));
     return new Workload("jobs", connector, all, probed, checker.vocabulary().speaker(), checker);
   }
 

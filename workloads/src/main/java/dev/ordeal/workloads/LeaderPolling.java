@@ -1,91 +1,114 @@
 package dev.ordeal.workloads;
 
 import dev.ordeal.harness.generator.Context;
-import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalHeal;
+import dev.ordeal.history.internal.shared.FinalWindow;
+import dev.ordeal.workloads.internal.Goal;
+import dev.ordeal.workloads.internal.Schedule;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The generator for the final phase of the leader election workload, which polls every node for the
+ * The goal of the final phase of the leader election workload, which polls every node for the
  * current leader. Polling ends early once the nodes have agreed on a leader for the time {@code
  * stability}. Otherwise it ends when every client has received a response to a request sent after
  * {@code deadline}. A node that does not respond is polled until the recovery time is over.
  *
+ * @param pause the nanoseconds between two requests of a client
  * @param deadline when the nodes must agree, in nanoseconds since the trial began
  * @param stability for how many nanoseconds an agreement must last to end the phase early
  * @param views the state of each client, by process number modulo the number of clients
  * @param agreedSince when the current agreement began, or {@link #NEVER}
  */
 record LeaderPolling(
-    Generator poll, long deadline, long stability, Map<Integer, View> views, long agreedSince)
-    implements Generator {
+    long pause, long deadline, long stability, Map<Integer, View> views, long agreedSince)
+    implements Goal {
   private static final long NEVER = Long.MAX_VALUE;
 
   /**
    * One process.
    *
-   * @param begun when its last request began
+   * @param notBefore when its next request is due
    * @param result its last successful result, or null
    * @param isLate whether the request for that result began after the deadline
    */
-  record View(int process, long begun, @Nullable Map<?, ?> result, boolean isLate) {}
+  record View(int process, long notBefore, @Nullable Map<?, ?> result, boolean isLate) {}
 
-  static Generator of(Generator poll, Duration within) {
-    return context -> {
+  static Factory of(Duration pause, Duration within) {
+    return (history, schedule) -> {
+      FinalWindow window = schedule.window();
       // If clients do not cover all nodes, their agreement is not that of the cluster.
-      long stability =
-          context
-              .finalPhase()
-              .flatMap(phase -> FinalHeal.in(phase.history()))
-              .filter(heal -> !heal.nodes().isEmpty())
-              .map(heal -> heal.stability().toNanos())
-              .orElse(NEVER);
-      long deadline = context.time() + within.toNanos();
-      return new LeaderPolling(poll, deadline, stability, Map.of(), NEVER).next(context);
+      boolean isCovered = FinalHeal.in(history).filter(heal -> !heal.nodes().isEmpty()).isPresent();
+      return new LeaderPolling(
+          pause.toNanos(),
+          window.start() + within.toNanos(),
+          isCovered ? window.stability() : NEVER,
+          Map.of(),
+          NEVER);
     };
   }
 
-  @Override
-  public Next next(Context context) {
+  private boolean isComplete(Context context, Schedule schedule) {
     boolean isStable = agreedSince != NEVER && context.time() - agreedSince >= stability;
-    var current = context.processes().stream().mapToObj(process -> view(process, context)).toList();
-    if (current.stream().allMatch(view -> view.result != null && (isStable || view.isLate))) {
-      return context.free().size() == context.processes().size()
-          ? new Exhausted()
-          : new Pending(Long.MAX_VALUE, this);
-    }
-    return poll.next(context)
-        .withRest(rest -> new LeaderPolling(rest, deadline, stability, views, agreedSince));
+    return context.processes().stream()
+        .mapToObj(process -> view(process, schedule))
+        .allMatch(view -> view.result != null && (isStable || view.isLate));
   }
 
   @Override
-  public Generator update(Context context, Op event) {
-    if (event.isNemesis()) {
-      return this;
-    }
+  public boolean isReached(Context context, Schedule schedule) {
+    return context.free().size() == context.processes().size() && isComplete(context, schedule);
+  }
+
+  @Override
+  public Optional<Step> due(Context context, Schedule schedule) {
+    return context.free().stream()
+        .filter(process -> view(process, schedule).notBefore <= context.time())
+        .mapToObj(process -> new Step(Op.invoke("leader"), process, this))
+        .findFirst()
+        .filter(any -> !isComplete(context, schedule));
+  }
+
+  @Override
+  public LongStream alarms() {
+    return views.values().stream().mapToLong(View::notBefore);
+  }
+
+  @Override
+  public long stuckAt(FinalWindow window) {
+    return deadline + window.recovery() / 2;
+  }
+
+  @Override
+  public Goal after(Op invocation, Op completion, Schedule schedule) {
+    View view = view(completion.process(), schedule);
+    long next = invocation.time() + pause;
+    Map<?, ?> result = completion.value() instanceof Map<?, ?> map ? map : Map.of();
     var after = new HashMap<>(views);
-    View view = view(event.process(), context);
-    int slot = event.process() % context.processes().concurrency();
-    if (event.type() == Op.Type.INVOKE) {
-      after.put(slot, new View(view.process, event.time(), view.result, view.isLate));
-    } else if (event.type() == Op.Type.OK) {
-      Map<?, ?> result = event.value() instanceof Map<?, ?> map ? map : Map.of();
-      after.put(slot, new View(view.process, view.begun, result, view.begun > deadline));
-    }
-    boolean isAgreed = after.size() == context.processes().concurrency() && isAgreed(after);
-    long since = isAgreed ? Math.min(agreedSince, event.time()) : NEVER;
-    return new LeaderPolling(poll.update(context, event), deadline, stability, after, since);
+    after.put(
+        schedule.client(view.process),
+        completion.type() == Op.Type.OK
+            ? new View(view.process, next, result, invocation.time() > deadline)
+            : new View(view.process, next, view.result, view.isLate));
+    boolean isAgreed = after.size() == schedule.clients() && isAgreed(after);
+    return new LeaderPolling(
+        pause,
+        deadline,
+        stability,
+        after,
+        isAgreed ? Math.min(agreedSince, completion.time()) : NEVER);
   }
 
   /** A process that replaces another one starts without a result. */
-  private View view(int process, Context context) {
-    View known = views.get(process % context.processes().concurrency());
-    return known != null && known.process == process ? known : new View(process, 0, null, false);
+  private View view(int process, Schedule schedule) {
+    View known = views.getOrDefault(schedule.client(process), new View(process, 0, null, false));
+    return known.process == process ? known : new View(process, known.notBefore, null, false);
   }
 
   /** Returns whether one node leads, and no node names another leader. */

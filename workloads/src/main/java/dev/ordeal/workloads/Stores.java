@@ -161,7 +161,7 @@ public final class Stores {
         ring ? "ring" : "store",
         connector,
         probed(work),
-        WriteProbe.after(
+        WriteProbe.following(
             Polling.of(written -> finalReads(written, keys)),
             number -> Op.invoke("write", List.of(PROBED, number))),
         checkerName,

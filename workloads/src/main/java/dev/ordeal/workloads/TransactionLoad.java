@@ -9,6 +9,7 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
 import dev.ordeal.workloads.internal.FinalRead;
+import dev.ordeal.workloads.internal.Goal;
 import dev.ordeal.workloads.internal.Polling;
 import dev.ordeal.workloads.internal.WriteProbe;
 import dev.ordeal.workloads.internal.Written;
@@ -101,12 +102,13 @@ record TransactionLoad(
       String checkerName,
       Checker checker) {
     var decided = FinalRead.until(Op.invoke("doubts"), TransactionLoad::hasNoDoubts);
-    Generator end =
+    Goal.Factory end =
         Polling.of(
             written ->
                 Stream.concat(reads.apply(written), Stream.ofNullable(doubts ? decided : null))
                     .toList());
-    return new Workload(name, connector, work, WriteProbe.after(end, write), checkerName, checker);
+    return new Workload(
+        name, connector, work, WriteProbe.following(end, write), checkerName, checker);
   }
 
   private static boolean hasNoDoubts(@Nullable Object result) {

@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Checker;
-import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
@@ -28,7 +27,7 @@ public final class ActionCheckers {
       return Verdict.unknown(Gap.Cause.UNREADABLE_HISTORY, objection.get());
     }
     var parts = new LinkedHashMap<String, Verdict>();
-    parts.put("observers", observers(run));
+    parts.put("observers", new ObserverCheck(run).verdict());
     if (run.observers().stream().anyMatch(one -> !one.declared().rule().isInvariant())) {
       parts.put("effects", new EffectCheck(run).verdict());
     }
@@ -36,34 +35,12 @@ public final class ActionCheckers {
       parts.put("invariants", new InvariantCheck(run).verdict());
     }
     parts.put("progress", new ProgressCheck(run).verdict());
-    if (parts.values().stream().allMatch(part -> part.validity() == Verdict.Validity.VALID)) {
-      parts.put("observers", QuietCheck.verdict(run, run.end().orElseThrow()));
+    if (run.end()
+        .filter(end -> run.observers().stream().noneMatch(one -> one.after(end.heal()).isEmpty()))
+        .isPresent()) {
+      parts.put("quiet", QuietCheck.verdict(run, run.end().orElseThrow()));
     }
     return Verdict.compose(parts).withStats(stats(run));
-  }
-
-  /** Requires that every observer has read the final state. */
-  private static Verdict observers(ActionHistory run) {
-    for (Observed observer : run.observers()) {
-      if (observer.results().isEmpty()) {
-        return Verdict.unknown(
-            Gap.Cause.OBSERVER_FAILED, observer.declared().neverSucceeded(observer.lastError()));
-      }
-    }
-    if (run.end().isEmpty()) {
-      return EndPhase.untold("whether the effects and invariants are correct");
-    }
-    return run.observers().stream()
-        .filter(observer -> observer.after(run.end().get().heal()).isEmpty())
-        .findFirst()
-        .map(
-            observer ->
-                Verdict.unknown(
-                    Gap.Cause.OBSERVER_FAILED,
-                    ("the observer %s did not succeed after the final heal: %s. Check that what it"
-                            + " reads has restarted, or raise the recovery time")
-                        .formatted(observer.declared().name(), observer.lastError())))
-        .orElse(Verdict.valid());
   }
 
   private static Map<String, Long> stats(ActionHistory run) {
@@ -71,7 +48,9 @@ public final class ActionCheckers {
     stats.put("actions", (long) run.actions().size());
     stats.put(
         "observations", run.observers().stream().mapToLong(one -> one.results().size()).sum());
-    stats.put("failed observations", run.observers().stream().mapToLong(Observed::failures).sum());
+    stats.put(
+        "failed observations",
+        run.observers().stream().mapToLong(one -> one.failures().size()).sum());
     return stats;
   }
 }

@@ -3,9 +3,13 @@ package dev.ordeal.checkers.actions;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.checkers.timeline.internal.shared.NemesisValue;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalHeal;
+import dev.ordeal.history.internal.shared.FinalWindow;
 import dev.ordeal.history.internal.shared.Observers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -42,12 +46,12 @@ final class ActionHistory {
   private final Map<Object, Action> actions = new LinkedHashMap<>();
   private final Map<String, Observed> observers = new LinkedHashMap<>();
   private final List<String> objections = new ArrayList<>();
-  private final Optional<Ending> end;
+  private final Optional<FinalWindow> end;
   private final FaultContext faults;
 
   ActionHistory(History history) {
     this.history = history;
-    this.end = Ending.of(history);
+    this.end = window(history);
     this.faults = new FaultContext(history);
     history
         .invocations()
@@ -69,6 +73,18 @@ final class ActionHistory {
         .filter(one -> !observers.containsKey(one.subject()))
         .forEach(
             one -> objections.add(one.name() + " compensates an effect that is never observed"));
+  }
+
+  /** If the heal records no recovery time, the phase has used all of it. */
+  private static Optional<FinalWindow> window(History history) {
+    int heal = FinalHeal.position(history).orElse(-1);
+    if (heal < 0 || NemesisValue.of(history.value(heal)).failure().isPresent()) {
+      return Optional.empty();
+    }
+    long start = FinalWindow.in(history, heal, new FinalHeal(List.of(), Duration.ZERO)).start();
+    var whole =
+        new FinalHeal(List.of(), Duration.ofNanos(history.time(history.size() - 1) - start));
+    return Optional.of(FinalWindow.in(history, heal, FinalHeal.in(history).orElse(whole)));
   }
 
   private void addAction(Op invocation) {
@@ -135,7 +151,7 @@ final class ActionHistory {
   }
 
   /** Returns the final phase, or empty if the history has none. */
-  Optional<Ending> end() {
+  Optional<FinalWindow> end() {
     return end;
   }
 

@@ -16,6 +16,7 @@ import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -45,25 +46,25 @@ import org.jspecify.annotations.Nullable;
 final class EffectCheck {
   private final ActionHistory run;
   private final Findings findings = new Findings();
-  private final List<String> doubts = new ArrayList<>();
+  private final Doubts doubts = new Doubts();
   private final List<String> notes = new ArrayList<>();
   private final Set<Object> preexisting = new HashSet<>();
   private final Set<Declaration> unusable = new HashSet<>();
   private final Map<Declaration, List<Op>> closing = new HashMap<>();
   private final Map<Declaration, List<Op>> secondHalf = new HashMap<>();
 
-  /** The observers in which an action of the load first appeared in the last stability period. */
+  /** The observers in which actions of the load were still arriving. */
   private final Set<Declaration> catchingUp = new HashSet<>();
 
-  /** For each effect that has stopped, the invocation of the last action that has it. */
-  private final Map<Declaration, Op> stalls = new HashMap<>();
+  /** The description of each effect that has stalled. */
+  private final Map<Declaration, String> stalls = new HashMap<>();
 
   EffectCheck(ActionHistory run) {
     this.run = run;
   }
 
   Verdict verdict() {
-    Ending end = run.end().orElse(null);
+    FinalWindow end = run.end().orElse(null);
     if (end == null) {
       return EndPhase.untold("whether every action has its effects");
     }
@@ -84,10 +85,7 @@ final class EffectCheck {
                     action,
                     rules.computeIfAbsent(action.kind(), kind -> new EffectRules(kind, usable)),
                     end));
-    Verdict verdict =
-        findings.isEmpty() && !doubts.isEmpty()
-            ? Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubts.get(0))
-            : findings.verdict();
+    Verdict verdict = doubts.verdict(findings);
     return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
   }
 
@@ -103,11 +101,14 @@ final class EffectCheck {
     return all.stream().filter(one -> !names.contains(one.name())).toList();
   }
 
-  private void prepare(Observed observer, Ending end) {
+  private void prepare(Observed observer, FinalWindow end) {
     Declaration declared = observer.declared();
     if (observer.after(end.heal()).isEmpty()) {
       unusable.add(declared);
-      doubts.add(declared.name() + " was not observed after the final heal");
+      doubts.add(
+          Gap.Cause.OBSERVER_FAILED,
+          declared.name(),
+          declared.name() + " was not observed after the final heal");
       return;
     }
     var last = observer.counts(observer.last());
@@ -118,12 +119,16 @@ final class EffectCheck {
     if (!foreign.isEmpty() && last.keySet().stream().allMatch(id -> run.action(id) == null)) {
       unusable.add(declared);
       doubts.add(
+          Gap.Cause.OBSERVER_MISMATCH,
+          declared.name(),
           ("the observer %s returned no id of any action, but %s. Make it return the id"
                   + " that the action received")
               .formatted(declared.name(), ObservedIds.excerpt(foreign)));
     } else if (isBlind(observer)) {
       unusable.add(declared);
       doubts.add(
+          Gap.Cause.OBSERVER_MISMATCH,
+          declared.name(),
           ("the observer %s never returned the id of any action, so it may be wrong. Check what it"
                   + " reads. If it is right, the effect never occurred: check its consumer, or"
                   + " raise the recovery time")
@@ -133,15 +138,11 @@ final class EffectCheck {
           "Ids that no action of this run issued appeared in %s, and were ignored: %s."
               .formatted(declared.name(), ObservedIds.excerpt(foreign)));
     }
-    findStall(observer, end);
-    List<Op> window = end.window(observer, end.closing());
-    closing.put(declared, window);
-    secondHalf.put(declared, end.window(observer, end.halfway()));
-    if (!window.isEmpty()
-        && last.keySet().stream()
-            .filter(id -> !observer.counts(window.get(0)).containsKey(id))
-            .map(run::action)
-            .anyMatch(action -> action != null && action.invocation().index() < end.heal())) {
+    closing.put(declared, observer.lasting(end, end.closing()));
+    secondHalf.put(declared, observer.lasting(end, end.halfway()));
+    var delivery = new Delivery(run, observer, end);
+    delivery.stall().ifPresent(text -> stalls.put(declared, text));
+    if (delivery.isCatchingUp()) {
       catchingUp.add(declared);
     }
   }
@@ -161,30 +162,15 @@ final class EffectCheck {
         .filter(one -> one.kind().equals(observer.declared().subject()));
   }
 
-  /** Notes the last action with an effect, if a later one of the final phase waited in vain. */
-  private void findStall(Observed observer, Ending end) {
-    observer.counts(observer.last()).keySet().stream()
-        .flatMap(id -> Stream.ofNullable(run.action(id)))
-        .map(Action::invocation)
-        .max(Comparator.comparingInt(Op::index))
-        .filter(
-            latest ->
-                acknowledged(observer)
-                    .filter(one -> one.invocation().index() > Math.max(end.heal(), latest.index()))
-                    .anyMatch(one -> one.last().time() < end.halfway()))
-        .ifPresent(latest -> stalls.put(observer.declared(), latest));
-  }
-
-  /** Returns the invocation after which the effect stopped, if that explains the violation. */
-  private Optional<Op> stall(Action action, Violation violation) {
+  /** Returns the description of the stall that explains a violation, if there is one. */
+  private Optional<String> stall(Action action, Violation violation) {
     Observed observer = run.observer(violation.effect().observer());
     return Optional.ofNullable(stalls.get(observer.declared()))
         .filter(any -> violation.kind() == Kind.LOST || violation.kind() == Kind.PARTIAL)
-        .filter(any -> !observer.counts(observer.last()).containsKey(action.id()))
-        .filter(latest -> latest.index() < action.last().index());
+        .filter(any -> !observer.counts(observer.last()).containsKey(action.id()));
   }
 
-  private void check(Action action, EffectRules rules, Ending end) {
+  private void check(Action action, EffectRules rules, FinalWindow end) {
     var atEnd = violations(action, rules, one -> List.of(run.observer(one).last()));
     if (atEnd.isEmpty()) {
       return;
@@ -204,6 +190,8 @@ final class EffectCheck {
     boolean hadTime = isOfLoad || action.last().time() < end.halfway();
     if (proved.isEmpty() && (hadTime || atEnd.stream().anyMatch(EffectCheck::isIrreparable))) {
       doubts.add(
+          Gap.Cause.STILL_RECOVERING,
+          "",
           ("the effects were not seen to settle within the recovery time: %s %s, and its"
                   + " counts are %s. Raise the recovery time")
               .formatted(title(action), outcome(action), places(action, rules)));
@@ -280,14 +268,7 @@ final class EffectCheck {
             .flatMap(one -> Stream.concat(Stream.of(one.observer()), one.compensations().stream()))
             .map(one -> run.observer(one).last());
     var witness = ActionHistory.witness(Stream.concat(action.ops().stream(), reads));
-    String stopped =
-        stall(action, violation)
-            .map(
-                latest ->
-                    (". The effect stopped at %s: no later action has it. Its consumer is hung, or"
-                            + " the recovery time is too short for it")
-                        .formatted(Notation.moment(latest.time())))
-            .orElse("");
+    String stopped = stall(action, violation).map(text -> ". " + text).orElse("");
     return new Anomaly(name(action, violation), because + stopped, witness, List.of(), breaks);
   }
 

@@ -8,14 +8,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Describes the faults that were active at some time, for a witness. */
 final class FaultContext {
   private static final int SHOWN = 2;
 
+  private final History history;
   private final List<AppliedFault> faults;
 
   FaultContext(History history) {
+    this.history = history;
     faults = FaultTimeline.inferred(history).faults();
   }
 
@@ -42,6 +46,19 @@ final class FaultContext {
                     + (fault.began().time() > to ? " before " : " after ")
                     + name(fault))
         .orElse("without any fault");
+  }
+
+  /** Names the faults that left connections silent, on which a client may still be waiting. */
+  Optional<String> silences() {
+    return faults.stream()
+        .filter(
+            fault ->
+                fault.kind().equals("silence")
+                    || (history.value(fault.began().position()) instanceof Map<?, ?> input
+                        && "silence".equals(input.get("then"))))
+        .map(FaultContext::name)
+        .distinct()
+        .reduce((left, right) -> left + " or " + right);
   }
 
   private static long distance(AppliedFault fault, long from, long to) {

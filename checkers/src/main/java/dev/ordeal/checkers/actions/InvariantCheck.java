@@ -8,6 +8,7 @@ import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class InvariantCheck {
   private final ActionHistory run;
   private final Findings findings = new Findings();
-  private final List<String> doubts = new ArrayList<>();
+  private final Doubts doubts = new Doubts();
 
   InvariantCheck(ActionHistory run) {
     this.run = run;
@@ -39,9 +40,7 @@ final class InvariantCheck {
             .ifPresent(end -> eventually(observer, end));
       }
     }
-    return findings.isEmpty() && !doubts.isEmpty()
-        ? Verdict.unknown(Gap.Cause.CHECK_UNDECIDED, doubts.get(0))
-        : findings.verdict();
+    return doubts.verdict(findings);
   }
 
   private static List<?> items(Op result) {
@@ -55,13 +54,15 @@ final class InvariantCheck {
       first++;
     }
     if (first == results.size()) {
-      requireSample(observer);
       return;
     }
     Op offending = results.get(first);
     String items = ObservedIds.excerpt(items(offending));
     if (first < run.baseline(observer).size()) {
-      doubts.add(observer.declared().violatedInitially(items));
+      doubts.add(
+          Gap.Cause.OBSERVER_MISMATCH,
+          observer.declared().name(),
+          observer.declared().violatedInitially(items));
       return;
     }
     List<Op> witness = results.subList(Math.max(0, first - 1), first + 1);
@@ -76,17 +77,7 @@ final class InvariantCheck {
     findings.add(name, new Anomaly("invariant-violation", because, witness));
   }
 
-  /** The initial and the final state alone do not show that an invariant always held. */
-  private void requireSample(Observed observer) {
-    int heal = run.end().map(Ending::heal).orElse(run.history().size());
-    if (observer.failures() > 0 && observer.before(heal).size() <= run.baseline(observer).size()) {
-      doubts.add(
-          "the observer %s never succeeded under load: %s. Correct it, or raise its observerTimeout"
-              .formatted(observer.declared().name(), observer.lastError()));
-    }
-  }
-
-  private void eventually(Observed observer, Ending end) {
+  private void eventually(Observed observer, FinalWindow end) {
     var left = new ArrayList<@Nullable Object>(items(observer.last()));
     if (left.isEmpty()) {
       return;
@@ -95,19 +86,23 @@ final class InvariantCheck {
     String all = ObservedIds.excerpt(left);
     run.baseline(observer).forEach(result -> left.removeAll(items(result)));
     if (left.isEmpty()) {
-      doubts.add(observer.declared().violatedInitially(all));
+      doubts.add(
+          Gap.Cause.OBSERVER_MISMATCH,
+          observer.declared().name(),
+          observer.declared().violatedInitially(all));
       return;
     }
-    List<Op> window = end.window(observer, end.halfway());
+    List<Op> window = observer.lasting(end, end.halfway());
     if (!window.isEmpty() && isBusy(window.get(0).time())) {
       window.forEach(result -> left.retainAll(items(result)));
     }
     if (window.isEmpty()
         || left.isEmpty()
         || window.stream().anyMatch(result -> items(result).isEmpty())
-        || items(end.window(observer, end.closing()).get(0)).size()
-            > items(observer.last()).size()) {
+        || Trend.isImproving(observer, end, result -> items(result).size())) {
       doubts.add(
+          Gap.Cause.STILL_RECOVERING,
+          name,
           ("the invariant %s was not seen to settle within the recovery time, and was last"
                   + " violated by %s. Raise the recovery time")
               .formatted(name, all));

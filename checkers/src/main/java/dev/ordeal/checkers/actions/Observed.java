@@ -5,6 +5,7 @@ import dev.ordeal.checkers.actions.internal.shared.EffectRules.Range;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,8 +17,7 @@ final class Observed {
   private final Declaration declared;
   private final List<Op> results = new ArrayList<>();
   private final Map<Integer, Map<Object, Integer>> counts = new HashMap<>();
-  private String lastError = "it did not run";
-  private int failures;
+  private final List<Op> failures = new ArrayList<>();
 
   Observed(History history, Declaration declared) {
     this.history = history;
@@ -28,8 +28,7 @@ final class Observed {
     if (completion.type() == Op.Type.OK) {
       results.add(completion);
     } else {
-      failures++;
-      lastError = String.valueOf(completion.error());
+      failures.add(completion);
     }
   }
 
@@ -42,12 +41,14 @@ final class Observed {
     return results;
   }
 
-  int failures() {
+  List<Op> failures() {
     return failures;
   }
 
   String lastError() {
-    return lastError;
+    return failures.isEmpty()
+        ? "it did not run"
+        : String.valueOf(failures.get(failures.size() - 1).error());
   }
 
   /** Returns the last successful completion, which must exist. */
@@ -63,6 +64,25 @@ final class Observed {
   /** Returns the results of the observations that began after a position. */
   List<Op> after(int position) {
     return results.stream().filter(result -> history.partner(result.index()) > position).toList();
+  }
+
+  /**
+   * Returns the results from the given time to the deadline, including the last one before that
+   * time. Returns none unless there is a result both before and within the last stability period,
+   * because only then do they show a lasting state.
+   */
+  List<Op> lasting(FinalWindow end, long from) {
+    List<Op> finals = after(end.heal());
+    if (finals.isEmpty()
+        || finals.get(0).time() >= end.closing()
+        || last().time() < end.closing()) {
+      return List.of();
+    }
+    int first = 0;
+    while (finals.get(first + 1).time() < from) {
+      first++;
+    }
+    return finals.subList(first, finals.size());
   }
 
   /** Returns how often each id occurs in one of the results. */

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ final class QuietCheck {
   private QuietCheck() {}
 
   /** Returns the verdict for a run in which every observer succeeded after the final heal. */
-  static Verdict verdict(ActionHistory run, Ending end) {
+  static Verdict verdict(ActionHistory run, FinalWindow end) {
     History history = run.history();
     long quiet = 0;
     long since = end.start();
@@ -51,7 +52,7 @@ final class QuietCheck {
                 seconds(Math.max(end.recovery(), since - end.start() + quiet))));
   }
 
-  private static long lastChange(ActionHistory run, Observed observer, Ending end) {
+  private static long lastChange(ActionHistory run, Observed observer, FinalWindow end) {
     List<Op> results = observer.after(end.heal());
     var last = state(run, observer, observer.last());
     int first = results.size() - 1;

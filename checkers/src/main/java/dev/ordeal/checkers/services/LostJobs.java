@@ -3,6 +3,7 @@ package dev.ordeal.checkers.services;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
@@ -73,7 +74,7 @@ final class LostJobs {
       return valid("every acknowledged job was delivered");
     }
     var empty = lastEmpty();
-    if (empty.isEmpty()) {
+    if (empty.isEmpty() || finals.isSlow()) {
       return finals.undecided(question(outstanding.size()), "dequeue found the queue drained");
     }
     var overdue = outstanding.stream().filter(job -> isOverdue(job, empty.get())).toList();
@@ -105,12 +106,16 @@ final class LostJobs {
                   + " have taken them: find out why these time out after the final heal")
               .formatted(outstanding));
     }
-    String note =
+    String reason =
         ("Jobs that no client received: %d. Each of %d indeterminate dequeues may have taken one,"
                 + " so a loss of these jobs cannot be detected.")
             .formatted(outstanding, plausible);
     return valid("every acknowledged job was delivered, or may have been")
-        .withEvidence(Evidence.noting(note));
+        .withEvidence(
+            Evidence.of(
+                List.of(
+                    Obligation.open(Obligation.Kind.CHECK, "undelivered jobs")
+                        .notApplicable(reason))));
   }
 
   private static String question(int outstanding) {

@@ -9,6 +9,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,12 +82,19 @@ public final class Convergence implements Checker {
     stats.put("copies", last.values().stream().mapToLong(one -> one.entries.size()).sum());
     boolean isWhole = last.keySet().containsAll(members(history));
     Optional<Anomaly> anomaly = disagreement(last.values(), isWhole);
+    if (anomaly.isPresent() && FinalWindow.isSlow(history)) {
+      return Verdict.unknown(Gap.Cause.STILL_RECOVERING, "the replicas were still converging")
+          .withStats(stats);
+    }
     if (anomaly.isPresent()) {
       return Verdict.of(List.of(anomaly.get())).withStats(stats);
     }
-    String reason =
-        "the replicas on %d nodes agree%s"
-            .formatted(last.size(), isWhole ? "" : ", but not all members responded");
+    String reason = "the replicas on %d nodes agree".formatted(last.size());
+    if (!isWhole) {
+      return Verdict.unknown(
+              Gap.Cause.FINAL_STATE_UNKNOWN, reason + ", but not all members responded")
+          .withStats(stats);
+    }
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
   }
 

@@ -124,7 +124,7 @@ final class DecidedTransactions implements Checker {
         Op end = spell.getValue().last();
         long lasted = end.time() - first.time();
         boolean isOverdue = finals.isAtDeadline(end) && lasted >= finals.stability().toNanos();
-        if (lasted < half && !isOverdue) {
+        if (finals.isSlow() || (lasted < half && !isOverdue)) {
           undecided++;
         } else if (anomalies.isEmpty()) {
           anomalies.add(inDoubt(history, heal, spell.getKey(), first, end));

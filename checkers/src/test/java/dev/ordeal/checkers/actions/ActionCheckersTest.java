@@ -238,9 +238,23 @@ class ActionCheckersTest {
 
     assertThat(hung.result()).isEqualTo("stalled-effect");
     assertThat(hung.verdict().anomalies().get(0).because())
-        .contains("The effect stopped at 0.114s", "recovery time is too short");
+        .contains("4 of the 4 actions acknowledged since 0.501s", "recovery time is too short");
     assertThat(AnomalyTable.named("stalled-effect")).isPresent();
     assertThat(lossy.result()).isEqualTo("lost-effect");
+  }
+
+  @Test
+  void a_stall_that_began_at_a_kill_also_names_a_later_silence() {
+    var script =
+        order(OK)
+            .order(600, 8, OK)
+            .kill(400, 900, "app")
+            .silence(1_500, "app", "kafka")
+            .effect("mails", EXACTLY_ONCE, round -> List.of());
+
+    assertThat(script.result()).isEqualTo("stalled-effect");
+    assertThat(script.verdict().anomalies().get(0).because())
+        .contains("during kill app", "met silence app->kafka");
   }
 
   @Test

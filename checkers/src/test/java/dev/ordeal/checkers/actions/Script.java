@@ -61,6 +61,11 @@ final class Script {
     return this;
   }
 
+  Script silence(int millis, String from, String to) {
+    nemesis(millis, "silence", null, Map.of("grudge", Map.of(to, List.of(from))));
+    return this;
+  }
+
   /** Adds an effect whose ids in each round are given. The eight initial actions are added. */
   Script effect(String name, Rule rule, IntFunction<List<?>> rounds) {
     return observer(

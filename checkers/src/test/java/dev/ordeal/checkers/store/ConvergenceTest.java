@@ -81,7 +81,7 @@ class ConvergenceTest {
                 + " owned {n1 1.0} owners [n1]\n",
             holds(1, "entries {a \"2:x\" b \"1:y\"}"),
             holds(2, "entries {a \"2:x\"}"));
-    assertThat(verdict.validity()).isEqualTo(Validity.VALID);
+    assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(verdict.reason())
         .isEqualTo("the replicas on 2 nodes agree, but not all members responded");
   }

@@ -5,8 +5,8 @@ import org.apiguardian.api.API;
 
 /**
  * A final generator that observes the recovery time by itself, and may have one more step to take
- * after it. The final phase allows it twice the recovery time, unless it is nested in another
- * generator.
+ * after it. The deprecated {@code Interpreter.runFinalPhase} allows it twice the recovery time,
+ * unless it is nested in another generator.
  *
  * @hidden
  */

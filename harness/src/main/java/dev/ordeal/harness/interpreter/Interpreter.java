@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,14 @@ public final class Interpreter implements AutoCloseable {
    * @throws IllegalStateException if the generator waits for an event that cannot occur
    */
   public void run(Generator generator) throws InterruptedException {
+    run(generator, () -> 0);
+  }
+
+  /**
+   * Runs a generator like {@link #run(Generator)}, but waits for the operations in flight at least
+   * until a deadline, in nanoseconds since the trial began.
+   */
+  public void run(Generator generator, LongSupplier deadline) throws InterruptedException {
     long seed = new Context(0, processes, free, setup.seed()).salted(runs++).seed();
     Generator current = generator;
     while (true) {
@@ -113,7 +122,7 @@ public final class Interpreter implements AutoCloseable {
         break;
       }
     }
-    awaitStragglers(seed);
+    awaitStragglers(seed, deadline.getAsLong());
   }
 
   /**
@@ -123,12 +132,17 @@ public final class Interpreter implements AutoCloseable {
    * Setup#stragglers}.
    *
    * @param history the events so far, for {@link Context#finalPhase}
+   * @deprecated Trials no longer use it, because it cannot extend the phase.
    */
+  @Deprecated
   public void runFinalPhase(Generator generator, History history, Duration recovery)
       throws InterruptedException {
-    finalPhase = Optional.of(new FinalPhase(history, pace.now() + recovery.toNanos()));
+    long deadline = pace.now() + recovery.toNanos();
+    finalPhase = Optional.of(new FinalPhase(history, deadline));
     try {
-      run(generator.timeLimit(recovery.multipliedBy(generator instanceof Overtime ? 2 : 1)));
+      run(
+          generator.timeLimit(recovery.multipliedBy(generator instanceof Overtime ? 2 : 1)),
+          () -> deadline);
     } finally {
       finalPhase = Optional.empty();
     }
@@ -275,8 +289,8 @@ public final class Interpreter implements AutoCloseable {
     pace.await(wake);
   }
 
-  private void awaitStragglers(long seed) throws InterruptedException {
-    long deadline = finalPhase.map(FinalPhase::deadline).orElse(0L);
+  private void awaitStragglers(long seed, long deadline) throws InterruptedException {
+
     long end = Math.max(deadline, pace.now() + setup.stragglers().toNanos());
     takeAll(seed);
     while (opened > 0 && pace.now() < end) {

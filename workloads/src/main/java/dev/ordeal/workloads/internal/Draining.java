@@ -1,111 +1,105 @@
 package dev.ordeal.workloads.internal;
 
 import dev.ordeal.harness.generator.Context;
-import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
+import dev.ordeal.history.internal.shared.ProgressRate;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The generator for the final phase of the job queue workload. A queue cannot be read without
- * changing it, so this generator dequeues and acknowledges jobs. It stops when no job is
- * outstanding and the queue has stayed empty on every node, or when the recovery time is over. It
- * keeps polling for a while because one empty response does not prove that a queue is empty.
+ * The goal of the final phase of the job queue workload. A queue cannot be read without changing
+ * it, so clients dequeue and acknowledge jobs. The goal is reached when no job is outstanding and
+ * the queue has stayed empty on every node, because one empty response does not prove that a queue
+ * is empty.
  *
  * @param quiet for how long no job may arrive before the phase ends, in nanoseconds
  * @param lastJob when a job last arrived, or the phase began
- * @param workers the clients that have begun an operation, by process number modulo the number of
- *     clients
+ * @param progress when the backlog shrank
+ * @param workers the state of each client
  */
 public record Draining(
-    Schedule schedule, long quiet, Backlog backlog, long lastJob, Map<Integer, Worker> workers)
-    implements Generator {
-
+    long quiet, Backlog backlog, long lastJob, ProgressRate progress, List<Worker> workers)
+    implements Goal {
   /**
    * One client.
    *
    * @param job the job that it has yet to acknowledge
-   * @param begun when its last operation began
    * @param empty when its last dequeue began, if that found the queue empty; otherwise -1
    */
-  record Worker(@Nullable Object job, long begun, long empty, long notBefore) {
-    static final Worker IDLE = new Worker(null, 0, -1, 0);
-  }
+  record Worker(@Nullable Object job, long empty, long notBefore) {}
 
   /**
    * Returns the final generator of a queue.
    *
    * @param again the redelivery timeout, during which a job may wrongly come again; may be zero
    */
-  public static Generator of(Backlog.Guarantee guarantee, Duration again) {
-    return Schedule.whenFinal(
-        (history, schedule) ->
-            new Draining(
-                schedule,
-                schedule.stability() + again.toNanos(),
-                Backlog.of(history, guarantee),
-                schedule.start(),
-                Map.of()));
+  public static Factory of(Backlog.Guarantee guarantee, Duration again) {
+    return (history, schedule) ->
+        new Draining(
+            schedule.window().stability() + again.toNanos(),
+            Backlog.of(history, guarantee),
+            schedule.window().start(),
+            ProgressRate.since(schedule.window().start()),
+            Collections.nCopies(schedule.clients(), new Worker(null, -1, 0)));
   }
 
   @Override
-  public Next next(Context context) {
-    long now = context.time();
-    if (now >= schedule.deadline()) {
-      return new Exhausted();
-    }
-    long wake = schedule.deadline();
-    boolean isOver = context.free().size() == context.processes().size();
+  public boolean isReached(Context context, Schedule schedule) {
+    return FinalPoller.isIdle(context)
+        && context.free().stream().allMatch(p -> isDone(workers.get(schedule.client(p))));
+  }
+
+  private boolean isDone(Worker worker) {
+    return worker.job == null && worker.empty >= lastJob + quiet && backlog.isAccountedFor();
+  }
+
+  @Override
+  public Optional<Step> due(Context context, Schedule schedule) {
     for (int process : context.free().stream().toArray()) {
-      Worker worker = worker(process, context);
-      if (worker.job == null && worker.empty >= lastJob + quiet && backlog.isAccountedFor()) {
-        continue;
-      }
-      if (worker.notBefore <= now) {
+      Worker worker = workers.get(schedule.client(process));
+      if (!isDone(worker) && worker.notBefore <= context.time()) {
         Op op = worker.job == null ? Op.invoke("dequeue") : Op.invoke("ack", worker.job);
-        var busy = with(process, context, new Worker(worker.job, now, -1, now));
-        return new Emit(
-            op.withProcess(process).withTime(now),
-            new Draining(schedule, quiet, backlog, lastJob, busy));
+        return Optional.of(new Step(op, process, this));
       }
-      isOver = false;
-      wake = Math.min(wake, worker.notBefore);
     }
-    return isOver ? new Exhausted() : new Pending(wake, this);
+    return Optional.empty();
   }
 
   @Override
-  public Generator update(Context context, Op event) {
-    if (event.isNemesis() || !event.type().completes()) {
-      return this;
-    }
-    Worker worker = worker(event.process(), context);
-    long now = event.time();
-    boolean isDequeue = worker.job == null;
-    boolean isOk = event.type() == Op.Type.OK;
-    Object job = isDequeue && isOk ? event.value() : null;
-    long empty = isDequeue && isOk && job == null ? worker.begun : -1;
+  public LongStream alarms() {
+    return workers.stream().mapToLong(Worker::notBefore);
+  }
+
+  @Override
+  public long stuckAt(FinalWindow window) {
+    return progress.stuckAt(Math.max(quiet, window.recovery() / 2));
+  }
+
+  @Override
+  public Goal after(Op invocation, Op completion, Schedule schedule) {
+    long now = completion.time();
+    boolean isDequeue = invocation.value() == null;
+    boolean isOk = completion.type() == Op.Type.OK;
+    Object job = isDequeue && isOk ? completion.value() : null;
+    long empty = isDequeue && isOk && job == null ? invocation.time() : -1;
     long notBefore = isDequeue && job == null ? schedule.nextPoll(now) : now;
-    var after = with(event.process(), context, new Worker(job, worker.begun, empty, notBefore));
+    var after = new ArrayList<>(workers);
+    after.set(schedule.client(completion.process()), new Worker(job, empty, notBefore));
     // A dequeue that times out long after the last job arrived does not explain a missing job.
-    boolean isLate = isDequeue && !isOk && worker.begun >= lastJob + schedule.stability();
+    boolean isLate =
+        isDequeue && !isOk && invocation.time() >= lastJob + schedule.window().stability();
+    Backlog left = isLate ? backlog : backlog.after(invocation.value(), completion);
     return new Draining(
-        schedule,
         quiet,
-        isLate ? backlog : backlog.after(worker.job, event),
+        left,
         job == null ? lastJob : now,
+        left.outstanding().equals(backlog.outstanding()) ? progress : progress.at(now),
         after);
-  }
-
-  private Worker worker(int process, Context context) {
-    return workers.getOrDefault(process % context.processes().concurrency(), Worker.IDLE);
-  }
-
-  private Map<Integer, Worker> with(int process, Context context, Worker worker) {
-    var copy = new HashMap<>(workers);
-    copy.put(process % context.processes().concurrency(), worker);
-    return copy;
   }
 }

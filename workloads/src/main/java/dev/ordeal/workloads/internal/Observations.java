@@ -1,12 +1,15 @@
 package dev.ordeal.workloads.internal;
 
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.ProgressRate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * node has <em>confirmed</em> a settled read when it has responded again after a waiting time, the
  * stability period. That period starts when the read settled or when the node first responded,
  * whichever is later.
+ *
+ * <p>It is <em>progress</em> if a node responds to a read for the first time, or returns a new
+ * result for an unsettled read. Alternating between known results is none.
  */
 final class Observations {
   private static final long NEVER = Long.MIN_VALUE;
@@ -31,9 +37,10 @@ final class Observations {
   /** The completion of a final read at a node, and when that read began. */
   record Response(int read, int node, long begun, Op completion) {}
 
-  /** One node's responses to one read. */
-  private record Seen(long tried, long first, long begun, @Nullable Op latest) {
-    static final Seen NOTHING = new Seen(NEVER, NEVER, NEVER, null);
+  /** One node's responses to one read; {@code results} has their hash codes. */
+  private record Seen(
+      long tried, long first, long begun, @Nullable Op latest, Set<Integer> results) {
+    static final Seen NOTHING = new Seen(NEVER, NEVER, NEVER, null, Set.of());
 
     boolean isChangedBy(Op end) {
       return latest != null
@@ -43,9 +50,13 @@ final class Observations {
 
     Seen after(Response response) {
       Op end = response.completion();
-      return end.type() == Op.Type.OK
-          ? new Seen(response.begun(), latest == null ? end.time() : first, response.begun(), end)
-          : new Seen(response.begun(), first, begun, latest);
+      if (end.type() != Op.Type.OK) {
+        return new Seen(response.begun(), first, begun, latest, results);
+      }
+      var more = new HashSet<>(results);
+      more.add(Objects.hashCode(end.value()));
+      return new Seen(
+          response.begun(), latest == null ? end.time() : first, response.begun(), end, more);
     }
   }
 
@@ -56,31 +67,53 @@ final class Observations {
   private final Schedule schedule;
   private final State[] states;
   private final boolean hasChanged;
+  private final ProgressRate progress;
 
   Observations(List<FinalRead> reads, Schedule schedule) {
-    this(reads, schedule, new State[reads.size()], false);
+    this(
+        reads,
+        schedule,
+        new State[reads.size()],
+        false,
+        ProgressRate.since(schedule.window().start()));
     var nothing = IntStream.range(0, schedule.nodes()).mapToObj(any -> Seen.NOTHING).toList();
     Arrays.fill(states, new State(nothing, true, NEVER));
   }
 
   private Observations(
-      List<FinalRead> reads, Schedule schedule, State[] states, boolean hasChanged) {
+      List<FinalRead> reads,
+      Schedule schedule,
+      State[] states,
+      boolean hasChanged,
+      ProgressRate progress) {
     this.reads = reads;
     this.schedule = schedule;
     this.states = states;
     this.hasChanged = hasChanged;
+    this.progress = progress;
   }
 
   /** Returns a copy that includes these responses, which are in the order of the history. */
   Observations with(List<Response> responses) {
     State[] changed = states.clone();
     boolean differs = false;
+    ProgressRate rate = progress;
     for (Response response : responses) {
       State before = changed[response.read()];
       changed[response.read()] = after(before, response);
-      differs |= before.byNode.get(response.node()).isChangedBy(response.completion());
+      Seen seen = before.byNode.get(response.node());
+      differs |= seen.isChangedBy(response.completion());
+      boolean isNew =
+          changed[response.read()].byNode.get(response.node()).results.size() > seen.results.size();
+      if (isNew && (seen.latest == null || !before.isSettled)) {
+        rate = rate.at(response.completion().time());
+      }
     }
-    return new Observations(reads, schedule, changed, differs);
+    return new Observations(reads, schedule, changed, differs, rate);
+  }
+
+  ProgressRate progress() {
+    return progress;
   }
 
   private State after(State before, Response response) {
@@ -111,7 +144,7 @@ final class Observations {
   }
 
   private long confirmable(State state, Seen seen) {
-    return Math.max(state.since, seen.first) + schedule.stability();
+    return Math.max(state.since, seen.first) + schedule.window().stability();
   }
 
   /**
@@ -120,7 +153,7 @@ final class Observations {
    * <p>The phase cannot end early while any read is unsettled, so a sample of those is enough. All
    * of them are repeated when a result has changed, and once before the deadline.
    */
-  List<Integer> due(int node, long now) {
+  List<Integer> due(int node, long now, long closing) {
     var unsettled = new ArrayList<Integer>();
     var probation = new ArrayList<Integer>();
     var others = new ArrayList<Integer>();
@@ -130,7 +163,7 @@ final class Observations {
       if (seen.latest == null) {
         others.add(read);
       } else if (!state.isSettled) {
-        boolean isLastChance = now >= schedule.lastPeriod() && seen.begun < schedule.lastPeriod();
+        boolean isLastChance = now >= closing && seen.begun < closing;
         if (unsettled.size() < SAMPLE || hasChanged || isLastChance) {
           unsettled.add(read);
         }
@@ -160,9 +193,8 @@ final class Observations {
     return state.isSettled && state.since != NEVER && !isConfirmed(state, node);
   }
 
-  /** Returns when to plan the next round. */
-  long nextRound(long now) {
-    long next = schedule.nextPoll(now);
+  /** Returns when to plan the next round, at the latest at {@code next}. */
+  long nextRound(long now, long next) {
     boolean hasProbation = Arrays.stream(states).anyMatch(state -> isOnProbation(state, 0));
     return hasProbation ? Math.min(next, now + PROBATION) : next;
   }

@@ -1,20 +1,20 @@
 package dev.ordeal.workloads.internal;
 
 import dev.ordeal.harness.generator.Context;
-import dev.ordeal.harness.generator.Generator;
-import dev.ordeal.harness.generator.Generators;
-import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
 import dev.ordeal.workloads.internal.Observations.Response;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The generator for the final phase of most workloads. After all faults are healed, it repeats the
+ * The goal of the final phase of most workloads. After all faults are healed, it repeats the
  * workload's reads on every node until the responses contain all expected data and have stopped
  * changing, or until the recovery time is over.
  *
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * and the clients of that node take their reads from this queue. Nodes are polled independently, so
  * a node that hangs does not delay the reads on the others.
  */
-public final class Polling implements Generator {
+public final class Polling implements Goal {
   /** The responses of the current round, the newest first. */
   private record Received(Response response, @Nullable Received earlier) {}
 
@@ -32,7 +32,7 @@ public final class Polling implements Generator {
   private record Round(Observations observations, long end) {}
 
   private final List<FinalRead> reads;
-  private final Schedule schedule;
+
   private final Round round;
   private final List<Queue> queues;
   private final List<Poller> pollers;
@@ -40,13 +40,12 @@ public final class Polling implements Generator {
 
   private Polling(
       List<FinalRead> reads,
-      Schedule schedule,
       Round round,
       List<Queue> queues,
       List<Poller> pollers,
       @Nullable Received received) {
     this.reads = reads;
-    this.schedule = schedule;
+
     this.round = round;
     this.queues = queues;
     this.pollers = pollers;
@@ -58,64 +57,73 @@ public final class Polling implements Generator {
    *
    * @param reads chooses the reads from what happened before the final phase
    */
-  public static Generator of(Function<Written, List<FinalRead>> reads) {
-    return Schedule.whenFinal(
-        (History history, Schedule schedule) ->
-            start(reads.apply(new Written(history, schedule.start())), schedule));
-  }
-
-  private static Generator start(List<FinalRead> reads, Schedule schedule) {
-    if (reads.isEmpty()) {
-      return Generators.nothing();
-    }
-    return context -> {
-      var first = Poller.owing(reads.get(0).op().f());
-      var pollers = Collections.nCopies(context.processes().concurrency(), first);
-      var round = new Round(new Observations(reads, schedule), Long.MIN_VALUE);
-      return new Polling(reads, schedule, round, List.of(), pollers, null).next(context);
+  public static Factory of(Function<Written, List<FinalRead>> reads) {
+    return (history, schedule) -> {
+      var all = reads.apply(new Written(history, schedule.window().start()));
+      var first = new Poller(-1, 0, 0, all.stream().limit(1).map(read -> read.op().f()).toList());
+      var round = new Round(new Observations(all, schedule), Long.MIN_VALUE);
+      return new Polling(
+          all, round, List.of(), Collections.nCopies(schedule.clients(), first), null);
     };
   }
 
   @Override
-  public Next next(Context context) {
-    long now = context.time();
-    if (now >= schedule.deadline()) {
-      return new Exhausted();
-    }
-    if (now >= round.end) {
-      Polling planned = nextRound(now);
-      return planned.isOver(context) ? new Exhausted() : planned.next(context);
-    }
-    long wake = round.end;
+  public Optional<Step> due(Context context, Schedule schedule) {
     for (int process : context.free().stream().toArray()) {
       Poller poller = pollers.get(slot(process));
       Queue queue = queues.get(schedule.node(process));
-      if (poller.notBefore() > now) {
-        wake = Math.min(wake, poller.notBefore());
-      } else if (queue.begun < queue.reads.size()) {
+      if (poller.notBefore() > context.time()) {
+        continue;
+      }
+      if (queue.begun < queue.reads.size()) {
         var rest = with(queues, schedule.node(process), new Queue(queue.reads, queue.begun + 1));
-        return begin(queue.reads.get(queue.begun), process, rest, now);
-      } else if (!poller.owed().isEmpty()) {
-        return begin(nextOf(poller.owed().get(0), poller.read()), process, queues, now);
+        return Optional.of(begin(queue.reads.get(queue.begun), process, rest));
+      }
+      if (!poller.owed().isEmpty()) {
+        return Optional.of(begin(nextOf(poller.owed().get(0), poller.read()), process, queues));
       }
     }
-    return new Pending(wake, this);
+    return Optional.empty();
   }
 
-  private Polling nextRound(long now) {
+  @Override
+  public LongStream alarms() {
+    return LongStream.concat(
+        LongStream.of(round.end), pollers.stream().mapToLong(Poller::notBefore));
+  }
+
+  @Override
+  public long stuckAt(FinalWindow window) {
+    return round.observations.with(responses()).progress().stuckAt(window.recovery() / 2);
+  }
+
+  private List<Response> responses() {
     var responses = new ArrayList<Response>();
     for (Received one = received; one != null; one = one.earlier) {
       responses.add(one.response);
     }
     Collections.reverse(responses);
-    Observations seen = round.observations.with(responses);
-    var due = IntStream.range(0, schedule.nodes()).mapToObj(n -> new Queue(seen.due(n, now), 0));
-    var next = new Round(seen, seen.nextRound(now));
-    return new Polling(reads, schedule, next, due.toList(), pollers, null);
+    return responses;
   }
 
-  private boolean isOver(Context context) {
-    return context.free().size() == context.processes().size()
+  @Override
+  public Goal at(Context context, Schedule schedule) {
+    long now = context.time();
+    if (now < round.end) {
+      return this;
+    }
+    Observations seen = round.observations.with(responses());
+    var due =
+        IntStream.range(0, schedule.nodes())
+            .mapToObj(n -> new Queue(seen.due(n, now, schedule.window().closing()), 0));
+    var next = new Round(seen, seen.nextRound(now, schedule.nextPoll(now)));
+    return new Polling(reads, next, due.toList(), pollers, null);
+  }
+
+  @Override
+  public boolean isReached(Context context, Schedule schedule) {
+    return received == null
+        && FinalPoller.isIdle(context)
         && context.processes().stream().allMatch(p -> pollers.get(slot(p)).owed().isEmpty())
         && context.processes().stream()
             .map(schedule::node)
@@ -132,35 +140,22 @@ public final class Polling implements Generator {
         .orElseThrow();
   }
 
-  private Next begin(int read, int process, List<Queue> rest, long now) {
-    var busy = with(pollers, slot(process), pollers.get(slot(process)).beginning(read, now));
-    return new Emit(
-        reads.get(read).op().withProcess(process).withTime(now),
-        new Polling(reads, schedule, round, rest, busy, received));
+  private Step begin(int read, int process, List<Queue> rest) {
+    var busy = with(pollers, slot(process), pollers.get(slot(process)).beginning(read));
+    return new Step(reads.get(read).op(), process, new Polling(reads, round, rest, busy, received));
   }
 
   @Override
-  public Generator update(Context context, Op event) {
-    if (event.isNemesis() || !event.type().completes()) {
-      return this;
-    }
+  public Goal after(Op invocation, Op event, Schedule schedule) {
     int slot = slot(event.process());
     Poller poller = pollers.get(slot);
-    if (poller.read() < 0) {
-      return this;
-    }
-    String f = reads.get(poller.read()).op().f();
+    String f = invocation.f();
     Poller after =
         event.type() == Op.Type.OK ? poller.succeeded(f) : poller.failed(f, event.time());
     var response =
-        new Response(poller.read(), schedule.node(event.process()), poller.begun(), event);
+        new Response(poller.read(), schedule.node(event.process()), invocation.time(), event);
     return new Polling(
-        reads,
-        schedule,
-        round,
-        queues,
-        with(pollers, slot, after),
-        new Received(response, received));
+        reads, round, queues, with(pollers, slot, after), new Received(response, received));
   }
 
   private int slot(int process) {

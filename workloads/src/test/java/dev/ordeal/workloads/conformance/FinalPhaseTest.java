@@ -96,7 +96,8 @@ class FinalPhaseTest {
 
     var run = trial(late).recovery(ofSeconds(5)).run().assertAnomaly("lost-element");
 
-    assertThat(run.text()).contains(elements.size() + " x lost-element");
+    // Each node also accepts one write after the last read.
+    assertThat(run.text()).contains((elements.size() - world.nodes().size()) + " x lost-element");
   }
 
   @ParameterizedTest
@@ -165,8 +166,9 @@ class FinalPhaseTest {
 
   @Test
   void a_node_without_a_client_is_named() {
-    assertThat(trial(set(() -> elements)).concurrency(2).run().text())
-        .contains("No client used n3");
+    var outage = new Outage(world, List.of("n3"), ofSeconds(1), ofMillis(100));
+    assertThat(trial(set(() -> elements)).faults(outage).concurrency(2).run().text())
+        .contains("is INCONCLUSIVE", "No client used n3");
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
@@ -41,20 +42,20 @@ class UnservedClientsTest {
   @ParameterizedTest
   @EnumSource(names = {"REJECTED", "ERROR"})
   void a_standby_of_a_lock_may_reject_every_request(FailureCause cause) {
-    assertNote(run(Locks.exclusive(withStandby(lock(0), cause)), 6), "standby");
+    assertExempt(run(Locks.exclusive(withStandby(lock(0), cause)), 6), "standby");
   }
 
   @ParameterizedTest
   @EnumSource(names = {"REJECTED", "ERROR"})
   void a_standby_of_a_database_may_reject_every_transaction(FailureCause cause) {
     var appends = Appends.of(withStandby(this::transaction, cause)).pace(100);
-    assertNote(run(appends.strictlySerializable(), 6), "standby");
+    assertExempt(run(appends.strictlySerializable(), 6), "standby");
   }
 
   @Test
   void a_slow_lock_need_not_serve_every_client() {
     Client slow = lock(ofMillis(700).toNanos());
-    assertNote(run(Locks.exclusive(world.inVirtualTime(node -> slow)), 10), "still acquiring it");
+    assertExempt(run(Locks.exclusive(world.inVirtualTime(node -> slow)), 10), "still acquiring it");
   }
 
   @ParameterizedTest
@@ -118,9 +119,10 @@ class UnservedClientsTest {
     return world.inVirtualTime(node -> node.name().equals("n2") ? standby : primary);
   }
 
-  private static void assertNote(Run run, String text) {
-    assertThat(run.assertValid().verdict().evidence().notes())
-        .anyMatch(note -> note.contains(text));
+  private static void assertExempt(Run run, String text) {
+    assertThat(run.assertValid().verdict().evidence().obligations())
+        .anyMatch(
+            one -> one.status() == Obligation.Status.NOT_APPLICABLE && one.detail().contains(text));
   }
 
   private Run run(Workload workload, int clients) {

@@ -29,6 +29,10 @@ import java.util.Set;
  * requests that healthy nodes reject too, such as a request for a lock that is held.
  */
 public final class NodeResponses {
+  /** The functions that a healthy, idle node does not keep rejecting. */
+  private static final Set<String> WRITES =
+      Set.of(ActiveNodes.TRANSACTION, "add", "append", "enqueue", "increment", "transfer", "write");
+
   private final History history;
   private final List<String> nodes;
   private final Set<String> exempt;
@@ -178,11 +182,9 @@ public final class NodeResponses {
         active.isActive(node, f)
             || (!usage.isInMainPhase
                 && usages.keySet().stream().anyMatch(any -> active.isActive(node, any)));
-    // Transactions abort under load, but the few of the final phase do not conflict for long.
+    // Writes conflict under load, but the few of the final phase do not conflict for long.
     boolean isUncontended =
-        f.equals(ActiveNodes.TRANSACTION)
-            && finalHeal >= 0
-            && history.partner(completion) > finalHeal;
+        WRITES.contains(f) && finalHeal >= 0 && history.partner(completion) > finalHeal;
     boolean mayReject = usage.isRejectionNormal() && !isUncontended;
     return !mustSucceed || (history.cause(completion) == FailureCause.REJECTED && mayReject);
   }

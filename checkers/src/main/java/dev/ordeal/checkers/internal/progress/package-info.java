@@ -1,7 +1,4 @@
-/**
- * Exceptions to the liveness check: finds clients that need not succeed after all faults are
- * healed, such as the clients of a standby node.
- */
+/** What all liveness checks share: when requests are stuck, and which clients need not succeed. */
 @NullMarked
 package dev.ordeal.checkers.internal.progress;
 

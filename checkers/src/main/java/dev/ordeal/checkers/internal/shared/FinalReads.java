@@ -7,7 +7,7 @@ import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
-import dev.ordeal.history.internal.shared.FinalHeal;
+import dev.ordeal.history.internal.shared.FinalWindow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ import java.util.function.Predicate;
 public final class FinalReads {
   private final History history;
   private final OptionalInt heal;
-  private final Optional<FinalHeal> recorded;
+  private final Optional<FinalWindow> recorded;
   private final boolean isFaultFree;
   private final long lastUpdate;
   private final Set<Integer> crashed = new HashSet<>();
@@ -69,7 +69,7 @@ public final class FinalReads {
 
     /** Returns why there are no reads; the parameters are as for {@link FinalReads#undecided}. */
     public Verdict undecided(String question, String missing) {
-      return isOutdated
+      return isOutdated && !isSlow()
           ? Verdict.unknown(
               Gap.Cause.FINAL_STATE_UNKNOWN,
               "cannot decide %s: the recovery time ended before an incomplete read was repeated;"
@@ -89,7 +89,7 @@ public final class FinalReads {
     this.history = history;
     this.lastUpdate = lastUpdate;
     heal = EndPhase.begin(history);
-    recorded = FinalHeal.in(history);
+    recorded = FinalWindow.in(history);
     isFaultFree = EndPhase.isCalm(history);
     for (int at = 0; at < history.size(); at++) {
       if (history.process(at) == Op.NEMESIS) {
@@ -124,7 +124,7 @@ public final class FinalReads {
 
   /** Returns the nodes that clients use; none if the history does not name them. */
   public List<String> nodes() {
-    return recorded.map(FinalHeal::nodes).orElse(List.of());
+    return recorded.map(window -> window.settings().nodes()).orElse(List.of());
   }
 
   /**
@@ -169,7 +169,7 @@ public final class FinalReads {
    */
   private <R> Deciding<R> withoutOutdated(
       List<R> deciding, Function<R, Op> invocation, Predicate<R> isComplete) {
-    if (recorded.isEmpty() || !isAtDeadline(history.time(history.size() - 1))) {
+    if (!isSlow() && !isAtDeadline(history.time(history.size() - 1))) {
       return new Deciding<>(deciding, false);
     }
     long margin = stability().toNanos();
@@ -209,9 +209,14 @@ public final class FinalReads {
   }
 
   private boolean isAtDeadline(long time) {
-    return recorded.isPresent()
-        && Duration.ofNanos(time - start).compareTo(recorded.get().recovery().minus(stability()))
-            >= 0;
+    return recorded.isPresent() && !isSlow() && time >= recorded.get().closing();
+  }
+
+  /**
+   * Returns whether the final phase ended at its cap, so that an incomplete state proves nothing.
+   */
+  public boolean isSlow() {
+    return recorded.isPresent() && recorded.get().isSlow();
   }
 
   /** Returns when the first client operation after the last fault began, in nanoseconds. */
@@ -219,9 +224,9 @@ public final class FinalReads {
     return start;
   }
 
-  /** Returns {@link FinalHeal#stability}; zero if the history has no recovery time. */
+  /** Returns {@link FinalWindow#stability}; zero if the history has no recovery time. */
   public Duration stability() {
-    return recorded.map(FinalHeal::stability).orElse(Duration.ZERO);
+    return recorded.map(window -> window.settings().stability()).orElse(Duration.ZERO);
   }
 
   /** Returns when a final read began, for a message: {@code 19.950s after the final heal}. */
@@ -239,6 +244,11 @@ public final class FinalReads {
    * @param missing what would have decided it, such as {@code read succeeded}
    */
   public Verdict undecided(String question, String missing) {
+    if (isSlow()) {
+      return Verdict.unknown(
+          Gap.Cause.STILL_RECOVERING,
+          "cannot decide %s: the system was still catching up".formatted(question));
+    }
     if (heal.isEmpty() && !isFaultFree) {
       return EndPhase.untold(question);
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the nodes that serve a function concurrently with other nodes, as in an active-active
  * cluster. A node is <em>active</em> for a function if its successful operations alternate with
  * those of other nodes. A standby is therefore not active, and neither is a leader that is the only
- * node to serve clients.
+ * node to serve clients. If the user has declared the standbys, exactly the other nodes are active.
  */
 public final class ActiveNodes {
   /** The {@linkplain #function function} of transactions that write. */
@@ -22,9 +22,12 @@ public final class ActiveNodes {
   private static final int ALTERNATIONS = 3;
 
   private final Map<String, BitSet> byFunction = new HashMap<>();
+  private final BitSet declaredActive = new BitSet();
+  private final BitSet declaredStandby = new BitSet();
 
   /** Reads a history in which process p uses the node at p modulo {@code nodes}, which may be 0. */
   public ActiveNodes(History history, int nodes) {
+    FinalHeal.in(history).ifPresent(this::declare);
     // These describe the time since the last operation of the nemesis.
     var lastOk = new HashMap<String, Integer>();
     var alternations = new HashMap<String, int[]>();
@@ -42,6 +45,18 @@ public final class ActiveNodes {
         }
       }
     }
+  }
+
+  private void declare(FinalHeal heal) {
+    for (int node = 0; heal.standbys().isPresent() && node < heal.nodes().size(); node++) {
+      boolean isStandby = heal.standbys().get().contains(heal.nodes().get(node));
+      (isStandby ? declaredStandby : declaredActive).set(node);
+    }
+  }
+
+  /** Returns whether the user has declared that the node at this index may be a standby. */
+  public boolean isDeclaredStandby(int node) {
+    return declaredStandby.get(node);
   }
 
   /**
@@ -68,6 +83,7 @@ public final class ActiveNodes {
   /** Returns whether the node at this index is active for the {@linkplain #function function}. */
   public boolean isActive(int node, String f) {
     BitSet active = byFunction.get(f);
-    return active != null && active.get(node);
+    return declaredActive.get(node)
+        || (!declaredStandby.get(node) && active != null && active.get(node));
   }
 }

@@ -18,23 +18,37 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes the nodes that clients use: process p uses the one at p modulo their number. Empty
  *     if there are fewer clients than nodes, because clients then move between nodes
- * @param recovery the longest duration of the final phase
+ * @param recovery the duration of the final phase, unless it ends early or is extended
+ * @param cap the duration to which it may be extended; equal to {@code recovery} if the user set
+ *     that
+ * @param standbys the nodes that may reject every request, if the user declared them
  */
-public record FinalHeal(List<String> nodes, Duration recovery) {
+public record FinalHeal(
+    List<String> nodes, Duration recovery, Duration cap, Optional<List<String>> standbys) {
+  /** The cap of a trial whose user has set no recovery time. */
+  public static final Duration DEFAULT_CAP = Duration.ofMinutes(5);
+
   /**
-   * The function of the nemesis op that follows the final phase if a node crashed in it. It neither
-   * injects nor heals.
+   * The function of the nemesis op that follows the final phase if a node crashed in it, or if it
+   * was extended. It neither injects nor heals.
    */
   public static final String LATE_REPORT = "node-report";
 
   private static final String NODES = "clients";
   private static final String RECOVERY = "recovery-ms";
+  private static final String CAP = "cap-ms";
+  private static final String STANDBYS = "standbys";
   private static final Duration LONGEST_STABILITY = Duration.ofSeconds(2);
   private static final int STABILITY_SHARE = 5;
 
   /** Copies the list. */
   public FinalHeal {
     nodes = List.copyOf(nodes);
+  }
+
+  /** Creates the settings of a final phase that is never extended. */
+  public FinalHeal(List<String> nodes, Duration recovery) {
+    this(nodes, recovery, recovery, Optional.empty());
   }
 
   /** Returns the position of the final heal's completion: the last op of the nemesis, if a heal. */
@@ -89,10 +103,19 @@ public record FinalHeal(List<String> nodes, Duration recovery) {
         && input.get(NODES) instanceof List<?> nodes
         && input.get(RECOVERY) instanceof Long millis
         && millis >= 0) {
-      var names = nodes.stream().map(String::valueOf).toList();
-      return Optional.of(new FinalHeal(names, Duration.ofMillis(millis)));
+      long cap = input.get(CAP) instanceof Long longer ? Math.max(longer, millis) : millis;
+      Optional<List<String>> standbys =
+          input.get(STANDBYS) instanceof List<?> declared
+              ? Optional.of(names(declared))
+              : Optional.empty();
+      return Optional.of(
+          new FinalHeal(names(nodes), Duration.ofMillis(millis), Duration.ofMillis(cap), standbys));
     }
     return Optional.empty();
+  }
+
+  private static List<String> names(List<?> nodes) {
+    return nodes.stream().map(String::valueOf).toList();
   }
 
   /** Returns whether a value is the {@linkplain #input input} of a final heal. */
@@ -105,6 +128,10 @@ public record FinalHeal(List<String> nodes, Duration recovery) {
     var input = new LinkedHashMap<String, Object>();
     input.put(NODES, nodes);
     input.put(RECOVERY, recovery.toMillis());
+    if (!cap.equals(recovery)) {
+      input.put(CAP, cap.toMillis());
+    }
+    standbys.ifPresent(declared -> input.put(STANDBYS, declared));
     return input;
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.nodes;
 
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ final class StartTimer {
   private long changed = System.nanoTime();
   private boolean hasFaults;
   private @Nullable Duration recovery;
+  private UnaryOperator<Duration> stretch = UnaryOperator.identity();
 
   synchronized void reset() {
     changed = System.nanoTime();
@@ -36,7 +38,12 @@ final class StartTimer {
     reset();
   }
 
+  synchronized void stretchRecovery(UnaryOperator<Duration> once) {
+    stretch = once;
+  }
+
   synchronized void endTrial() {
+    stretch = UnaryOperator.identity();
     recovery = null;
     hasFaults = false;
   }
@@ -57,6 +64,10 @@ final class StartTimer {
 
   /** Returns whether, in the final heal, the recovery time has passed as well. */
   synchronized boolean isRecoveryOver(long since, Duration timeout) {
+    if (recovery != null && isTimedOut(since, limit(timeout))) {
+      recovery = stretch.apply(recovery);
+      stretch = UnaryOperator.identity();
+    }
     return recovery != null && quiet(since).compareTo(limit(timeout)) > 0;
   }
 

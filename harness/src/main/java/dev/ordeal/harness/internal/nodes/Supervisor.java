@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -131,6 +132,11 @@ public final class Supervisor implements Supervision {
           .forEach(start -> begin(start.node(), Mode.RESTART));
       revive(dead());
     }
+  }
+
+  @Override
+  public void stretchRecovery(UnaryOperator<Duration> stretch) {
+    timer.stretchRecovery(stretch);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.ordeal.history.internal.shared.FailedStart;
 import dev.ordeal.history.internal.shared.NodeCrash;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The interface between a trial and the code that starts and restarts a cluster's nodes. The trial
@@ -22,6 +23,9 @@ public interface Supervision {
    * @param recovery the time beyond the start timeout for a node that runs but is not ready
    */
   void beginFinalHeal(Duration recovery);
+
+  /** Sets a function that may lengthen the recovery time of the final heal, once, when it ends. */
+  default void stretchRecovery(UnaryOperator<Duration> stretch) {}
 
   /**
    * Waits until every node that was restarted is up or has failed for good, and returns the latter.

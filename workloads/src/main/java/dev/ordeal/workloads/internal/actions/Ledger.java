@@ -6,6 +6,7 @@ import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
 import dev.ordeal.history.internal.shared.Observers;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ record Ledger(
     return new Ledger(observers, load, Map.of(), Map.of());
   }
 
-  Ledger withProbe(long id, Op completion) {
+  Ledger withProbe(Object id, Op completion) {
     var more = new HashMap<>(probes);
     more.put(id, completion);
     return new Ledger(observers, load, more, latest);
@@ -73,6 +74,51 @@ record Ledger(
                     .computeIfAbsent(action.getValue().f(), f -> new EffectRules(f, observers))
                     .violations(action.getValue().type(), one -> range(one, action.getKey()))
                     .isEmpty());
+  }
+
+  /** Returns the acknowledged actions of one kind that an observer has not returned. */
+  private Stream<Op> lacking(Declaration effect) {
+    return Stream.concat(probes.entrySet().stream(), load.entrySet().stream())
+        .filter(one -> !counts(effect).containsKey(one.getKey()))
+        .map(Map.Entry::getValue)
+        .filter(one -> one.type() == Op.Type.OK && one.f().equals(effect.subject()));
+  }
+
+  /** Returns whether an action of the load lacks an effect that one of the final phase has. */
+  boolean isSkipping(Declaration effect, FinalWindow window) {
+    return probes.keySet().stream().anyMatch(counts(effect)::containsKey)
+        && lacking(effect).anyMatch(one -> one.time() <= window.start());
+  }
+
+  /** Returns the completions of all acknowledged actions. */
+  Stream<Op> acknowledged() {
+    return Stream.concat(probes.values().stream(), load.values().stream())
+        .filter(one -> one.type() == Op.Type.OK);
+  }
+
+  /** Returns whether the newest acknowledged action still waits for an effect. */
+  boolean isBehind(Declaration effect) {
+    int newest =
+        acknowledged()
+            .filter(one -> one.f().equals(effect.subject()))
+            .mapToInt(Op::index)
+            .max()
+            .orElse(-1);
+    return latest.containsKey(effect) && lacking(effect).anyMatch(one -> one.index() == newest);
+  }
+
+  /**
+   * Returns the size of an observer's backlog, up to a constant: its offending items, or minus the
+   * actions that it returned. An action of the final phase counts only if it was acknowledged,
+   * because failing ones never end.
+   */
+  long backlog(Declaration observer) {
+    return observer.rule().isInvariant()
+        ? counts(observer).values().stream().mapToLong(count -> count).sum()
+        : -counts(observer).keySet().stream()
+            .map(probes::get)
+            .filter(probe -> probe == null || probe.type() == Op.Type.OK)
+            .count();
   }
 
   private Map<Object, Integer> counts(Declaration observer) {

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The main phase: actions at their rates, and samples of the invariants that must always hold. */
+/**
+ * The main phase: actions at their rates, samples of the invariants that must always hold, and
+ * samples of each effect until its {@link Cadence} is known.
+ */
 record Load(Generator schedule, IdSequence ids) implements Generator {
   private static final Duration SAMPLING = Duration.ofMillis(250);
 
@@ -26,6 +29,9 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
     if (!samples.isEmpty()) {
       parts.add(new Sampling(samples, 0, 0));
     }
+    observers.stream()
+        .filter(one -> one.rule().isRequired())
+        .forEach(one -> parts.add(new Timing(one, Cadence.UNKNOWN, -1, Long.MAX_VALUE)));
     return new Load(Generators.any(parts.toArray(Generator[]::new)), ids);
   }
 
@@ -40,6 +46,42 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
   @Override
   public Generator update(Context context, Op event) {
     return new Load(schedule.update(context, event), ids);
+  }
+
+  /**
+   * Samples an effect, less often as time passes, and only while most clients are free.
+   *
+   * @param start when the first action was acknowledged; negative before that
+   */
+  private record Timing(Declaration effect, Cadence cadence, long start, long notBefore)
+      implements Generator {
+    @Override
+    public Next next(Context context) {
+      if (cadence.isKnown()) {
+        return new Exhausted();
+      }
+      if (context.time() < notBefore) {
+        return new Pending(notBefore, this);
+      }
+      if (2 * context.free().size() <= context.processes().size()) {
+        return new Pending(Long.MAX_VALUE, this);
+      }
+      return Generators.once(effect.invocation())
+          .next(context)
+          .withRest(any -> new Timing(effect, cadence, start, Long.MAX_VALUE));
+    }
+
+    @Override
+    public Generator update(Context context, Op event) {
+      long now = event.time();
+      if (start < 0 && event.type() == Op.Type.OK && event.f().equals(effect.subject())) {
+        return new Timing(effect, cadence, now, now);
+      }
+      long due = now + Math.max(SAMPLING.toNanos(), (now - start) / 4);
+      return event.type().completes() && event.f().equals(effect.f())
+          ? new Timing(effect, cadence.after(event), start, due)
+          : this;
+    }
   }
 
   /** Runs the observers in turn, so that those that hang occupy only one client. */
@@ -58,7 +100,7 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
     @Override
     public Generator update(Context context, Op event) {
       long due = event.time() + SAMPLING.toNanos() / samples.size();
-      return event.type().completes() && Observers.isObservation(event.f())
+      return event.type().completes() && samples.get(turn).f().equals(event.f())
           ? new Sampling(samples, (turn + 1) % samples.size(), due)
           : this;
     }

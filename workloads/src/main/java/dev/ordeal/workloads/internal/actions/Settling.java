@@ -1,114 +1,147 @@
 package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.harness.generator.Context;
-import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
+import dev.ordeal.history.internal.shared.Observers;
+import dev.ordeal.history.internal.shared.ProgressRate;
+import dev.ordeal.workloads.internal.Goal;
 import dev.ordeal.workloads.internal.Schedule;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
- * The final phase. It polls every observer until the effects have been correct and unchanged for
- * the quiet period and actions have succeeded again, or until the recovery time is over.
+ * The goal of the final phase of {@code Actions}: the effects have been correct and unchanged for
+ * the quiet period, and actions have succeeded again. It is progress if the backlog of an observer
+ * is smaller than ever before.
  *
  * @param quiet the quiet period in nanoseconds
  * @param consistentSince since when the state has been consistent and unchanged
  */
 public record Settling(
-    Schedule schedule,
-    long quiet,
-    Ledger ledger,
-    List<Poll> polls,
-    Probes probes,
-    long consistentSince)
-    implements Generator {
+    long quiet, Ledger ledger, List<Poll> polls, FinalActions actions, long consistentSince)
+    implements Goal {
   private static final long NEVER = Long.MAX_VALUE;
+
+  /** An observer, with its invocation and the cadence of its effect. */
+  record Source(Declaration observer, Op invocation, Cadence cadence) {}
 
   /**
    * The state of one observer.
    *
    * @param due when to run it next; never while it is running
-   * @param begun when its latest run began
-   * @param confirmed when its latest successful run began
+   * @param confirmed when its latest run began, or 0 if that failed
+   * @param least its smallest {@linkplain Ledger#backlog backlog} so far
    */
-  record Poll(Declaration observer, Op invocation, long due, long begun, long confirmed) {}
+  record Poll(Source source, long due, long confirmed, long least, ProgressRate progress) {}
 
   /** Returns the final generator. */
-  public static Generator of(
+  public static Factory of(
       List<ActionKind> kinds, List<Declaration> observers, Optional<Duration> quietPeriod) {
-    return Schedule.whenFinal(
-        (history, schedule) -> {
-          long recovery = schedule.deadline() - schedule.start();
-          Duration required = quietPeriod.orElse(Duration.ZERO);
-          return new Settling(
-              schedule,
-              quietPeriod.map(Duration::toNanos).orElse(recovery / 4),
-              Ledger.of(observers, history),
-              observers.stream()
-                  .map(one -> new Poll(one, one.invocation(required), 0, 0, 0))
-                  .toList(),
-              Probes.of(kinds, history, schedule),
-              NEVER);
-        });
+    Duration required = quietPeriod.orElse(Duration.ZERO);
+    return (history, schedule) ->
+        new Settling(
+            quietPeriod.map(Duration::toNanos).orElse(schedule.window().recovery() / 4),
+            Ledger.of(observers, history),
+            observers.stream()
+                .map(one -> new Source(one, one.invocation(required), Cadence.of(one, history)))
+                .map(
+                    one ->
+                        new Poll(
+                            one,
+                            0,
+                            0,
+                            Long.MAX_VALUE,
+                            ProgressRate.since(schedule.window().start())))
+                .toList(),
+            FinalActions.of(kinds, history, schedule),
+            NEVER);
   }
 
   @Override
-  public Next next(Context context) {
-    long now = context.time();
-    if (now >= schedule.deadline() || isSettled()) {
-      return new Exhausted();
-    }
-    Poll first = Collections.min(polls, Comparator.comparingLong(Poll::due));
-    if (first.due <= now && !context.free().isEmpty()) {
-      Op op = first.invocation.withProcess(context.free().pick(now)).withTime(now);
-      var running =
-          with(first, new Poll(first.observer, first.invocation, NEVER, now, first.confirmed));
-      return new Emit(op, new Settling(schedule, quiet, ledger, running, probes, consistentSince));
-    }
-    var probe = probes.begin(context).orElse(null);
-    if (probe != null) {
-      return new Emit(
-          probe.op(), new Settling(schedule, quiet, ledger, polls, probe.rest(), NEVER));
-    }
-    long wake = Math.min(schedule.deadline(), probes.wake(now));
-    return new Pending(first.due > now ? Math.min(wake, first.due) : wake, this);
-  }
-
-  private boolean isSettled() {
-    return probes.isDone()
+  public boolean isReached(Context context, Schedule schedule) {
+    return actions.isDone()
         && consistentSince != NEVER
         && polls.stream().allMatch(poll -> poll.confirmed - consistentSince >= quiet);
   }
 
   @Override
-  public Generator update(Context context, Op event) {
-    if (event.isNemesis() || !event.type().completes()) {
-      return this;
+  public Optional<Step> due(Context context, Schedule schedule) {
+    Poll first = Collections.min(polls, Comparator.comparingLong(Poll::due));
+    if (first.due <= context.time() && !context.free().isEmpty()) {
+      var running =
+          with(first, new Poll(first.source, NEVER, first.confirmed, first.least, first.progress));
+      return Optional.of(
+          new Step(
+              first.source.invocation,
+              context.free().pick(context.time()),
+              new Settling(quiet, ledger, running, actions, consistentSince)));
     }
-    Long id = probes.inFlight().get(event.process());
-    if (id != null) {
+    return actions
+        .begin(context, schedule, ledger)
+        .map(
+            one ->
+                new Step(
+                    one.op(),
+                    one.process(),
+                    new Settling(quiet, ledger, polls, one.rest(), NEVER)));
+  }
+
+  @Override
+  public LongStream alarms() {
+    return LongStream.concat(polls.stream().mapToLong(Poll::due), actions.alarms());
+  }
+
+  @Override
+  public long stuckAt(FinalWindow window) {
+    long half = window.recovery() / 2;
+    long least = ledger.isConsistent() ? quiet + half : half;
+    long stuck = ledger.acknowledged().mapToLong(Op::time).max().orElse(0) + least;
+    for (Poll poll : polls) {
+      Declaration observer = poll.source.observer;
+      boolean isAwaited = observer.rule().isRequired() && ledger.isBehind(observer);
+      long idle = isAwaited ? poll.source.cadence.longestIdle(window) : 0;
+      stuck = Math.max(stuck, poll.progress.stuckAt(Math.max(least, idle)));
+    }
+    return stuck;
+  }
+
+  @Override
+  public Goal after(Op invocation, Op completion, Schedule schedule) {
+    if (!Observers.isObservation(invocation.f())) {
       return new Settling(
-          schedule, quiet, ledger.withProbe(id, event), polls, probes.after(event), NEVER);
+          quiet,
+          ledger.withProbe(ObservedIds.normalized(invocation.value()), completion),
+          polls,
+          actions.after(invocation, completion, schedule),
+          NEVER);
     }
     Poll poll =
-        polls.stream().filter(one -> one.observer.f().equals(event.f())).findFirst().orElseThrow();
-    long now = event.time();
-    boolean isOk = event.type() == Op.Type.OK;
+        polls.stream()
+            .filter(one -> one.source.invocation.f().equals(invocation.f()))
+            .findFirst()
+            .orElseThrow();
+    long now = completion.time();
+    boolean isOk = completion.type() == Op.Type.OK;
+    Ledger seen = isOk ? ledger.withResult(poll.source.observer, completion) : ledger;
+    long least =
+        seen == ledger ? poll.least : Math.min(poll.least, seen.backlog(poll.source.observer));
     var polled =
         new Poll(
-            poll.observer,
-            poll.invocation,
+            poll.source,
             schedule.nextPoll(now),
-            0,
-            isOk ? poll.begun : poll.confirmed);
-    Ledger seen = isOk ? ledger.withResult(poll.observer, event) : ledger;
+            isOk ? invocation.time() : 0,
+            least,
+            least < poll.least ? poll.progress.at(now) : poll.progress);
     boolean isUnchanged = seen == ledger && consistentSince != NEVER;
     long since = isUnchanged ? consistentSince : seen.isConsistent() ? now : NEVER;
-    return new Settling(schedule, quiet, seen, with(poll, polled), probes, since);
+    return new Settling(quiet, seen, with(poll, polled), actions, since);
   }
 
   private List<Poll> with(Poll old, Poll changed) {

@@ -17,6 +17,11 @@ public enum Rule {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
+  /** Returns whether every acknowledged action must have this effect. */
+  public boolean isRequired() {
+    return this == EXACTLY_ONCE || this == AT_LEAST_ONCE;
+  }
+
   /** Returns whether the observer returns offending items, rather than ids. */
   public boolean isInvariant() {
     return this == ALWAYS || this == EVENTUALLY;

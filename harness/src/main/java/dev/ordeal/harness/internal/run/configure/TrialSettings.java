@@ -26,6 +26,7 @@ import java.util.function.Supplier;
  * @param stepTimeout the limit for the setup, one nemesis operation, or closing the cluster
  * @param checkerTime the time after which the checker gives up
  * @param fragileNodes the nodes that may fail to restart; an empty list stands for all
+ * @param standbys the nodes that may reject every request, if the user has declared them
  * @param waivers the codes of the findings that the user accepts
  * @param command builds the command that reruns the trial
  * @param onStart receives the directory of the run when it starts
@@ -47,6 +48,7 @@ public record TrialSettings(
     Duration checkerTime,
     List<Hook> hooks,
     Optional<List<String>> fragileNodes,
+    Optional<List<String>> standbys,
     List<String> waivers,
     RunStore store,
     boolean isQuiet,
@@ -82,6 +84,7 @@ public record TrialSettings(
         checkerTime,
         hooks,
         fragileNodes,
+        standbys,
         waivers,
         store,
         isQuiet,

@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.Deaths;
 import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
+import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
@@ -26,12 +27,14 @@ import dev.ordeal.history.internal.shared.FinalHeal;
 import dev.ordeal.results.Journal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,11 +141,10 @@ final class Driver {
       try {
         nemesis.connect(interpreter.signals());
         // Heal before waiting for operations in flight: no fault may outlast the trial's time.
-        interpreter.run(Generators.sequence(main(), Healing.whole(finalHeal().input())));
+        FinalHeal heal = finalHeal();
+        interpreter.run(Generators.sequence(main(), Healing.whole(heal.input())));
         requireHealed();
-        interpreter.runFinalPhase(
-            settings.workload().finalGenerator().onClients(), history.build(), settings.recovery());
-        reportLateCrashes(interpreter);
+        runFinalPhase(heal, interpreter);
       } catch (InterruptedException interrupt) {
         throw hangs.explained(interrupt);
       }
@@ -161,11 +163,18 @@ final class Driver {
         : History.of(whole.stream().limit(kept.written()).toList());
   }
 
-  /**
-   * Records the nodes that crashed in the final phase. If none did, the history gets no extra op.
-   */
-  private void reportLateCrashes(Interpreter interpreter) throws InterruptedException {
-    report(nodes.lateReport(), interpreter);
+  /** Runs the final phase, and records any extension and the nodes that crashed in it. */
+  private void runFinalPhase(FinalHeal heal, Interpreter interpreter) throws InterruptedException {
+    boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
+    var deadline =
+        new FinalDeadline(
+            history.build(), heal, isReal ? CpuShare::stretched : UnaryOperator.identity());
+    interpreter.run(
+        deadline.limit(settings.workload().finalGenerator()).onClients(),
+        () -> deadline.window().deadline());
+    var findings = new LinkedHashMap<>(nodes.lateReport());
+    findings.putAll(deadline.window().report());
+    report(findings, interpreter);
     areCrashesRecorded = nodes.seesCrashes();
   }
 
@@ -235,8 +244,24 @@ final class Driver {
 
   private FinalHeal finalHeal() {
     var names = Roles.serving(cluster).stream().map(Node::name).toList();
+    var standbys =
+        settings
+            .standbys()
+            .map(
+                all ->
+                    all.stream()
+                        .flatMap(name -> Services.nodesNamed(cluster, name).stream())
+                        .toList());
+    if (!names.containsAll(standbys.orElse(List.of()))) {
+      throw new SetupFailure(
+          "standbys must be among the nodes that serve clients, %s, but were %s"
+              .formatted(names, standbys.orElseThrow()));
+    }
     return new FinalHeal(
-        settings.concurrency() < names.size() ? List.of() : names, settings.recovery());
+        settings.concurrency() < names.size() ? List.of() : names,
+        settings.recovery(),
+        settings.hasDeadline() ? settings.recovery() : FinalHeal.DEFAULT_CAP,
+        standbys);
   }
 
   private void checkProgress() {
@@ -293,6 +318,9 @@ final class Driver {
   }
 
   private @Nullable Object healAndSettle() throws Exception {
+    if (!settings.hasDeadline()) {
+      nodes.allowForLoad();
+    }
     nodes.beginFinalHeal(settings.recovery());
     Object result = nodes.settled(nemesis.healAndTell(cluster));
     isSettled = true;

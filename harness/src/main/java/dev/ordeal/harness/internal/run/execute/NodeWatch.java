@@ -11,9 +11,11 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.ids.internal.shared.NemesisIds;
 import dev.ordeal.history.internal.shared.FailedAssertion;
 import dev.ordeal.history.internal.shared.FailedStart;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import dev.ordeal.history.internal.shared.NodeCrash;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +86,15 @@ final class NodeWatch implements AutoCloseable {
   /** See {@link Supervision#beginFinalHeal}. */
   void beginFinalHeal(Duration recovery) {
     supervision.ifPresent(nodes -> nodes.beginFinalHeal(recovery));
+  }
+
+  /** Gives restarts more time if the machine turns out to be busy. */
+  void allowForLoad() {
+    supervision.ifPresent(
+        nodes ->
+            nodes.stretchRecovery(
+                recovery ->
+                    Collections.min(List.of(CpuShare.stretched(recovery), FinalHeal.DEFAULT_CAP))));
   }
 
   /** Discards crashes from before this run, in case several runs share the cluster. */

@@ -1,0 +1,115 @@
+package dev.ordeal.checkers.actions;
+
+import dev.ordeal.checkers.actions.ActionHistory.Action;
+import dev.ordeal.history.Notation;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How the acknowledged actions reached one effect, which distinguishes a stall from a loss.
+ *
+ * <p>The effect has <em>stalled</em> if even actions of the final phase, which met no fault, wait
+ * for it in vain. They may be only some of those actions, as when one partition has stalled. No
+ * action that lacks a stalled effect is known to be lost. A system that has dropped a share of its
+ * actions from the beginning has not stalled.
+ */
+final class Delivery {
+  /** Below this probability, the complete beginning of a run is not put down to chance. */
+  private static final double CHANCE = 0.01;
+
+  private final ActionHistory run;
+  private final Observed observer;
+  private final FinalWindow end;
+  private final List<Action> acknowledged;
+
+  /** The acknowledged actions of the final phase that have had half of the recovery time. */
+  private final List<Action> finals;
+
+  Delivery(ActionHistory run, Observed observer, FinalWindow end) {
+    this.run = run;
+    this.observer = observer;
+    this.end = end;
+    acknowledged =
+        run.actions().stream()
+            .filter(
+                one ->
+                    one.outcome() == Op.Type.OK && one.kind().equals(observer.declared().subject()))
+            .toList();
+    finals =
+        acknowledged.stream()
+            .filter(one -> !isOfLoad(one) && one.last().time() <= end.halfway())
+            .toList();
+  }
+
+  private boolean isOfLoad(Action action) {
+    return action.invocation().index() < end.heal();
+  }
+
+  private boolean isMissing(Action action) {
+    return !observer.counts(observer.last()).containsKey(action.id());
+  }
+
+  private long backlog(Op result) {
+    return -observer.counts(result).keySet().stream()
+        .map(run::action)
+        .filter(action -> action != null && isOfLoad(action))
+        .count();
+  }
+
+  /** Returns whether actions of the load were still arriving. */
+  boolean isCatchingUp() {
+    return Trend.isImproving(observer, end, this::backlog)
+        || (observer.declared().rule().isRequired()
+            && finals.stream().anyMatch(this::isMissing)
+            && Trend.improvements(observer, end, this::backlog).stream()
+                .anyMatch(time -> time > end.halfway()));
+  }
+
+  /**
+   * Returns whether all of the newest actions wait: those of the final phase that have had the
+   * time, or else the last two of the load and any later ones.
+   */
+  private boolean isTotal() {
+    long load = acknowledged.stream().filter(this::isOfLoad).count();
+    return (!finals.isEmpty() || load >= 2)
+        && acknowledged.stream().skip(finals.isEmpty() ? load - 2 : load).allMatch(this::isMissing);
+  }
+
+  /** Returns the description of the stall, if the effect has stalled. */
+  Optional<String> stall() {
+    var waiting = acknowledged.stream().dropWhile(one -> !isMissing(one)).toList();
+    if (waiting.isEmpty()) {
+      return Optional.empty();
+    }
+    Action first = waiting.get(0);
+    long missing = waiting.stream().filter(this::isMissing).count();
+    boolean isTotal = isTotal();
+    boolean hasOnset =
+        Math.pow(1 - (double) missing / waiting.size(), acknowledged.size() - waiting.size())
+                < CHANCE
+            || run.faults().isActive(first.invocation().time(), first.last().time());
+    if (!isTotal && !(hasOnset && finals.stream().anyMatch(this::isMissing))) {
+      return Optional.empty();
+    }
+    var arrivals = Trend.improvements(observer, end, this::backlog);
+    return Optional.of(
+        ("The effect has stalled%s: %d of the %d actions acknowledged since %s wait for it, and the"
+                + " backlog has not shrunk since %s. The first of them ran %s. A consumer is hung,"
+                + " waits for a long timeout, or the recovery time is too short for it%s")
+            .formatted(
+                isTotal ? "" : " in part, as on one partition",
+                missing,
+                waiting.size(),
+                Notation.moment(first.last().time()),
+                arrivals.isEmpty()
+                    ? "the final heal"
+                    : Notation.moment(arrivals.get(arrivals.size() - 1)),
+                run.faults().during(first.invocation().time(), first.last().time()),
+                run.faults()
+                    .silences()
+                    .map(names -> ". No heal ends a wait on a connection that met " + names)
+                    .orElse("")));
+  }
+}

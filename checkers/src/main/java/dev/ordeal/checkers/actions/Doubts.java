@@ -1,0 +1,31 @@
+package dev.ordeal.checkers.actions;
+
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.Findings;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The reasons why one check is undecided. Of each code, only the first is kept. */
+final class Doubts {
+  private final Map<String, Gap> byCode = new LinkedHashMap<>();
+
+  void add(Gap.Cause cause, String subject, String text) {
+    Gap gap = Gap.of(cause, subject, text);
+    byCode.putIfAbsent(gap.code(), gap);
+  }
+
+  /** Returns the verdict of the findings, or an undecided one if there are only doubts. */
+  Verdict verdict(Findings findings) {
+    if (!findings.isEmpty() || byCode.isEmpty()) {
+      return findings.verdict();
+    }
+    var all = List.copyOf(byCode.values());
+    Gap first = all.get(0);
+    return Verdict.unknown(first.cause(), first.subject(), first.text())
+        .withEvidence(
+            new Evidence(Map.of(), Map.of(), List.of(), List.of(), all.subList(1, all.size())));
+  }
+}

@@ -1,0 +1,40 @@
+package dev.ordeal.checkers.actions;
+
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
+import dev.ordeal.history.internal.shared.ProgressRate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** Decides whether a system was still working off a backlog when the final phase ended. */
+final class Trend {
+  private Trend() {}
+
+  /** Returns the times in the final phase at which the backlog was smaller than ever before. */
+  static List<Long> improvements(Observed observer, FinalWindow end, ToLongFunction<Op> backlog) {
+    var times = new ArrayList<Long>();
+    long least = Long.MAX_VALUE;
+    for (Op result : observer.after(end.heal())) {
+      long size = backlog.applyAsLong(result);
+      if (size < least && least != Long.MAX_VALUE) {
+        times.add(result.time());
+      }
+      least = Math.min(least, size);
+    }
+    return times;
+  }
+
+  /** Returns whether another improvement was to be expected, judging by the pauses between them. */
+  static boolean isImproving(Observed observer, FinalWindow end, ToLongFunction<Op> backlog) {
+    List<Long> times = improvements(observer, end, backlog);
+    if (times.isEmpty() || end.isSlow()) {
+      return end.isSlow();
+    }
+    var rate = ProgressRate.since(times.get(0));
+    for (long time : times) {
+      rate = rate.at(time);
+    }
+    return rate.stuckAt(end.stability()) >= end.deadline();
+  }
+}

@@ -1,0 +1,39 @@
+package dev.ordeal.harness.internal.run.execute;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+
+/** Measures how busy the machine is. Unlike the load average, this respects CPU quotas. */
+final class CpuShare {
+  private static final long SAMPLE = Duration.ofMillis(200).toNanos();
+
+  /** A machine is busy if a thread spends more time waiting for a core than running on it. */
+  private static final double BUSY = 2;
+
+  private CpuShare() {}
+
+  /** Returns a timeout, multiplied by the slowdown if the machine is busy now. */
+  static Duration stretched(Duration timeout) {
+    double factor = slowdown();
+    return factor < BUSY ? timeout : Duration.ofMillis(Math.round(factor * timeout.toMillis()));
+  }
+
+  /**
+   * Computes for 200 ms, and returns the elapsed time divided by the CPU time that this thread got.
+   * Returns 1 if the JVM cannot measure that.
+   */
+  private static double slowdown() {
+    var threads = ManagementFactory.getThreadMXBean();
+    long before =
+        threads.isCurrentThreadCpuTimeSupported() ? threads.getCurrentThreadCpuTime() : -1;
+    if (before < 0) {
+      return 1;
+    }
+    long began = System.nanoTime();
+    long elapsed = 0;
+    while (elapsed < SAMPLE) {
+      elapsed = System.nanoTime() - began;
+    }
+    return (double) elapsed / Math.max(elapsed / 100, threads.getCurrentThreadCpuTime() - before);
+  }
+}

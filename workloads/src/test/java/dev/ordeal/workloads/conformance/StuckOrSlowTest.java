@@ -1,0 +1,217 @@
+package dev.ordeal.workloads.conformance;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.Workload;
+import dev.ordeal.harness.client.Client;
+import dev.ordeal.results.RunStore;
+import dev.ordeal.workloads.Actions;
+import dev.ordeal.workloads.Clients;
+import dev.ordeal.workloads.Effect;
+import dev.ordeal.workloads.Observer;
+import dev.ordeal.workloads.Sets;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the final phase with the default recovery time, which adapts to the system. */
+class StuckOrSlowTest {
+  @TempDir private Path store;
+  private final World world = new World(new SplittableRandom(1), 2, Set.of());
+  private final ArrayDeque<Long> outbox = new ArrayDeque<>();
+  private final List<Long> rows = new ArrayList<>();
+
+  private Trial trial(Workload workload) {
+    return Trial.named("slow")
+        .on(world.cluster)
+        .workload(workload)
+        .time(ofSeconds(4))
+        .seed(1)
+        .store(RunStore.at(store).withoutReports())
+        .quiet();
+  }
+
+  private Actions orders(LongConsumer accept) {
+    return Actions.of(
+            "order",
+            node ->
+                op -> {
+                  accept.accept((Long) op.value());
+                  return op.ok();
+                })
+        .eventually(Effect.exactlyOnce("rows", () -> rows));
+  }
+
+  /** Moves a batch from the outbox to the rows periodically. */
+  private void relay(int batch, int firstSecond, int period) {
+    world.after(
+        ofSeconds(firstSecond).toNanos(),
+        () -> {
+          for (int i = 0; i < batch && !outbox.isEmpty(); i++) {
+            rows.add(outbox.remove());
+          }
+          relay(batch, period, period);
+        });
+  }
+
+  private double seconds() {
+    return world.now() / 1e9;
+  }
+
+  private static void assertFinding(Run run, String code) {
+    assertThat(run.text()).contains("is INCONCLUSIVE");
+    assertThat(run.verdict().evidence().causes()).extracting(Gap::code).contains(code);
+  }
+
+  @Test
+  void a_poller_that_works_off_its_backlog_is_awaited() {
+    relay(20, 1, 5);
+    trial(orders(outbox::add).workload()).run().assertValid();
+  }
+
+  @Test
+  void the_deadline_of_the_user_is_kept_but_a_shrinking_backlog_is_no_stall() {
+    relay(20, 1, 5);
+    assertFinding(
+        trial(orders(outbox::add).workload()).recovery(ofSeconds(20)).run(), "still-recovering");
+    assertThat(seconds()).isLessThan(25);
+  }
+
+  @Test
+  void a_poller_that_is_still_behind_at_the_cap_is_inconclusive() {
+    relay(1, 1, 9);
+    assertFinding(trial(orders(outbox::add).workload()).run(), "still-recovering");
+    assertThat(seconds()).isBetween(304.0, 305.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 6, 50})
+  void a_consumer_that_runs_once_a_minute_is_awaited(int firstSecond) {
+    relay(150, firstSecond, 60);
+    trial(orders(outbox::add).workload()).run().assertValid();
+  }
+
+  @Test
+  void a_long_quiet_period_needs_no_deadline() {
+    trial(orders(rows::add).quietPeriod(ofSeconds(40)).workload()).run().assertValid();
+  }
+
+  private Run withOutage(LongPredicate isDropped) {
+    var outage = new Outage(world, List.of("n2"), ofSeconds(2), ofMillis(500));
+    return trial(orders(id -> (isDropped.test(id) ? outbox : rows).add(id)).workload())
+        .faults(outage)
+        .run();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 12})
+  void a_stall_of_one_partition_is_no_loss_and_takes_no_extra_time(int partitions) {
+    Run run = withOutage(id -> seconds() > 2 && id % partitions == 0);
+
+    assertThat(run.verdict().counts()).containsOnlyKeys("stalled-effect");
+    assertThat(run.verdict().anomalies().get(0).because())
+        .contains("The first of them ran during kill n2");
+    assertThat(seconds()).isLessThan(25);
+  }
+
+  @Test
+  void partitions_that_stall_one_after_the_other_are_no_loss() {
+    assertThat(withOutage(id -> seconds() > 2 + id % 2).verdict().counts())
+        .containsOnlyKeys("stalled-effect");
+  }
+
+  @Test
+  void a_loss_during_a_fault_is_no_stall_and_takes_no_extra_time() {
+    assertThat(withOutage(id -> seconds() > 2 && seconds() < 2.5).verdict().counts())
+        .containsOnlyKeys("lost-effect");
+    assertThat(seconds()).isLessThan(25);
+  }
+
+  @Test
+  void a_steady_loss_is_no_stall() {
+    assertThat(withOutage(id -> id % 10 == 0).verdict().counts()).containsOnlyKeys("lost-effect");
+  }
+
+  private Observer failing(double from, double to, List<Long> result) {
+    return node -> {
+      if (seconds() > from && seconds() < to) {
+        throw new IllegalStateException("too many connections");
+      }
+      return result;
+    };
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"effect", "always", "eventually", "always under load"})
+  void an_observer_must_work_until_the_end(String rule) {
+    Actions plain = orders(rows::add);
+    Actions observed =
+        switch (rule) {
+          case "effect" -> plain.eventually(Effect.exactlyOnce("weak", failing(5, 999, rows)));
+          case "always" -> plain.always("weak", failing(5, 999, List.of()));
+          case "eventually" -> plain.eventually("weak", failing(5, 999, List.of()));
+          default -> plain.always("weak", failing(0.6, 4, List.of()));
+        };
+
+    assertFinding(trial(observed.workload()).run(), "observer-failed:weak");
+  }
+
+  @Test
+  void an_eventual_invariant_that_improves_is_awaited() {
+    relay(20, 1, 5);
+    var orders = Actions.of("order", node -> op -> op.ok(outbox.add((Long) op.value())));
+    trial(orders.eventually("unsent", () -> outbox).workload()).run().assertValid();
+  }
+
+  private Run lagging(int batch) {
+    relay(batch, 1, 5);
+    return trial(Sets.durable(node -> Clients.set(outbox::add, () -> rows))).concurrency(2).run();
+  }
+
+  @Test
+  void a_replica_that_catches_up_is_awaited() {
+    lagging(50).assertValid();
+    assertThat(seconds()).isGreaterThan(30);
+  }
+
+  @Test
+  void a_replica_that_still_catches_up_at_the_cap_has_lost_nothing() {
+    assertFinding(lagging(1), "still-recovering");
+  }
+
+  private Trial readOnlyFrom(int second) {
+    Client set = Clients.set(rows);
+    Client readOnly =
+        op -> op.f().equals("add") && seconds() >= second ? op.fail("read-only") : set.invoke(op);
+    return trial(Sets.durable(node -> node.name().equals("n2") ? readOnly : set));
+  }
+
+  @Test
+  void a_node_that_turns_read_only_after_the_load_has_not_recovered() {
+    assertFinding(readOnlyFrom(5).run(), "node-not-recovered:n2");
+  }
+
+  @Test
+  void a_declared_standby_may_turn_read_only() {
+    readOnlyFrom(5).standbys("n2").run().assertValid();
+  }
+
+  @Test
+  void a_node_that_is_not_among_the_declared_standbys_must_serve() {
+    assertFinding(readOnlyFrom(0).standbys().run(), "node-not-recovered:n2");
+  }
+}
