@@ -99,6 +99,8 @@ final class InvariantCheck {
     if (window.isEmpty()
         || left.isEmpty()
         || window.stream().anyMatch(result -> items(result).isEmpty())
+        || (items(observer.last()).size() >= ObservedIds.MOST_ITEMS
+            && !observer.counts(window.get(0)).equals(observer.counts(observer.last())))
         || Trend.isImproving(observer, end, result -> items(result).size())) {
       doubts.add(
           Gap.Cause.STILL_RECOVERING,

@@ -59,13 +59,8 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
     var probes = new ArrayList<Probe>();
     for (int node = 0; !writable.isEmpty() && node < schedule.nodes(); node++) {
       Duty ofStandby = writable.contains(node) ? Duty.SUCCEED_OR_REJECT : Duty.NONE;
-      probes.add(
-          new Probe(
-              f,
-              node,
-              active.isActive(node, f) ? Duty.SUCCEED : ofStandby,
-              Schedule.SHORTEST_PAUSE,
-              0));
+      Duty duty = active.isActive(node, f) ? Duty.SUCCEED : ofStandby;
+      probes.add(new Probe(f, node, duty, Schedule.SHORTEST_PAUSE, 0));
     }
     return probes;
   }
@@ -92,7 +87,14 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
         return new Reading(planned, serving, write, probes);
       }
       // A node that served no read is a standby, or has an outage that a success must not hide.
-      var owed = probes.stream().filter(one -> !isLate || serving.contains(one.node())).toList();
+      var owed =
+          probes.stream()
+              .filter(one -> !isLate || serving.contains(one.node()))
+              // A standby may block writes, so it is tried only if the other nodes keep failing.
+              .map(
+                  one ->
+                      one.duty() == Duty.NONE ? one.at(now + schedule.window().stability()) : one)
+              .toList();
       return new WriteProbe(write, FIRST_NUMBER, new Probes(owed, Set.of()), now);
     }
 

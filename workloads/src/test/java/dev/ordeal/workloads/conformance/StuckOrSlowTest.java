@@ -170,11 +170,13 @@ class StuckOrSlowTest {
     assertFinding(trial(observed.workload()).run(), "observer-failed:weak");
   }
 
-  @Test
-  void an_eventual_invariant_that_improves_is_awaited() {
-    relay(20, 1, 5);
+  /** At the higher rate, the observer has more items than a result can hold. */
+  @ParameterizedTest
+  @ValueSource(ints = {50, 600})
+  void an_eventual_invariant_that_improves_is_awaited(int rate) {
+    relay(rate / 3, 1, 5);
     var orders = Actions.of("order", node -> op -> op.ok(outbox.add((Long) op.value())));
-    trial(orders.eventually("unsent", () -> outbox).workload()).run().assertValid();
+    trial(orders.rate(rate).eventually("unsent", () -> outbox).workload()).run().assertValid();
   }
 
   private Run lagging(int batch) {
@@ -203,6 +205,15 @@ class StuckOrSlowTest {
   @Test
   void a_node_that_turns_read_only_after_the_load_has_not_recovered() {
     assertFinding(readOnlyFrom(5).run(), "node-not-recovered:n2");
+  }
+
+  @Test
+  void a_standby_gets_no_final_write_while_the_primary_accepts_one() {
+    Run run = readOnlyFrom(0).run().assertValid();
+
+    assertThat(run.history().clientOps().filter(op -> op.time() > 5e9 && op.f().equals("add")))
+        .isNotEmpty()
+        .allMatch(op -> op.process() % 2 == 0);
   }
 
   @Test

@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 public record ActionConnector(
     List<ActionKind> kinds, Map<Declaration, Source> observers, Duration timeout)
     implements RunConnector {
-  /** More offending items would only enlarge the history. */
-  private static final int MOST_ITEMS = 1_000;
 
   /** The function behind an observer. */
   @FunctionalInterface
@@ -101,7 +99,7 @@ public record ActionConnector(
     // Unlike iteration, toArray is atomic for synchronized collections.
     Stream<@Nullable Object> items = Arrays.stream(result.toArray());
     return declared.rule().isInvariant()
-        ? items.limit(MOST_ITEMS).map(ActionConnector::plainItem).toList()
+        ? items.limit(ObservedIds.MOST_ITEMS).map(ActionConnector::plainItem).toList()
         : items.map(ObservedIds::normalized).toList();
   }
 

@@ -130,15 +130,18 @@ public record Settling(
     long now = completion.time();
     boolean isOk = completion.type() == Op.Type.OK;
     Ledger seen = isOk ? ledger.withResult(poll.source.observer, completion) : ledger;
-    long least =
-        seen == ledger ? poll.least : Math.min(poll.least, seen.backlog(poll.source.observer));
+    long backlog = seen == ledger ? poll.least : seen.backlog(poll.source.observer);
+    long least = Math.min(poll.least, backlog);
+    // The size of a truncated result shows nothing, so any change of it counts.
+    boolean isProgress =
+        least < poll.least || (seen != ledger && backlog >= ObservedIds.MOST_ITEMS);
     var polled =
         new Poll(
             poll.source,
             schedule.nextPoll(now),
             isOk ? invocation.time() : 0,
             least,
-            least < poll.least ? poll.progress.at(now) : poll.progress);
+            isProgress ? poll.progress.at(now) : poll.progress);
     boolean isUnchanged = seen == ledger && consistentSince != NEVER;
     long since = isUnchanged ? consistentSince : seen.isConsistent() ? now : NEVER;
     return new Settling(quiet, seen, with(poll, polled), actions, since);

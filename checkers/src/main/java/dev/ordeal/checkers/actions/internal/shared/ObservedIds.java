@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the results of observers. */
 public final class ObservedIds {
+  /** The limit for the offending items of one result. More would only enlarge the history. */
+  public static final int MOST_ITEMS = 1_000;
+
   private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}(\\.0*)?");
   private static final int SHOWN = 3;
   private static final int WIDTH = 160;
