@@ -59,6 +59,7 @@ public final class Checkers {
     checkers.put("ring-linearizable", StoreCheckers::linearizableRing);
     checkers.put("ring-durable", StoreCheckers::durableRing);
     checkers.put("counter-exact", ServiceCheckers::exactCounter);
+    checkers.put("counter-bounds", ServiceCheckers::boundedCounter);
     checkers.put("counter-durable", ServiceCheckers::durableCounter);
     checkers.put("set-durable", ServiceCheckers::durableSet);
     checkers.put("set-linearizable", ServiceCheckers::linearizableSet);
@@ -70,6 +71,7 @@ public final class Checkers {
     checkers.put("jobs-once", ServiceCheckers::jobsOnce);
     checkers.put("jobs-durable", ServiceCheckers::durableJobs);
     checkers.put("bank", TransactionCheckers::bank);
+    checkers.put("bank-totals", TransactionCheckers::bankTotals);
     checkers.put("multi-register", TransactionCheckers::registers);
     checkers.put("list-append", TransactionCheckers::appends);
     Models.names()

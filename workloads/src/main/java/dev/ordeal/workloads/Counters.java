@@ -37,11 +37,10 @@ import org.jspecify.annotations.Nullable;
  * <p>With {@link #named}, there are many counters, and the operations are {@code increment [name
  * 1]}, {@code decrement [name 1]} and {@code read [name nil]}, which returns {@code [name count]}.
  *
- * <p>There are two guarantees to choose from. {@link #exact} requires that no update is lost or
- * applied twice: each read must return a count that the updates so far can explain, where an
- * acknowledged update must be counted and an indeterminate one may be. {@link #durable} applies
- * this rule only to the final reads, after all faults are healed, so a system with lagging replicas
- * can satisfy it.
+ * <p>{@link #exact} requires that no update is lost or applied twice: each read must return a count
+ * that the updates so far can explain, where an acknowledged update must be counted and an
+ * indeterminate one may be. {@link #durable} applies this rule only to the final reads, after all
+ * faults are healed, so a system with lagging replicas can satisfy it.
  */
 public final class Counters {
   private static final Duration PACE = Duration.ofMillis(5);
@@ -92,6 +91,14 @@ public final class Counters {
   /** Returns a workload that checks, at every read, that no update was lost or applied twice. */
   public Workload exact() {
     return workload("counter-exact", ServiceCheckers.exactCounter());
+  }
+
+  /**
+   * Returns a workload that checks only the bounds of each read and of each pair of reads. Use it
+   * if the search for a linearization leaves {@link #exact} inconclusive.
+   */
+  public Workload withinBounds() {
+    return workload("counter-bounds", ServiceCheckers.boundedCounter());
   }
 
   /**

@@ -1,21 +1,25 @@
 package dev.ordeal.checkers.linearizable;
 
 import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds a note to a counter's valid verdict if some results of updates went unchecked.
+ * Qualifies a counter's valid verdict if some results of updates went unchecked.
  *
  * <p>The linearizability checker checks only what reads of a counter return. It ignores the number
- * that an update returns, because that may be the new count, the old count or a status. A note is
- * added if no successful read followed such updates, or if the numbers cannot be counts.
+ * that an update returns, because that may be the new count, the old count or a status. The verdict
+ * is inconclusive if such a counter was never read, or if the numbers can be neither counts nor a
+ * status.
  */
 final class CounterResults {
   private final LongStream.Builder numbers = LongStream.builder();
@@ -25,7 +29,7 @@ final class CounterResults {
 
   private CounterResults() {}
 
-  static Evidence note(History history) {
+  static Verdict qualify(History history, Verdict verdict) {
     Map<@Nullable Object, CounterResults> counters = new LinkedHashMap<>();
     for (int at = history.size() - 1; at >= 0; at--) {
       if (history.process(at) == Op.NEMESIS) {
@@ -40,24 +44,30 @@ final class CounterResults {
         counters.computeIfAbsent(key, any -> new CounterResults()).add(history, at, unkeyed(value));
       }
     }
-    int unread = counters.values().stream().mapToInt(counter -> counter.unread).sum();
-    if (unread > 0) {
-      return Evidence.noting(
-          "The counter values that updates returned are not checked, and no read follows the last "
-              + unread
-              + " of these updates: end the history with a read.");
+    OptionalLong repeated =
+        counters.values().stream().flatMapToLong(CounterResults::repeated).findFirst();
+    if (repeated.isPresent()) {
+      return Verdict.unknown(
+              Gap.Cause.CHECK_UNDECIDED,
+              "the counter only grows, but two updates returned "
+                  + repeated.getAsLong()
+                  + ": that is a violation if updates return the count; otherwise record no number"
+                  + " as their result")
+          .withStats(verdict.stats());
     }
-    return counters.values().stream()
-        .flatMapToLong(CounterResults::repeated)
-        .mapToObj(
-            number ->
-                Evidence.noting(
-                    "The numbers that updates returned are not checked. If they are counter values,"
-                        + " they are wrong: the counter only grows, but two updates returned "
-                        + number
-                        + "."))
-        .findFirst()
-        .orElse(Evidence.none());
+    if (counters.values().stream()
+        .anyMatch(counter -> counter.unread > 0 && counter.lastRead < 0)) {
+      return Verdict.unknown(
+              Gap.Cause.NOTHING_TO_CHECK,
+              "the numbers that updates returned are not checked, and their"
+                  + " counter was never read: end the history with a read")
+          .withStats(verdict.stats());
+    }
+    int unread = counters.values().stream().mapToInt(counter -> counter.unread).sum();
+    String note =
+        "The counter values that updates returned are not checked, and no read follows the last %d"
+            + " of these updates: end the history with a read.";
+    return unread == 0 ? verdict : verdict.withEvidence(Evidence.noting(note.formatted(unread)));
   }
 
   /** Adds an op. Ops are added in reverse order. */

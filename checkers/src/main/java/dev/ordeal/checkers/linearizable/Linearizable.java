@@ -181,14 +181,14 @@ public final class Linearizable<S> implements Checker {
           .withStats(stats);
     }
     return undecided.isEmpty()
-        ? valid(parts, stats).withEvidence(unchecked(history))
+        ? withUncheckedResults(history, valid(parts, stats))
         : unknown(undecided, parts.size(), stats);
   }
 
-  private Evidence unchecked(History history) {
+  private Verdict withUncheckedResults(History history, Verdict verdict) {
     return model.structure() instanceof Structure.Counter
-        ? CounterResults.note(history)
-        : Evidence.none();
+        ? CounterResults.qualify(history, verdict)
+        : verdict;
   }
 
   private List<ObjectDecision> apart(Problem whole) {
@@ -276,7 +276,8 @@ public final class Linearizable<S> implements Checker {
   }
 
   private ObjectDecision decide(@Nullable Object key, Supplier<Problem> source, long steps) {
-    List<Algorithm> special = isGeneral ? List.of() : Algorithms.of(model.structure());
+    List<Algorithm> special =
+        isGeneral ? List.of() : Algorithms.of(model.structure(), deadline, steps);
     for (Algorithm algorithm : special) {
       Problem problem = source.get();
       Decision decision = ByIntervals.decide(algorithm, problem, model);

@@ -69,8 +69,8 @@ public final class Bank extends StandardModel<Map<String, Long>> {
         ? Optional.empty()
         : Optional.of(
             "no account was ever opened, so the initial balances are unknown. Hint: have a client"
-                + " open the accounts, or check only the totals with --checker bank or"
-                + " TransactionCheckers.bank()");
+                + " open the accounts, or check only the totals with --checker bank-totals or"
+                + " TransactionCheckers.bankTotals()");
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Role;
@@ -26,15 +26,19 @@ import java.util.stream.Stream;
  * update. This gives each read a lower and an upper bound, and a read outside its bounds has a
  * short witness. Reads within their bounds can still contradict each other, so an exact counter
  * must also be linearizable.
- *
- * @param isOfTheEnd whether to check only the reads that represent each node's state at the end of
- *     the run, so that replicas may lag until then
  */
-record Counting(boolean isOfTheEnd) {
+enum Counting {
+  /** Checks only each node's state at the end of the run, so that replicas may lag until then. */
+  DURABLE,
+  /** Checks the bounds of each read and of each pair of reads. */
+  BOUNDS,
+  /** Checks linearizability. */
+  EXACT;
+
   private static final Counter MODEL = new Counter();
   private static final String DIVERGENT = "divergent-replicas";
 
-  /** The search budget. Most counter histories need no search. */
+  /** The search budget before pairs of reads are compared, or if there is no deadline. */
   private static final long BUDGET_STEPS = 1_000_000;
 
   Verdict judge(Reading reading) {
@@ -44,20 +48,23 @@ record Counting(boolean isOfTheEnd) {
     var tallies = tallies(operations);
     var findings = new Findings();
     tallies.forEach((key, tally) -> checkFinalState(key, tally, finals, findings));
-    if (!isOfTheEnd && findings.isEmpty()) {
+    if (this != DURABLE && findings.isEmpty()) {
       tallies.forEach((key, tally) -> checkEveryRead(key, tally, findings));
     }
     if (!findings.isEmpty()) {
       // The findings count counters or reads, and a reader would take the number for increments.
       return Verdict.of(findings.verdict().anomalies());
     }
-    Verdict order =
-        isOfTheEnd ? Verdict.valid() : Linearizable.of(MODEL).budget(BUDGET_STEPS).judge(reading);
-    if (order.validity() == Validity.UNKNOWN) {
+    var search = Linearizable.of(MODEL);
+    Verdict order = this == EXACT ? search.budget(BUDGET_STEPS).judge(reading) : Verdict.valid();
+    if (this == BOUNDS || order.validity() == Validity.UNKNOWN) {
       tallies.forEach((key, tally) -> checkPairsOfReads(key, tally, findings));
       if (!findings.isEmpty()) {
         return Verdict.of(findings.verdict().anomalies());
       }
+    }
+    if (order.validity() == Validity.UNKNOWN && Deadline.current() != Deadline.NONE) {
+      order = search.judge(reading);
     }
     return order.validity() == Validity.INVALID ? order : withinBounds(tallies, finals, order);
   }
@@ -82,15 +89,13 @@ record Counting(boolean isOfTheEnd) {
                       .formatted(unread.size(), tallies.size()),
               "read succeeded");
     }
+    if (order.validity() == Validity.UNKNOWN) {
+      return order;
+    }
     String reason =
-        (isOfTheEnd ? "every deciding read" : "every read") + " is a possible sum of the updates";
-    var evidence =
-        order.validity() == Validity.VALID
-            ? order.evidence()
-            : Evidence.noting(
-                "The reads were checked singly and in pairs; whether the reads are linearizable is"
-                    + " undecided.");
-    return new Verdict(Validity.VALID, List.of(), reason, evidence, Map.of(), Map.of())
+        (this == DURABLE ? "every deciding read" : "every read")
+            + " is a possible sum of the updates";
+    return new Verdict(Validity.VALID, List.of(), reason, order.evidence(), Map.of(), Map.of())
         .withStats(Map.of("counters", (long) tallies.size()));
   }
 

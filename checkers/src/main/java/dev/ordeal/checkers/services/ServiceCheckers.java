@@ -46,11 +46,20 @@ public final class ServiceCheckers {
   private ServiceCheckers() {}
 
   /**
-   * Returns {@code counter-exact}, which checks that every read is a possible sum of the updates,
-   * so that no update is lost or applied twice. The operations are those of {@link Counter}.
+   * Returns {@code counter-exact}, which checks that the counter is linearizable, so that no update
+   * is lost or applied twice. The operations are those of {@link Counter}.
    */
   public static Checker exactCounter() {
-    return counter("counter-exact", new Counting(false));
+    return counter("counter-exact", Counting.EXACT);
+  }
+
+  /**
+   * Returns {@code counter-bounds}, which checks that each read, and the difference between any two
+   * reads, is within the bounds that the updates allow. It is weaker than {@link #exactCounter},
+   * and needs no search.
+   */
+  public static Checker boundedCounter() {
+    return counter("counter-bounds", Counting.BOUNDS);
   }
 
   /**
@@ -58,7 +67,7 @@ public final class ServiceCheckers {
    * sums of the updates. Earlier reads may be stale.
    */
   public static Checker durableCounter() {
-    return counter("counter-durable", new Counting(true));
+    return counter("counter-durable", Counting.DURABLE);
   }
 
   private static Checker counter(String name, Counting counting) {

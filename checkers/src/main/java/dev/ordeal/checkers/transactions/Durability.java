@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Adds a durability check to an isolation checker. Most isolation levels allow a read to be
@@ -27,34 +27,36 @@ final class Durability {
 
   /** Returns a checker that also requires the final reads to show all committed writes. */
   static Checker ofKeys(Checker isolation, Isolation level) {
-    return adding(
+    return requiring(
         isolation,
-        (history, verdict) ->
-            EndPhase.begin(history).isPresent()
-                ? joined(
-                    Budget.verdict(() -> new KeyDurability(history, level.rule()).verdict()),
-                    verdict)
-                : noted(verdict, history, level));
+        level.order() == Order.TIME,
+        history -> new KeyDurability(history, level.rule()).verdict());
   }
 
   /** Returns a checker that also requires the final balances to show all committed transfers. */
-  static Checker ofBank(Checker isolation) {
-    return adding(
-        isolation,
-        (history, verdict) ->
-            EndPhase.begin(history).isPresent()
-                ? joined(Budget.verdict(() -> new BankDurability(history).verdict()), verdict)
-                : verdict);
+  static Checker ofBank(Checker isolation, Isolation level) {
+    boolean isOrdered = level == Isolation.STRICT_SERIALIZABLE;
+    return requiring(
+        isolation, isOrdered, history -> new BankDurability(history, isOrdered).verdict());
+  }
+
+  /** Checks durability first, because the search for an order may use up the deadline. */
+  private static Checker requiring(
+      Checker isolation, boolean forbidsStaleReads, Function<History, Verdict> durable) {
+    return Checker.reading(
+        isolation.vocabulary(),
+        reading ->
+            forbidsStaleReads && EndPhase.begin(reading.plain()).isEmpty()
+                ? isolation.judge(reading)
+                : joined(
+                    Budget.verdict(() -> durable.apply(reading.plain())),
+                    isolation.judge(reading)));
   }
 
   /** Returns a checker with the same verdicts, which notes writes that the last reads miss. */
   static Checker noting(Checker isolation, Isolation level) {
-    return adding(isolation, (history, verdict) -> noted(verdict, history, level));
-  }
-
-  private static Checker adding(Checker isolation, BiFunction<History, Verdict, Verdict> more) {
     return Checker.reading(
-        isolation.vocabulary(), reading -> more.apply(reading.plain(), isolation.judge(reading)));
+        isolation.vocabulary(), reading -> noted(isolation.judge(reading), reading.plain(), level));
   }
 
   private static Verdict noted(Verdict verdict, History history, Isolation level) {

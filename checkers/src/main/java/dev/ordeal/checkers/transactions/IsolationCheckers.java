@@ -49,7 +49,7 @@ public final class IsolationCheckers {
    * @throws IllegalArgumentException if the level allows lost updates, which change the total
    */
   public static Checker bank(Isolation level) {
-    return Durability.ofBank(isolatedBank(level));
+    return Durability.ofBank(isolatedBank(level), level);
   }
 
   private static Checker isolatedAppends(Isolation level) {
@@ -81,7 +81,7 @@ public final class IsolationCheckers {
     parts.put(
         level.word(),
         TransactionCheckers.judging(
-            words, history -> TransactionCheckers.totals(history, allowsStaleReads)));
+            words, history -> BankChecker.totals(history, allowsStaleReads)));
     parts.putAll(TransactionCheckers.settled("read"));
     return Checker.compose(parts);
   }

@@ -3,23 +3,15 @@ package dev.ordeal.checkers.transactions;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Checker;
-import dev.ordeal.checkers.Deadline;
-import dev.ordeal.checkers.Evidence;
-import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Bank;
 import dev.ordeal.checkers.models.RegisterStore;
 import dev.ordeal.checkers.models.TransactionShapes;
 import dev.ordeal.checkers.models.TransactionStore;
-import dev.ordeal.checkers.transactions.internal.Certainty;
 import dev.ordeal.checkers.transactions.internal.Txn;
 import dev.ordeal.checkers.transactions.internal.Witness;
-import dev.ordeal.checkers.transactions.internal.bank.BankLaws;
-import dev.ordeal.checkers.transactions.internal.bank.Ledger;
-import dev.ordeal.checkers.transactions.internal.bank.Snapshots;
 import dev.ordeal.checkers.transactions.internal.isolation.IsolationJudge;
 import dev.ordeal.checkers.transactions.internal.lists.AppendLaws;
 import dev.ordeal.checkers.transactions.internal.lists.ListTransactions;
@@ -33,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checkers for strict serializability. Each shows a violation with a minimal set of transactions.
@@ -48,9 +39,6 @@ public final class TransactionCheckers {
 
   private static final String DOUBTS = "doubts";
 
-  /** A larger budget rarely helps for a bank, because transfers are visible only in sums. */
-  private static final long BANK_BUDGET_STEPS = 20_000;
-
   /** The memory of the indexes for simple invariants. If they do not fit, only the search runs. */
   private static final long LAW_BYTES_PER_OP = 800;
 
@@ -62,11 +50,21 @@ public final class TransactionCheckers {
    * all accounts ({@link Bank}).
    */
   public static Checker bank() {
-    return Durability.ofBank(strictBank());
+    return Durability.ofBank(strictBank(), Isolation.STRICT_SERIALIZABLE);
+  }
+
+  /**
+   * Returns {@code bank-totals}, which checks only that every read of all accounts has the initial
+   * total and no negative balance. It accepts stale reads and lost transfers, and needs no search.
+   */
+  public static Checker bankTotals() {
+    return judging(
+        new Bank().vocabulary().spokenBy("bank-totals"),
+        history -> BankChecker.totals(history, false));
   }
 
   static Checker strictBank() {
-    return whole("bank", new Bank().vocabulary(), TransactionCheckers::bankVerdict, "read");
+    return whole("bank", new Bank().vocabulary(), BankChecker::strict, "read");
   }
 
   /**
@@ -126,87 +124,6 @@ public final class TransactionCheckers {
         judging(Vocabulary.of(DOUBTS, DOUBTS::equals), new DecidedTransactions()::check));
     parts.put("progress", new Progress(f, "a " + f).refusable());
     return parts;
-  }
-
-  /** Checks the total and the balances in each read of all accounts, regardless of order. */
-  static Verdict totals(History history, boolean allowsStaleReads) {
-    var ledger = new Ledger(history);
-    return ledger
-        .total()
-        .map(
-            total ->
-                allowsStaleReads
-                    ? BankLaws.allowingStaleReads(history, ledger, total)
-                    : new BankLaws(history, ledger, total))
-        .map(laws -> Verdict.of(laws.brokenAtAnyTime()))
-        .orElseGet(
-            () ->
-                Verdict.unknown(
-                    Gap.Cause.NOTHING_TO_CHECK, "the initial total of the accounts is unknown"));
-  }
-
-  private static Verdict bankVerdict(History history) {
-    var ledger = new Ledger(history);
-    Optional<Long> total = ledger.total();
-    if (total.isEmpty()) {
-      return Verdict.unknown(
-          Gap.Cause.NOTHING_TO_CHECK,
-          ledger.isOpened()
-              ? "the expected total is unknown, because the accounts were not always opened with"
-                  + " the same total"
-              : "the accounts were never opened, and no read returned all of them");
-    }
-    var laws = new BankLaws(history, ledger, total.get());
-    List<Anomaly> broken = laws.broken();
-    if (!broken.isEmpty()) {
-      return Verdict.of(broken);
-    }
-    if (!ledger.isOpened()) {
-      return Verdict.valid().withEvidence(Evidence.noting(totalsAlone(ledger)));
-    }
-    Optional<Verdict> guessed = laws.snapshots().flatMap(reads -> guessed(history, reads));
-    if (guessed.isPresent()) {
-      return guessed.get();
-    }
-    var certainty = new Certainty(history);
-    laws.reconciliation().ifPresent(end -> end.tell(certainty));
-    Verdict verdict = certainty.judge(Linearizable.of(new Bank()).budget(BANK_BUDGET_STEPS));
-    boolean isUndecided = verdict.stats().containsKey("steps") && !ledger.reads().isEmpty();
-    // After the deadline, the invariants may not have been checked for all reads.
-    return verdict.validity() == Validity.UNKNOWN && isUndecided && !Deadline.current().isOver()
-        ? lawful(verdict, ledger)
-        : verdict;
-  }
-
-  private static String totalsAlone(Ledger ledger) {
-    return ("The accounts were never opened, so only totals were checked: %d reads had the same"
-            + " total.")
-        .formatted(ledger.reads().size());
-  }
-
-  /**
-   * Returns a valid verdict for a bank whose invariants hold but whose search was undecided. The
-   * reason states that serializability is undecided.
-   */
-  private static Verdict lawful(Verdict undecided, Ledger ledger) {
-    var stats = new LinkedHashMap<String, @Nullable Object>(undecided.stats());
-    stats.put("undecided", undecided.reason());
-    String reason =
-        ("%d reads of all accounts had the correct total; serializability is undecided")
-            .formatted(ledger.reads().size());
-    return new Verdict(
-        Validity.VALID, List.of(), reason, undecided.evidence(), stats, undecided.parts());
-  }
-
-  /**
-   * Returns a valid verdict if guessing the indeterminate outcomes quickly yields a serial order.
-   */
-  private static Optional<Verdict> guessed(History history, Snapshots reads) {
-    var certainty = new Certainty(history);
-    return Optional.of(certainty)
-        .filter(reads::guess)
-        .map(guess -> guess.judge(Linearizable.of(new Bank()).budget(BANK_BUDGET_STEPS)))
-        .filter(verdict -> verdict.validity() == Validity.VALID);
   }
 
   /** Checks the operations on single registers, or skips the check if there are none. */

@@ -99,26 +99,28 @@ class MisleadingResultsTest {
   }
 
   @Test
-  void counts_that_increments_return_and_no_read_checks_are_noted() {
-    assertThat(check("counter", "increment>1; increment>1; increment>1").evidence().notes())
+  void counts_that_increments_return_and_no_read_checks_are_reported() {
+    assertThat(check("counter", "increment>1; increment>1; increment>1").validity())
+        .isEqualTo(Validity.UNKNOWN);
+    assertThat(check("counter", "read>0; increment>1; increment>1; increment>1").evidence().notes())
         .singleElement()
         .asString()
         .contains("not checked", "last 3");
     assertThat(check("counter", "increment>1; increment>1; read>2").evidence().notes()).isEmpty();
     assertThat(check("counter", "add 5>5").evidence().notes()).isEmpty();
-    assertThat(check("counter", "add [a 5]>[a 6]; read [b nil]>[b 0]").evidence().notes())
-        .hasSize(1);
+    assertThat(check("counter", "add [a 5]>[a 6]; read [b nil]>[b 0]").validity())
+        .isEqualTo(Validity.UNKNOWN);
   }
 
   @Test
-  void a_count_that_two_increments_return_is_noted_unless_the_counter_can_shrink() {
+  void a_count_that_two_increments_return_is_inconclusive_unless_the_counter_can_shrink() {
     String twice = "increment>1; increment>2; %sincrement>2; read>%d";
     var history = History.parse(sequential(twice.formatted("", 3)));
-    assertThat(ServiceCheckers.exactCounter().check(history).evidence().notes())
-        .singleElement()
-        .asString()
-        .contains("two updates returned 2");
-    assertThat(check("counter", twice.formatted("decrement>1; ", 2)).evidence().notes()).isEmpty();
+    Verdict verdict = ServiceCheckers.exactCounter().check(history);
+    assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
+    assertThat(verdict.reason()).contains("two updates returned 2");
+    assertThat(check("counter", twice.formatted("decrement>1; ", 2)).validity())
+        .isEqualTo(Validity.VALID);
   }
 
   @Test

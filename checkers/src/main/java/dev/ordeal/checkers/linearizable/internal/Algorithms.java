@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.linearizable.internal;
 
+import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Algorithm;
 import dev.ordeal.checkers.linearizable.internal.collections.HenzingerSezginVafeiadis;
@@ -25,6 +26,11 @@ public final class Algorithms {
 
   /** Returns the algorithms that may decide histories of the given structure, fastest first. */
   public static List<Algorithm> of(Structure structure) {
+    return of(structure, Deadline.NONE, 0);
+  }
+
+  /** Returns the algorithms for a structure. Those that search observe the given limits. */
+  public static List<Algorithm> of(Structure structure, Deadline deadline, long budgetSteps) {
     if (structure instanceof Structure.Register) {
       return List.of(new GibbonsKorach(), new ValueSources());
     }
@@ -44,10 +50,10 @@ public final class Algorithms {
       return List.of(new LazyDeadlines());
     }
     if (structure instanceof Structure.Counter) {
-      return List.of(new Glover(), new SubsetSums());
+      return List.of(new Glover(), new SubsetSums(deadline, budgetSteps));
     }
     if (structure instanceof Structure.Accounts) {
-      return List.of(new SubsetSums());
+      return List.of(new SubsetSums(deadline, budgetSteps));
     }
     if (structure instanceof Structure.UniqueIds) {
       return List.of(new DistinctIds());

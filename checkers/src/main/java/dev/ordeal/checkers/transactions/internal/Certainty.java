@@ -28,6 +28,9 @@ public final class Certainty {
   private final Map<Integer, Certain> certain = new HashMap<>();
   private final Map<Integer, List<Op>> byDeadline = new HashMap<>();
 
+  /** The ops that precede the history, by the positions that stand for them in a witness. */
+  private final Map<Integer, Op> prelude = new LinkedHashMap<>();
+
   /**
    * The resolution of an indeterminate operation.
    *
@@ -38,6 +41,15 @@ public final class Certainty {
 
   public Certainty(History original) {
     this.original = original;
+  }
+
+  /** Adds a successful operation before all others. A witness shows its evidence instead. */
+  public void beginWith(Op invocation, Op evidence) {
+    Op first = invocation.withProcess(evidence.process()).withTime(original.time(0));
+    prelude.put(evidence.index(), first);
+    prelude.put(
+        original.partner(evidence.index()),
+        first.ok().withProcess(first.process()).withTime(first.time()));
   }
 
   /** Omits an operation that need not have taken effect. */
@@ -57,8 +69,8 @@ public final class Certainty {
 
   /** Checks the rewritten history, and returns the verdict with the positions of the original. */
   public Verdict judge(Checker checker) {
-    var ops = new ArrayList<Op>();
-    var places = new ArrayList<Integer>();
+    var ops = new ArrayList<>(prelude.values());
+    var places = new ArrayList<>(prelude.keySet());
     for (int at = 0; at < original.size(); at++) {
       for (Op begun : byDeadline.getOrDefault(at, List.of())) {
         int end = original.partner(begun.index());
@@ -74,6 +86,10 @@ public final class Certainty {
         ops.add(op.withValue(known.value()));
         places.add(at);
       }
+    }
+    if (!prelude.isEmpty()) {
+      // Operations that touch are concurrent.
+      ops.subList(prelude.size(), ops.size()).replaceAll(op -> op.withTime(op.time() + 1));
     }
     return retold(checker.judge(Reading.ofPlain(History.of(ops))), places);
   }

@@ -3,14 +3,17 @@ package dev.ordeal.checkers.linearizable.internal.counters;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Role;
 import dev.ordeal.checkers.Structure;
+import dev.ordeal.checkers.internal.FlowSubsets.Move;
 import dev.ordeal.checkers.internal.Weights;
-import dev.ordeal.checkers.linearizable.internal.problem.Intervals;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,9 @@ final class Amounts {
   /** The name of the only sum of a counter. */
   private static final String ONLY = "";
 
+  /** The account from which a counter's increments come. No read covers it. */
+  private static final String SOURCE = "source";
+
   private enum Kind {
     ADDS,
     SETS,
@@ -35,6 +41,7 @@ final class Amounts {
   private record Entry(Kind kind, Map<String, Long> amounts) {}
 
   private final List<@Nullable Entry> entries = new ArrayList<>();
+  private final List<Move> moves = new ArrayList<>();
   private final Map<String, Long> initial;
 
   private Amounts(Map<String, Long> initial) {
@@ -50,9 +57,17 @@ final class Amounts {
                 ? Map.of(ONLY, counter.initial())
                 : Map.of());
     for (int i = 0; i < problem.size(); i++) {
-      amounts.entries.add(entry(model.role(problem.call(i)), isCounter));
+      Role role = model.role(problem.call(i));
+      amounts.entries.add(entry(role, isCounter));
+      amounts.moves.add(asMove(role, problem.isOptional(i) ? 1 : 0));
     }
     return amounts;
+  }
+
+  private static Move asMove(Role role, int cost) {
+    return role instanceof Role.Transfer transfer
+        ? new Move(transfer.from(), transfer.to(), transfer.amount(), cost)
+        : new Move(SOURCE, ONLY, role instanceof Role.Add add ? add.amount() : 0, cost);
   }
 
   private static @Nullable Entry entry(Role role, boolean isCounter) {
@@ -94,6 +109,26 @@ final class Amounts {
     return entry(operation).kind == Kind.READS;
   }
 
+  boolean isAssignment(int operation) {
+    return entry(operation).kind == Kind.SETS;
+  }
+
+  /** Returns what an operation adds. It has a cost if the operation is indeterminate. */
+  Move move(int operation) {
+    return moves.get(operation);
+  }
+
+  Map<String, Long> result(int read) {
+    return entry(read).amounts;
+  }
+
+  /** Returns the difference between the result of a read and the given sums. */
+  Map<String, Long> changes(int read, Map<String, Long> sums) {
+    var changes = new HashMap<>(result(read));
+    changes.replaceAll((name, value) -> value - sums.getOrDefault(name, 0L));
+    return changes;
+  }
+
   /** Applies an operation's additions or assignments to the sums. */
   void addTo(Map<String, Long> sums, int operation) {
     var entry = entry(operation);
@@ -104,25 +139,21 @@ final class Amounts {
     }
   }
 
-  /**
-   * Returns the operation that fixes the total that a read must see. It must be the only one that
-   * sets the sums and must precede the read, and all other updates must only move amounts between
-   * sums that the read covers.
-   */
-  OptionalInt opening(int read, Intervals order) {
-    int[] sets =
-        IntStream.range(0, entries.size()).filter(i -> entry(i).kind == Kind.SETS).toArray();
-    var told = entry(read).amounts.keySet();
-    boolean isClosed =
-        entries.stream()
-            .map(Objects::requireNonNull)
-            .allMatch(
-                one ->
-                    told.containsAll(one.amounts.keySet())
-                        && (one.kind != Kind.ADDS || total(one) == 0));
-    return isClosed && sets.length == 1 && order.precedes(sets[0], read)
-        ? OptionalInt.of(sets[0])
-        : OptionalInt.empty();
+  /** Returns the only operation that sets the sums, if all other updates preserve their total. */
+  OptionalInt opening() {
+    int[] sets = IntStream.range(0, entries.size()).filter(this::isAssignment).toArray();
+    boolean isFixed =
+        sets.length == 1
+            && IntStream.range(0, entries.size())
+                .allMatch(i -> entry(i).kind != Kind.ADDS || total(i) == 0);
+    return isFixed ? OptionalInt.of(sets[0]) : OptionalInt.empty();
+  }
+
+  /** Returns the names of all sums. */
+  Set<String> names() {
+    var names = new HashSet<String>();
+    IntStream.range(0, entries.size()).forEach(i -> names.addAll(entry(i).amounts.keySet()));
+    return names;
   }
 
   /** The total of what an operation sets or reads. */

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.transactions.internal.bank;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Deadline;
+import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
@@ -39,35 +40,68 @@ public final class BankDurability {
   private static final long WORK_PER_TRANSFER = 8;
 
   private final History history;
+  private final boolean isOrdered;
   private final Ledger ledger;
   private final FinalReads finals;
   private final Crashes crashes;
   private final Map<List<Integer>, FinalBalances> possible = new HashMap<>();
 
-  /** Prepares to check a history that has a final heal. */
-  public BankDurability(History history) {
+  /**
+   * Prepares to check a history.
+   *
+   * @param isOrdered whether another check requires a strictly serializable order, in which the
+   *     final reads show every acknowledged transfer
+   */
+  public BankDurability(History history, boolean isOrdered) {
+    this.isOrdered = isOrdered;
     this.history = history;
     ledger = new Ledger(history);
     finals = new FinalReads(history, Long.MAX_VALUE);
     crashes = new Crashes(history);
   }
 
-  /** Returns the verdict; it is skipped if the opening balances are unknown. */
   public Verdict verdict() {
-    if (ledger.repeatedOpening().isEmpty()) {
-      return Verdict.valid().withStats(Map.of("skipped", "the opening balances are unknown"));
+    boolean isOpened = ledger.repeatedOpening().isPresent();
+    if (!isOpened && !isOrdered) {
+      return Verdict.unknown(
+          Gap.Cause.CHECK_UNDECIDED,
+          "cannot decide "
+              + QUESTION
+              + ": the opening balances are unknown; open the accounts once, or use the checker"
+              + " bank-totals");
+    }
+    if (EndPhase.begin(history).isEmpty()) {
+      return withoutFinalHeal();
     }
     var deciding =
-        finals.deciding(ledger.readsOfAll(), read -> read.operation().invoke(), this::isExplained);
+        finals.deciding(
+            ledger.readsOfAll(),
+            read -> read.operation().invoke(),
+            read -> !isOpened || isExplained(read));
     List<Read> reads = deciding.reads();
     if (reads.isEmpty()) {
       return deciding.undecided(QUESTION, "read of all accounts succeeded");
+    }
+    if (!isOpened) {
+      return Verdict.valid();
     }
     return reads.stream()
         .filter(read -> !explain(read).orElse(true))
         .reduce((earlier, later) -> later)
         .map(wrong -> unexplained(wrong, reads))
         .orElseGet(() -> unrefuted(reads));
+  }
+
+  private Verdict withoutFinalHeal() {
+    List<Read> reads = ledger.readsOfAll();
+    return !reads.isEmpty() && isExplained(reads.get(reads.size() - 1))
+        ? Verdict.valid()
+        : Verdict.unknown(
+            Gap.Cause.FINAL_STATE_UNKNOWN,
+            "cannot decide "
+                + QUESTION
+                + " or late: the history has no final heal, and does not end with a read that shows"
+                + " all acknowledged transfers");
   }
 
   private Verdict unrefuted(List<Read> reads) {

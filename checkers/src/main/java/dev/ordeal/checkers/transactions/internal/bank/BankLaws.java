@@ -64,9 +64,17 @@ public final class BankLaws {
     return reconciliation;
   }
 
-  /** Returns the analysis of all reads; empty if the opening balances are unknown. */
-  public Optional<Snapshots> snapshots() {
-    return snapshots;
+  public boolean hasReads() {
+    return !reads.isEmpty();
+  }
+
+  /** Returns a violation that two reads prove. With many indeterminate transfers, this is slow. */
+  public List<Anomaly> brokenBetweenReads() {
+    return ledger
+        .openingState()
+        .flatMap(opening -> new ReadPairs(history, ledger, opening).contradiction())
+        .stream()
+        .toList();
   }
 
   /** Returns one anomaly for each violated invariant. */
@@ -161,13 +169,14 @@ public final class BankLaws {
                     ("%s was acknowledged before %s began, but p%d read balances that include only"
                             + " the later one")
                         .formatted(words(missing), words(shown), reader))
-            .orElseGet(
-                () ->
-                    ("%s was acknowledged before p%d began a read, but the balances add up only"
-                            + " without it")
-                        .formatted(words(missing), reader));
+            .orElseGet(() -> missed(missing, read));
     Transfer later = wrong.shown().orElse(missing);
     add("stale-read", because, missing.operation(), later.operation(), read.operation());
+  }
+
+  static String missed(Transfer missing, Read read) {
+    return "%s was acknowledged before p%d began a read, but the balances add up only without it"
+        .formatted(words(missing), read.operation().process());
   }
 
   static String words(Transfer transfer) {

@@ -1,27 +1,25 @@
 package dev.ordeal.checkers.transactions.internal.bank;
 
 import dev.ordeal.checkers.Deadline;
-import dev.ordeal.checkers.internal.Weights;
+import dev.ordeal.checkers.internal.FlowSubsets;
 import dev.ordeal.checkers.transactions.internal.bank.CheapestChoice.Option;
 import dev.ordeal.checkers.transactions.internal.bank.Ledger.Transfer;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Decides whether some subset of the indeterminate transfers changes the balances by given amounts.
- * This is a subset sum problem: it is solved exactly for up to 36 transfers, and by a bounded
- * search for more, which proves a positive result but not a negative one.
+ * This is a subset sum problem: it is solved by meet in the middle for up to 36 transfers, and by
+ * {@link FlowSubsets} for more.
  */
 final class IndeterminateTransfers {
-  /** How many transfers each attempt of the bounded search decides exactly. */
-  private static final int FREE = 34;
+  /** The work of one search. The final phase searches too, and has no deadline. */
+  private static final long WORK = 100_000_000;
 
-  private static final int ATTEMPTS = 40;
+  /** With a deadline, some time must remain for the isolation check. */
+  private static final long WORK_WITH_DEADLINE = 10 * WORK;
 
   private final List<Transfer> transfers;
   private final Optional<CheapestChoice> exact;
@@ -57,12 +55,9 @@ final class IndeterminateTransfers {
       return Optional.of(reaches(exact.get(), changes));
     }
 
-    for (int attempt = 0; attempt < ATTEMPTS && !Deadline.current().isOver(); attempt++) {
-      if (attempt(changes, attempt)) {
-        return Optional.of(true);
-      }
-    }
-    return Optional.empty();
+    long work = Deadline.current() == Deadline.NONE ? WORK : WORK_WITH_DEADLINE;
+    var result = FlowSubsets.find(transfers.stream().map(Transfer::move).toList(), changes, work);
+    return result.isDecided() ? Optional.of(result.subset().isPresent()) : Optional.empty();
   }
 
   private static boolean reaches(CheapestChoice choices, Map<String, Long> changes) {
@@ -82,35 +77,6 @@ final class IndeterminateTransfers {
                 change ->
                     least.getOrDefault(change.getKey(), 0L) <= change.getValue()
                         && change.getValue() <= most.getOrDefault(change.getKey(), 0L));
-  }
-
-  /**
-   * Fixes the outcomes of all but a few pseudorandomly chosen transfers, so that the remaining
-   * changes are close to half of the sum of those few, where most of their subsets lie. Then tries
-   * all of those subsets.
-   */
-  private boolean attempt(Map<String, Long> changes, int number) {
-    var shuffled = new ArrayList<>(transfers);
-    shuffled.sort(Comparator.comparingLong(one -> Weights.of(number + " " + one.begin())));
-    List<Transfer> free = shuffled.subList(0, FREE);
-    var rest = new HashMap<>(changes);
-    var distance = new HashMap<>(changes);
-    free.forEach(one -> subtract(distance, one, one.amount() / 2));
-    var chosen = new HashSet<Integer>();
-    for (boolean improves = true; improves; ) {
-      improves = false;
-      for (int i = FREE; i < shuffled.size(); i++) {
-        Transfer one = shuffled.get(i);
-        long amount = chosen.contains(i) ? -one.amount() : one.amount();
-        long gap = distance.getOrDefault(one.to(), 0L) - distance.getOrDefault(one.from(), 0L);
-        if (Long.signum(amount) * (gap - amount) > 0) {
-          subtract(distance, one, amount);
-          subtract(rest, one, amount);
-          improves = chosen.add(i) || chosen.remove(i);
-        }
-      }
-    }
-    return reaches(CheapestChoice.of(options(free)), rest);
   }
 
   /** Removes from the changes what moving this amount along a transfer accounts for. */

@@ -1,7 +1,11 @@
 package dev.ordeal.checkers.transactions.internal.bank;
 
+import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.FlowSubsets;
+import dev.ordeal.checkers.transactions.internal.Certainty;
 import dev.ordeal.checkers.transactions.internal.Txn;
 import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.history.Operation;
 import java.util.ArrayList;
@@ -27,6 +31,10 @@ public final class Ledger {
 
   /** A transfer of money from one account to another. */
   record Transfer(Operation operation, String from, String to, long amount) {
+    FlowSubsets.Move move() {
+      return new FlowSubsets.Move(from, to, amount, 0);
+    }
+
     boolean touches(String account) {
       return account.equals(from) || account.equals(to);
     }
@@ -179,6 +187,43 @@ public final class Ledger {
             && mayHave.stream().map(open -> open.invoke().value()).distinct().count() == 1
             && transfers.stream().allMatch(one -> one.begin() > lastOpen().invoke().index());
     return isOne ? balances(mayHave.get(0).invoke().value()) : Optional.empty();
+  }
+
+  /** Returns the only open that may have taken effect, as if it had read its balances. */
+  Optional<Read> openingState() {
+    return opens.stream()
+        .filter(open -> open.outcome() == Type.OK)
+        .findFirst()
+        .flatMap(open -> opening().map(balances -> new Read(open, balances, List.of())));
+  }
+
+  /**
+   * Adds the open that a history lacks. It is derived from the first read that no transfer
+   * overlaps.
+   *
+   * @return false if the initial balances cannot be derived
+   */
+  public boolean inferOpening(Certainty certainty) {
+    var effective = transfers.stream().filter(one -> one.isOk() || one.isOpen()).toList();
+    for (Read read : reads) {
+      Budget.spend(effective.size());
+      var begun =
+          effective.stream()
+              .filter(one -> !Txn.precede(read.operation(), one.operation()))
+              .toList();
+      if (begun.stream()
+          .allMatch(one -> one.isOk() && Txn.precede(one.operation(), read.operation()))) {
+        var balances = new LinkedHashMap<>(read.balances());
+        begun.forEach(one -> IndeterminateTransfers.subtract(balances, one, one.amount()));
+        certainty.beginWith(Op.invoke("open", balances), read.operation().invoke());
+        return reads.size() == readsOfAll.size()
+            && balances.values().stream().allMatch(balance -> balance >= 0)
+            && effective.stream()
+                .allMatch(
+                    one -> read.balances().keySet().containsAll(List.of(one.from(), one.to())));
+      }
+    }
+    return false;
   }
 
   Operation lastOpen() {

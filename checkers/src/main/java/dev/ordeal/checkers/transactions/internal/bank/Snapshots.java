@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.bank;
 
 import dev.ordeal.checkers.Deadline;
-import dev.ordeal.checkers.transactions.internal.Certainty;
 import dev.ordeal.checkers.transactions.internal.Txn;
 import dev.ordeal.checkers.transactions.internal.bank.CheapestChoice.Choice;
 import dev.ordeal.checkers.transactions.internal.bank.CheapestChoice.Option;
@@ -23,12 +22,9 @@ import java.util.stream.IntStream;
  * or began after it ended. Only concurrent and indeterminate transfers are undetermined. There are
  * usually so few of them that exactly one subset explains the read ({@link CheapestChoice}).
  */
-public final class Snapshots {
-  /** If more transfers than this are undetermined, only the latest are tried at first. */
+final class Snapshots {
+  /** Reads with more undetermined transfers are left to {@link ReadPairs}. */
   private static final int FEW = 20;
-
-  /** The maximum number of undetermined transfers in one search. */
-  private static final int MANY = 34;
 
   private final Deadline deadline = Deadline.current();
   private final Ledger ledger;
@@ -68,7 +64,7 @@ public final class Snapshots {
       List<Transfer> open = stillOpen(read, seen);
       if (open.size() <= FEW) {
         long left = left(read, seen);
-        Choice choice = reaching(open.stream().map(one -> happenedOrNot(one, 0)).toList(), left);
+        Choice choice = reaching(open.stream().map(Snapshots::happenedOrNot).toList(), left);
         if (choice.cost() == Integer.MAX_VALUE) {
           return Optional.of(new Unexplained(read, missing(read, open, left), Optional.empty()));
         }
@@ -132,7 +128,7 @@ public final class Snapshots {
             .toList();
     var items = new ArrayList<List<Option>>();
     last.forEach(one -> items.add(List.of(new Option(0, 0), new Option(-BalanceSums.of(one), 1))));
-    open.forEach(one -> items.add(happenedOrNot(one, 0)));
+    open.forEach(one -> items.add(happenedOrNot(one)));
     Choice choice = reaching(items, left);
     var missing = new ArrayList<Transfer>();
     for (int i = 0; i < last.size() && choice.cost() < Integer.MAX_VALUE; i++) {
@@ -141,60 +137,6 @@ public final class Snapshots {
       }
     }
     return missing;
-  }
-
-  /**
-   * Guesses which indeterminate transfers took effect, and which read first observed each. It
-   * explains each read with the fewest transfers not yet observed. A serial order of the resulting
-   * history is also one of the original, but the lack of one proves nothing.
-   *
-   * @return false if no guess was made before the deadline
-   */
-  public boolean guess(Certainty certainty) {
-    var seen = new IdentityHashMap<Transfer, Read>();
-    for (Read read : reads) {
-      if (deadline.isOver() || !guess(read, seen)) {
-        return false;
-      }
-    }
-    for (Transfer transfer : ledger.transfers()) {
-      var invocation = transfer.operation().invoke();
-      Read first = seen.get(transfer);
-      if (first != null) {
-        certainty.happened(invocation, first.completion(), invocation.value());
-      } else if (transfer.isOpen()) {
-        certainty.leaveOut(invocation);
-      }
-    }
-    return true;
-  }
-
-  private boolean guess(Read read, IdentityHashMap<Transfer, Read> seen) {
-    long left = left(read, seen);
-    var open =
-        stillOpen(read, seen).stream().sorted(Comparator.comparing(Transfer::isOpen)).toList();
-    return guess(read, left, open.subList(0, Math.min(FEW, open.size())), seen)
-        || open.size() > FEW
-            && guess(read, left, open.subList(0, Math.min(MANY, open.size())), seen);
-  }
-
-  private static boolean guess(
-      Read read, long left, List<Transfer> open, IdentityHashMap<Transfer, Read> seen) {
-    Choice choice =
-        reaching(
-            open.stream()
-                .map(one -> happenedOrNot(one, one.isOpen() && !seen.containsKey(one) ? 1 : 0))
-                .toList(),
-            left);
-    if (choice.cost() == Integer.MAX_VALUE) {
-      return false;
-    }
-    for (int i = 0; i < open.size(); i++) {
-      if (choice.options()[i] > 0 && open.get(i).isOpen()) {
-        seen.putIfAbsent(open.get(i), read);
-      }
-    }
-    return true;
   }
 
   /** Returns whether a transfer was acknowledged before a read, or observed by an earlier read. */
@@ -218,8 +160,8 @@ public final class Snapshots {
         .toList();
   }
 
-  private static List<Option> happenedOrNot(Transfer transfer, int cost) {
-    return List.of(new Option(0, 0), new Option(BalanceSums.of(transfer), cost));
+  private static List<Option> happenedOrNot(Transfer transfer) {
+    return List.of(new Option(0, 0), new Option(BalanceSums.of(transfer), 0));
   }
 
   private static Choice reaching(List<List<Option>> items, long sum) {

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.transactions.internal.durability;
 
 import dev.ordeal.checkers.EndPhase;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
@@ -35,8 +36,19 @@ public final class KeyDurability {
     finals = new FinalReads(history, Long.MAX_VALUE);
   }
 
-  /** Returns the verdict on a history that has a final heal. */
+  /** Returns the verdict. Without a final heal, a missing write may be lost or merely late. */
   public Verdict verdict() {
+    if (EndPhase.begin(history).isEmpty()) {
+      return missing()
+          .map(
+              missing ->
+                  Verdict.unknown(
+                      Gap.Cause.FINAL_STATE_UNKNOWN,
+                      "cannot decide whether writes are lost or late,"
+                          + " because the history has no final heal: "
+                          + missing))
+          .orElseGet(Verdict::valid);
+    }
     var crashes = new Crashes(history);
     var deciding = deciding();
     var losses = new Losses(committed, reads(deciding));
@@ -61,6 +73,15 @@ public final class KeyDurability {
 
   /** Returns a note on acknowledged writes that the last reads miss, for a check without them. */
   public Optional<String> note() {
+    return missing()
+        .map(
+            missing ->
+                "Possible data loss: "
+                    + missing
+                    + ". Isolation alone allows such stale reads; durability was not checked.");
+  }
+
+  private Optional<String> missing() {
     var reads = EndPhase.begin(history).isPresent() ? reads(deciding()) : lastReads();
     var lost =
         new Losses(committed, reads)
@@ -72,8 +93,7 @@ public final class KeyDurability {
         .findFirst()
         .map(
             first ->
-                ("Possible data loss: %d committed %s missing from the last reads, first %s of key"
-                     + " %s. Isolation alone allows such stale reads; durability was not checked.")
+                "%d committed %s missing from the last reads, first %s of key %s"
                     .formatted(
                         lost.size(),
                         lost.size() == 1 ? "write is" : "writes are",
