@@ -6,18 +6,43 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns consecutive numbers from 0 to objects in order of first appearance. Equal objects share a
  * number.
  */
 public final class Numbering<T> {
-  private final Map<T, Integer> numbers = new HashMap<>();
+  private final Map<Object, Integer> numbers = new HashMap<>();
   private final List<T> things = new ArrayList<>();
+
+  /** A map's own hash is a sum, which nearly all balances with the same total share. */
+  private record MapKey(Map<?, ?> map) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof MapKey key && map.equals(key.map);
+    }
+
+    @Override
+    public int hashCode() {
+      long sum = 0;
+      for (var entry : map.entrySet()) {
+        long hash =
+            (((long) Objects.hashCode(entry.getKey()) << Integer.SIZE)
+                    + Objects.hashCode(entry.getValue()))
+                * 0x9E3779B97F4A7C15L;
+        sum += hash * (hash >>> Integer.SIZE);
+      }
+      return Long.hashCode(sum);
+    }
+  }
 
   /** Returns the number of an object, assigning a new one if necessary. */
   public int of(T thing) {
-    Integer known = numbers.putIfAbsent(thing, things.size());
+    Integer known =
+        numbers.putIfAbsent(
+            thing instanceof Map<?, ?> map ? new MapKey(map) : thing, things.size());
     if (known != null) {
       return known;
     }
