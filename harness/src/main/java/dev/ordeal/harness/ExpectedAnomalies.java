@@ -2,13 +2,14 @@ package dev.ordeal.harness;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.internal.shared.OtherNames;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The anomalies that a test expects the checker to find. A run meets the expectation if it has at
- * least one of them.
+ * least one of them, or a witness that one of these {@link OtherNames} also fits.
  *
  * @param acceptsAliases whether an anomaly also matches by an alias, which is a former name or its
  *     formal name
@@ -34,7 +35,8 @@ record ExpectedAnomalies(Set<String> names, boolean acceptsAliases) {
   }
 
   boolean areMetBy(Run run) {
-    return foundIn(run).stream().anyMatch(this::matches);
+    return foundIn(run).stream().anyMatch(this::matches)
+        || names.stream().anyMatch(name -> OtherNames.include(run.verdict(), name));
   }
 
   private boolean matches(String found) {

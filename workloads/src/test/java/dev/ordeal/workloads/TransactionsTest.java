@@ -107,6 +107,15 @@ class TransactionsTest {
     }
   }
 
+  @Test
+  void a_fractured_commit_also_matches_the_name_of_its_cycle_but_no_unrelated_one() {
+    Run run = run("appends", Flaw.COMMITS_BY_HALF_UNSEEN, 0);
+    assertThat(names(run)).contains("fractured-commit").doesNotContain("read-skew");
+    run.assertAnomaly("read-skew");
+    assertThatThrownBy(() -> run.assertAnomaly("aborted-read"))
+        .hasMessageContaining("expected the anomaly aborted-read");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"FORGETS", "REPEATS"})
   void a_bank_whose_total_is_right_is_convicted_by_its_balances(Flaw flaw) {

@@ -9,20 +9,17 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.models.TransactionStore;
+import dev.ordeal.checkers.transactions.internal.durability.WitnessNames;
 import dev.ordeal.checkers.transactions.internal.isolation.IsolationJudge;
 import dev.ordeal.checkers.transactions.internal.isolation.IsolationJudge.Priority;
 import dev.ordeal.history.History;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,11 +43,15 @@ final class IsolationChecker {
   }
 
   static Verdict judge(History history, Isolation promised) {
-    return AmbiguousReads.judge(history, (unique, judge) -> judge(judge, promised));
+    return AmbiguousReads.judge(
+        history,
+        (unique, judge) ->
+            WitnessNames.of(
+                unique, judge(judge, promised), promised == Isolation.STRICT_SERIALIZABLE));
   }
 
   /** Returns the verdict for a history with unique writes. */
-  static Verdict judge(IsolationJudge judge, Isolation promised) {
+  private static Verdict judge(IsolationJudge judge, Isolation promised) {
     if (judge.transactions() == 0) {
       return Verdict.unknown(
           Gap.Cause.NOTHING_TO_CHECK, "no operation succeeded, so there is nothing to check");
@@ -74,36 +75,6 @@ final class IsolationChecker {
     String reason =
         "a serial order of " + judge.transactions() + " transactions was found and replayed";
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
-  }
-
-  /**
-   * Returns the verdict for a history in which the direct checks found violations of strict
-   * serializability. It adds the levels that the history satisfies, and any other kinds of anomaly
-   * that violate plain serializability.
-   */
-  static Verdict besides(List<Anomaly> told, IsolationJudge judge) {
-    if (judge.transactions() > MOST_FOR_ALL_LEVELS) {
-      return Verdict.of(told);
-    }
-    var checker = new IsolationChecker(Isolation.STRICT_SERIALIZABLE, judge);
-    checker.known.put(Isolation.STRICT_SERIALIZABLE, Optional.of(false));
-    var names = told.stream().map(Anomaly::name).collect(Collectors.toSet());
-    var all = new ArrayList<>(told);
-    judge.anomalies(Isolation.SERIALIZABLE.rule(), Isolation.SERIALIZABLE.order()).stream()
-        .filter(anomaly -> !names.contains(anomaly.name()))
-        .filter(anomaly -> Collections.disjoint(names, toldAs(anomaly.name())))
-        .forEach(all::add);
-    checker.decideOthers();
-    return Verdict.of(all).withStats(checker.levels());
-  }
-
-  /** Returns the names under which the direct checks report the simplest cases of an anomaly. */
-  private static Set<String> toldAs(String kind) {
-    return switch (kind) {
-      case "read-skew" -> Set.of("fractured-commit", "internal");
-      case "circular-information-flow" -> Set.of("future-read");
-      default -> Set.of();
-    };
   }
 
   private Verdict verdict() {

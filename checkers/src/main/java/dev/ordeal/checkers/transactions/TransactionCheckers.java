@@ -1,7 +1,5 @@
 package dev.ordeal.checkers.transactions;
 
-import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Progress;
 import dev.ordeal.checkers.Verdict;
@@ -10,20 +8,11 @@ import dev.ordeal.checkers.models.Bank;
 import dev.ordeal.checkers.models.RegisterStore;
 import dev.ordeal.checkers.models.TransactionShapes;
 import dev.ordeal.checkers.models.TransactionStore;
-import dev.ordeal.checkers.transactions.internal.Txn;
-import dev.ordeal.checkers.transactions.internal.Witness;
-import dev.ordeal.checkers.transactions.internal.isolation.IsolationJudge;
-import dev.ordeal.checkers.transactions.internal.lists.AppendLaws;
-import dev.ordeal.checkers.transactions.internal.lists.ListTransactions;
-import dev.ordeal.checkers.transactions.internal.registers.RegisterLaws;
-import dev.ordeal.checkers.transactions.internal.registers.RegisterTransactions;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -31,16 +20,11 @@ import java.util.function.Function;
  * Each also checks that, after the final heal, every client is served and no transaction remains in
  * doubt.
  *
- * <p>A checker first tests simple invariants, because a violated invariant names the anomaly and
- * needs only two or three transactions as a witness. If all invariants hold, a search for a serial
- * order decides the verdict.
+ * <p>Lists and registers are checked exactly as by {@link IsolationCheckers} at that level.
  */
 public final class TransactionCheckers {
 
   private static final String DOUBTS = "doubts";
-
-  /** The memory of the indexes for simple invariants. If they do not fit, only the search runs. */
-  private static final long LAW_BYTES_PER_OP = 800;
 
   private TransactionCheckers() {}
 
@@ -80,7 +64,7 @@ public final class TransactionCheckers {
   static Checker strictRegisters() {
     var parts = new LinkedHashMap<String, Checker>();
     var txn = Vocabulary.of("multi-register", TransactionShapes.word("r", "w"));
-    parts.put("strictly-serializable", judging(txn, TransactionCheckers::registerVerdict));
+    parts.put("strictly-serializable", judging(txn, TransactionCheckers::txnVerdict));
     parts.put(
         "linearizable",
         judging(new RegisterStore().vocabulary(), TransactionCheckers::singleVerdict));
@@ -102,7 +86,7 @@ public final class TransactionCheckers {
 
   static Checker strictAppends() {
     var txn = Vocabulary.of("list-append", TransactionShapes.word("r", "append"));
-    return whole("list-append", txn, TransactionCheckers::appendVerdict, "txn");
+    return whole("list-append", txn, TransactionCheckers::txnVerdict, "txn");
   }
 
   private static Checker whole(
@@ -134,52 +118,7 @@ public final class TransactionCheckers {
         : Verdict.valid().withStats(Map.of("skipped", "no operation on a single register"));
   }
 
-  private static Verdict registerVerdict(History history) {
-    return txnVerdict(
-        history, (unique, txns) -> RegisterLaws.broken(unique, new RegisterTransactions(txns)));
-  }
-
-  private static Verdict appendVerdict(History history) {
-    return txnVerdict(
-        history, (unique, txns) -> AppendLaws.broken(unique, new ListTransactions(txns)));
-  }
-
-  /** A check of simple invariants, for a history with unique writes. */
-  private interface Laws {
-    List<Anomaly> broken(History history, List<Txn> txns);
-  }
-
-  private static Verdict txnVerdict(History history, Laws laws) {
-    return AmbiguousReads.judge(history, (unique, judge) -> txnVerdict(unique, judge, laws));
-  }
-
-  /**
-   * Looks for a serial order briefly. If that fails, checks the simple invariants, and then
-   * searches.
-   */
-  private static Verdict txnVerdict(History history, IsolationJudge judge, Laws laws) {
-    List<Anomaly> broken =
-        judge.isPlainlyStrict()
-            ? List.of()
-            : Budget.search(Budget.UNLIMITED, () -> broken(history, laws), limit -> List.of());
-    return broken.isEmpty()
-        ? IsolationChecker.judge(judge, Isolation.STRICT_SERIALIZABLE)
-        : IsolationChecker.besides(broken, judge);
-  }
-
-  private static List<Anomaly> broken(History history, Laws laws) {
-    Budget.hold(LAW_BYTES_PER_OP * history.size());
-    List<Txn> txns = Txn.of(history);
-    Optional<Txn> malformed = txns.stream().filter(Txn::isOk).filter(Txn::isMalformed).findFirst();
-    if (malformed.isPresent()) {
-      String because = "the steps in a transaction's response differ from the steps in its request";
-      return List.of(Witness.of(history, "malformed-answer", because, malformed.get()));
-    }
-    // The laws take nil for the initial value.
-    boolean writesNil =
-        txns.stream()
-            .flatMap(txn -> txn.steps().stream())
-            .anyMatch(step -> step.f().equals("w") && step.value() == null);
-    return writesNil ? List.of() : laws.broken(history, txns);
+  private static Verdict txnVerdict(History history) {
+    return IsolationChecker.judge(history, Isolation.STRICT_SERIALIZABLE);
   }
 }

@@ -124,7 +124,8 @@ class UnusualTransactionsTest {
     var mixed = new Script().ok(0, w("x", List.of())).ok(0, append("x", 1), r("x", List.of(1L)));
 
     assertThat(check(Isolation.SERIALIZABLE, whole.history()).validity()).isEqualTo(Validity.VALID);
-    assertThat(names(check(Isolation.SERIALIZABLE, half.history()))).containsExactly("read-skew");
+    assertThat(names(check(Isolation.SERIALIZABLE, half.history())))
+        .containsExactly("fractured-commit");
     assertThat(check(Isolation.SERIALIZABLE, mixed.history()).reason()).contains("both written");
   }
 

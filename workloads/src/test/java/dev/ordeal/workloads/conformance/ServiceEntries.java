@@ -124,6 +124,12 @@ final class ServiceEntries {
                 repeated)
             .bug(APPLIES_TWICE, lost, repeated),
         storing(
+                "Counters.withinBounds",
+                w -> Counters.of(fresh(w).counters()).growing().withinBounds(),
+                lost)
+            .bug(APPLIES_TWICE, repeated)
+            .bug(SERVES_STALE, "stale-read"),
+        storing(
                 "Counters.durable",
                 w -> Counters.of(eventual(w).counters()).durable(),
                 lost,

@@ -28,14 +28,6 @@ public record Txn(Operation operation, List<Step> steps) {
   }
 
   /**
-   * Returns the work that checking simple invariants may take, in the units of {@code Budget}. Some
-   * take quadratic time, and the search for a serial order finds their violations too.
-   */
-  public static long workOfLaws(History history) {
-    return 200_000_000 + 2_000L * history.size();
-  }
-
-  /**
    * One step of a transaction.
    *
    * @param f {@code r}, {@code w} or {@code append}

@@ -147,6 +147,15 @@ public final class CommittedWrites {
         : List.of();
   }
 
+  /**
+   * Returns the committed writes of other transactions that are newer than the result of a read.
+   */
+  List<Write> unseen(KeyRead read) {
+    return missing(read.key(), read.value(), NEVER).stream()
+        .filter(write -> write.txn != read.txn())
+        .toList();
+  }
+
   /** A write replaces one that it read, and one that had committed before it began. */
   private boolean replaces(Write later, Write earlier) {
     if (later.txn == earlier.txn) {
@@ -203,7 +212,7 @@ public final class CommittedWrites {
         .toList();
   }
 
-  private List<Write> writes(Object key) {
+  List<Write> writes(Object key) {
     return byKey.getOrDefault(key, List.of());
   }
 

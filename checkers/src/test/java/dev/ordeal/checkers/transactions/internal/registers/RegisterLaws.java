@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.registers;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.transactions.internal.Crashes;
 import dev.ordeal.checkers.transactions.internal.Txn;
 import dev.ordeal.checkers.transactions.internal.Txn.Step;
@@ -41,8 +40,7 @@ public final class RegisterLaws {
 
   /** Returns one anomaly for each violated invariant. */
   public static List<Anomaly> broken(History history, RegisterTransactions registers) {
-    var laws = new RegisterLaws(history, registers);
-    return Budget.search(Txn.workOfLaws(history), laws::all, limit -> laws.found);
+    return new RegisterLaws(history, registers).all();
   }
 
   private List<Anomaly> all() {
@@ -93,7 +91,6 @@ public final class RegisterLaws {
     List<Read> all = registers.reads(other.key());
     Read last = all.get(all.size() - 1);
     for (Read read : isFound(READ_SKEW) ? List.of(last) : all) {
-      Budget.spend(4);
       boolean sees = read.txn() == seen.txn() || seen.txn().precedes(read.txn());
       if (sees
           && read.txn() != txn
@@ -237,7 +234,6 @@ public final class RegisterLaws {
               if (writer != null
                   && !isFound(STALE_READ)
                   && registers.mayBeStaleAfter(sign, key, writer)) {
-                Budget.spend(4L * reads.size());
                 reads.stream()
                     .filter(read -> sign.precedes(read.txn()))
                     .filter(read -> registers.isOverwritten(read.version(), writer))

@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.lists;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
 import dev.ordeal.checkers.transactions.internal.Txn;
 import dev.ordeal.checkers.transactions.internal.Txn.Step;
 import dev.ordeal.checkers.transactions.internal.Txn.Version;
@@ -34,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * search decides that.
  */
 public final class AppendLaws {
-  private static final long WORK_PER_SENTENCE = 200;
 
   private final History history;
   private final ListTransactions lists;
@@ -48,8 +46,7 @@ public final class AppendLaws {
 
   /** Returns one anomaly for each violated invariant. */
   public static List<Anomaly> broken(History history, ListTransactions lists) {
-    var laws = new AppendLaws(history, lists);
-    return Budget.search(Txn.workOfLaws(history), laws::all, limit -> laws.found);
+    return new AppendLaws(history, lists).all();
   }
 
   private List<Anomaly> all() {
@@ -85,7 +82,6 @@ public final class AppendLaws {
 
   private void torn(Txn txn, List<Version> appended) {
     for (Version there : appended) {
-      Budget.spend(4L * lists.reads(there.key()).size());
       for (Read seen : lists.reads(there.key())) {
         if (seen.txn() != txn && lists.shows(seen, there)) {
           appended.stream()
@@ -98,13 +94,11 @@ public final class AppendLaws {
   }
 
   private void torn(Txn txn, Version there, Read seen, Version other) {
-    Budget.spend(4L * lists.reads(other.key()).size());
     for (Read read : lists.reads(other.key())) {
       boolean sees = read.txn() == seen.txn() || seen.txn().precedes(read.txn());
       // If the first append is gone as well, the whole transaction was lost after it was read.
       boolean isTorn = read.txn() == seen.txn() || lists.place(there) >= 0;
       if (sees && isTorn && read.txn() != txn && !lists.shows(read, other)) {
-        Budget.spend(4L * lists.reads(other.key()).size() + WORK_PER_SENTENCE);
         tornApart.add(txn);
         boolean forEver =
             lists.place(there) >= 0
@@ -136,7 +130,6 @@ public final class AppendLaws {
 
   /** Checks a single read. */
   private void one(Read read) {
-    Budget.spend(4L * read.list().size());
     var once = new HashSet<@Nullable Object>();
     for (Object element : read.list()) {
       if (!once.add(element)) {
@@ -259,7 +252,6 @@ public final class AppendLaws {
     if (last == null) {
       return;
     }
-    Budget.spend(reads.size());
     int place = lists.place(appended);
     if (place < 0 && txn.precedes(last.txn())) {
       add(
@@ -314,7 +306,6 @@ public final class AppendLaws {
   /** Checks that an element that was read is visible to every transaction that begins later. */
   private void stale(List<Read> reads) {
     for (Read longer : reads) {
-      Budget.spend(reads.size());
       for (Read read : reads) {
         if (read.list().size() < longer.list().size() && longer.txn().precedes(read.txn())) {
           add(
