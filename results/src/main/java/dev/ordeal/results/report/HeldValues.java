@@ -27,7 +27,17 @@ import org.jspecify.annotations.Nullable;
 final class HeldValues {
   /** The model of each checker whose verdict does not name one. */
   private static final Map<String, String> MODELS =
-      Map.of("counter-exact", "counter", "counter-durable", "counter", "bank", "bank");
+      Map.of(
+          "counter-exact",
+          "counter",
+          "counter-durable",
+          "counter",
+          "counter-bounds",
+          "counter",
+          "bank",
+          "bank",
+          "bank-totals",
+          "bank");
 
   /**
    * The state after an operation.

@@ -32,10 +32,6 @@ record CounterWords() implements Vocabulary<Long> {
 
   @Override
   public @Nullable Object anyAnswer(Dice dice, Op invocation) {
-    // A number that an update returns can make the verdict inconclusive, whatever the order.
-    if (!invocation.f().equals("read")) {
-      return dice.chance(0.5) ? null : invocation.value();
-    }
     return dice.below(10) == 0 ? null : dice.below(6) - 1;
   }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,12 +149,28 @@ public final class CommittedWrites {
   }
 
   /**
-   * Returns the committed writes of other transactions that are newer than the result of a read.
+   * Returns the writes of other transactions that, if committed, are newer than a read's result.
    */
   List<Write> unseen(KeyRead read) {
-    return missing(read.key(), read.value(), NEVER).stream()
-        .filter(write -> write.txn != read.txn())
-        .toList();
+    List<Write> all = writes(read.key());
+    Budget.spend(all.size());
+    Stream<Write> newer;
+    if (isList(read.key())) {
+      var found =
+          new HashSet<@Nullable Object>(read.value() instanceof List<?> list ? list : List.of());
+      newer = all.stream().filter(write -> !found.contains(write.value));
+    } else if (read.value() == null || all.stream().anyMatch(write -> shows(read, write))) {
+      newer = missing(read.key(), read.value(), NEVER).stream();
+    } else {
+      // The value was aborted or never written, so only the updates that read it are newer.
+      newer =
+          all.stream()
+              .filter(
+                  write ->
+                      KeyRead.of(history, write.txn)
+                          .contains(new KeyRead(write.txn, read.key(), read.value(), true)));
+    }
+    return newer.filter(write -> write.txn != read.txn()).toList();
   }
 
   /** A write replaces one that it read, and one that had committed before it began. */
