@@ -34,8 +34,8 @@ final class Guarantees {
     ALL.put("counter-exact", "the counter includes each acknowledged increment exactly once");
     ALL.put("actions", "every action has all of its effects or none, and the invariants hold");
     ALL.put("counter-bounds", "each read of the counter is within the bounds of its updates");
-ALL.put("bank-totals", "no money is created or lost");
-ALL.put("bank", "transfers are atomic, and no money is created or lost");
+    ALL.put("bank-totals", "no money is created or lost");
+    ALL.put("bank", "transfers are atomic, and no money is created or lost");
     ALL.put("list-append", WHOLE);
     ALL.put("multi-register", WHOLE);
     ALL.put("decisions", "all nodes report the same decision, and it never changes");

@@ -232,6 +232,7 @@ public final class RegisterLaws {
             (newer, sign) -> {
               Txn writer = registers.writer(newer).orElse(null);
               if (writer != null
+                  && !writer.isFailed()
                   && !isFound(STALE_READ)
                   && registers.mayBeStaleAfter(sign, key, writer)) {
                 reads.stream()
