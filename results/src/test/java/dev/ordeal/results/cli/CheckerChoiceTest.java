@@ -74,7 +74,7 @@ class CheckerChoiceTest {
           zeros    | --checker multi-register-causal --initial 0      | 0 | VALID
           zeros    | --checker isolation-causal --initial 0           | 0 | VALID
           bank     | --checker bank                                   | 1 | INVALID
-          bank     | --checker bank --isolation si                    | 0 | VALID
+          bank     | --checker bank --isolation si                    | 2 | no final heal
           bank     | --checker bank --isolation read-committed        | 3 | allows lost updates
           bank     | --checker bank --initial 0                       | 3 | --initial
           register | --checker linearizable-register --initial 0 --rename get=read | 0 | VALID
