@@ -4,6 +4,7 @@ import static dev.ordeal.systems.links.LinkObligationsTest.LOSSES;
 import static dev.ordeal.systems.links.LinkObligationsTest.codes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
@@ -13,6 +14,7 @@ import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
+import dev.ordeal.nemesis.explore.Exploration;
 import dev.ordeal.systems.links.Forwarder.Trait;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -164,5 +167,18 @@ class LinkObligationsTrial {
             .run();
 
     assertThat(codes(run)).contains("link-unverified:clients");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BYPASSES, INCONCLUSIVE", "NO_POOL, VALID"})
+  void an_exploration_needs_the_link_to_carry_the_traffic(
+      Trait trait, String outcome, Trial trial) {
+    var app = trial.on(Forwarders.stack(trait)).workload(Forwarders.orders()).time(ofSeconds(4));
+    var result = Exploration.of(app).threads(1).atMostRuns(8).run(ofSeconds(300));
+
+    assertThat(result.outcome().name()).as(result.text()).isEqualTo(outcome);
+    if (trait == Trait.BYPASSES) {
+      assertThatThrownBy(result::assertValid).hasMessageContaining("link-bypassed:app->ledger");
+    }
   }
 }

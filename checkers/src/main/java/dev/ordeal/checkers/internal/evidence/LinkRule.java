@@ -191,9 +191,9 @@ public final class LinkRule {
                 LinkFacts.name(subject.name),
                 Agenda.listed(List.copyOf(groups.keySet())),
                 FaultNotes.sentence(why));
-    // A link that is neither declared nor seen in use has no obligation of its own.
+    // An exploration must test each declared link, but may select any other just once and in vain.
     return Optional.of(
-        subject.isDeclared || subject.isUsed()
+        subject.isDeclared
             ? Gap.of(Cause.LINK_UNTESTED, subject.name, text)
             : Gap.of(Cause.FAULT_UNCONFIRMED, last.kind(), text));
   }

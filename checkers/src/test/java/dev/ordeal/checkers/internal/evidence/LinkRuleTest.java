@@ -28,11 +28,16 @@ class LinkRuleTest {
           new LinkFacts.Service("db", List.of("db"), List.of()),
           new LinkFacts.Service("queue", List.of("queue"), List.of()));
 
-  /** Returns the codes for one confirmed partition, 100 operations and 60 observations. */
   private static String codes(String partition, LinkUse use) {
+    return codes(partition, true, use);
+  }
+
+  /** Returns the codes for one partition, 100 operations and 60 observations. */
+  private static String codes(String partition, boolean isConfirmed, LinkUse use) {
     var history =
         History.parse(
-            "nemesis invoke partition\nnemesis info partition {%s, bit true}\n".formatted(partition)
+            "nemesis invoke partition\nnemesis info partition {%s, bit %s}\n"
+                    .formatted(partition, isConfirmed)
                 + "p0 invoke add\np0 ok add\n".repeat(100)
                 + "p1 invoke observe:ids\np1 ok observe:ids\n".repeat(60));
     var declared = List.of(Obligation.open(Obligation.Kind.LINK, "app->queue"));
@@ -92,5 +97,13 @@ class LinkRuleTest {
     assertThat(FaultNotes.of(FaultTimeline.of(history, Map.of("power-loss", "restart"))).causes())
         .extracting(Gap::code)
         .containsExactly("disks-bypassed:power-loss");
+  }
+
+  @Test
+  void a_missed_fault_leaves_no_obligation_open_on_an_undeclared_link() {
+    var use = new LinkUse("clients", "app", 100, List.of(), 0, false, false);
+
+    assertThat(codes("\"clients->db\" {db [clients]}", false, use))
+        .isEqualTo("fault-unconfirmed:partition");
   }
 }
