@@ -53,8 +53,7 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
         Category.FAULT_MISSED,
         Kind.FAULT,
         "make sure that the nodes that the fault targets exist; to target the leader, configure"
-            + " .leader(...) on the backend. If a target is down, read its log; if it exits on"
-            + " errors by design, use Service.restartsOnExit()"),
+            + " .leader(...) on the backend"),
     /** A fault was never applied, because its injection or an earlier heal failed. */
     FAILED_STEP(
         Category.UNEXERCISED,
@@ -128,6 +127,12 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
     /** The run ended before a planned fault was injected. */
     FAULT_NOT_APPLIED(
         Category.FAULT_MISSED, Kind.FAULT, "run for longer, or start the first fault earlier"),
+    /** A fault was never applied, because its target was down. */
+    TARGET_DOWN(
+        Category.FAULT_MISSED,
+        Kind.FAULT,
+        "read the log of the node that is down, unless another fault killed it; if a service exits"
+            + " on errors by design, use Service.restartsOnExit()"),
     /** No probe confirmed that a fault took effect. */
     FAULT_UNCONFIRMED(
         Category.FAULT_MISSED,

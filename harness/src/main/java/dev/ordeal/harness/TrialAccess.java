@@ -1,5 +1,8 @@
 package dev.ordeal.harness;
 
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
+import dev.ordeal.checkers.verdict.internal.shared.Waivers;
 import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.internal.run.execute.Bounded;
 import java.time.Duration;
@@ -96,6 +99,15 @@ public final class TrialAccess {
   /** Returns a sentence for the crashes of each node that no fault explains. */
   public static List<String> unexplainedCrashes(Run run) {
     return run.unexplainedCrashes();
+  }
+
+  /** Returns the findings about bypassed links among some nodes, even if they had no faults. */
+  public static List<Gap> bypasses(Run run, List<String> nodes) {
+    var facts = run.result().execution().facts();
+    var waivers = new Waivers(facts.waivers());
+    return LinkFacts.in(facts).orElse(LinkFacts.NONE).bypasses(nodes).stream()
+        .filter(gap -> !waivers.cover(gap))
+        .toList();
   }
 
   /** Returns the position of this machine in {@code -Dordeal.shard}, counted from 0. */

@@ -15,6 +15,7 @@ import dev.ordeal.checkers.AvailabilityOf;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.EvidenceOf;
 import dev.ordeal.checkers.RecoveryOf;
+import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialAccess;
@@ -218,6 +219,18 @@ class ArchitectureTest {
   void the_packages_of_the_harness_form_no_cycle_but_for_that_of_its_public_types() {
     var harness = CLASSES.that(resideIn(packages("harness"))).that(DescribedPredicate.not(FACADES));
     slices().assignedFrom(new HarnessPackages()).should().beFreeOfCycles().check(harness);
+  }
+
+  @Test
+  void every_undecided_check_has_a_code() {
+    ArchRuleDefinition.noClasses()
+        .that()
+        .doNotBelongToAnyOf(Verdict.class)
+        .and()
+        .resideOutsideOfPackage("dev.ordeal.results.report")
+        .should()
+        .callMethod(Verdict.class, "unknown", String.class)
+        .check(CLASSES);
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Obligation.Kind;
 import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
 import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy.InExploration;
 import dev.ordeal.harness.Run;
+import dev.ordeal.harness.TrialAccess;
 import dev.ordeal.nemesis.Trigger;
 import dev.ordeal.results.run.Outcome;
 import java.time.Duration;
@@ -73,9 +74,11 @@ final class Coverage {
     surveys.add(survey);
   }
 
-  void add(Scenario scenario, Run run, Map<String, Boolean> held) {
+  void add(Scenario scenario, Run run, Map<String, Boolean> held, List<String> linked) {
     var crash = Runner.crash(run);
-    var finding = worstFinding(run);
+    // The search avoids links without traffic, so no fault may ever select a bypassed one.
+    var finding =
+        TrialAccess.bypasses(run, linked).stream().findFirst().or(() -> worstFinding(run));
     synchronized (this) {
       runs++;
       time = time.plus(scenario.time());
@@ -123,7 +126,7 @@ final class Coverage {
       }
       if (one.kind() == Kind.LINK && one.status() == Obligation.Status.UNMET) {
         missedLinks.computeIfAbsent(one.subject(), any -> new Tally()).add(one.detail(), scenario);
-      } else if (one.kind() == Kind.LINK) {
+      } else if (one.kind() == Kind.LINK && one.status() != Obligation.Status.NOT_APPLICABLE) {
         testedLinks.add(one.subject());
       }
     }

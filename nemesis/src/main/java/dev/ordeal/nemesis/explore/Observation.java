@@ -102,4 +102,8 @@ final class Observation {
   Map<String, Boolean> sometimes() {
     return assertions.map(Assertions::sometimes).orElse(Map.of());
   }
+
+  Survey survey() {
+    return survey;
+  }
 }

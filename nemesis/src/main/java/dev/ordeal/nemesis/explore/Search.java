@@ -187,7 +187,7 @@ final class Search {
             () ->
                 runner.attempt(
                     scenario, budget, trial -> observation.watching(trial, settings.wanted())));
-    coverage.add(scenario, run, observation.sometimes());
+    coverage.add(scenario, run, observation.sometimes(), observation.survey().layout().linked());
     if (runner.failures(scenario, run).isEmpty()
         || !failure.compareAndSet(null, new Failure(scenario, run, budget.used()))) {
       runner.discard(scenario, run);

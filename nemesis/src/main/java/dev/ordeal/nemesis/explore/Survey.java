@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,14 @@ final class Survey {
       boolean hasLeader,
       Map<FaultClass, List<String>> targets,
       Map<FaultClass, String> unsupported) {
+
+    /** Returns the nodes between which faults may disturb links. */
+    List<String> linked() {
+      return Stream.of(FaultClass.PARTITION, FaultClass.LATENCY, FaultClass.MESSAGE_LOSS)
+              .anyMatch(targets::containsKey)
+          ? nodes
+          : List.of();
+    }
 
     boolean hasExempt() {
       return nodes.size() < size;

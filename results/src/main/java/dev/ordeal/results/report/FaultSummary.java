@@ -126,7 +126,8 @@ final class FaultSummary {
     var reasons = new LinkedHashMap<String, Integer>();
     reasons.put("skipped", kind.skipped());
     for (FailedStep step : kind.missed()) {
-      boolean hadNoTarget = step.type() == FailedStep.Type.NO_TARGET;
+      boolean hadNoTarget =
+          step.type() == FailedStep.Type.NO_TARGET || step.type() == FailedStep.Type.TARGET_DOWN;
       reasons.merge(hadNoTarget ? "without a target" : "failed", 1, Integer::sum);
     }
     return reasons.entrySet().stream()

@@ -3,6 +3,7 @@ package dev.ordeal.systems.demo;
 import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
@@ -99,7 +100,7 @@ public final class Demo {
     for (int attempt = 1; ; attempt++) {
       Run run = trial.run();
       if (version.expects(run)
-          || run.outcome() == Outcome.INVALID
+          || !VerdictPolicy.isRepeatable(run.verdict())
           || attempt == RealNodes.ATTEMPTS) {
         return run;
       }

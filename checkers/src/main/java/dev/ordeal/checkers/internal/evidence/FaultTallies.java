@@ -116,7 +116,11 @@ final class FaultTallies {
   }
 
   private Gap.Cause whyUnapplied(KindRecord kind) {
-    if (kind.failures().stream().anyMatch(step -> step.type() == FailedStep.Type.NO_TARGET)) {
+    var types = kind.failures().stream().map(FailedStep::type).toList();
+    if (types.contains(FailedStep.Type.TARGET_DOWN)) {
+      return Gap.Cause.TARGET_DOWN;
+    }
+    if (types.contains(FailedStep.Type.NO_TARGET)) {
       return Gap.Cause.NO_TARGET;
     }
     boolean hasFailed = !kind.failures().isEmpty() || !timeline.failedHeals().isEmpty();

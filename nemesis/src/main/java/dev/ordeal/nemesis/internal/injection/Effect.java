@@ -32,6 +32,9 @@ public record Effect(Map<String, Object> done, ProbeResult probe) {
     var done = new LinkedHashMap<String, Object>();
     done.put("failed", "no node matches '" + parameters.text(Parameters.TARGETS) + "'" + why);
     done.put("nodes", List.of());
+    if (!down.isEmpty()) {
+      done.put("down", down);
+    }
     return new Effect(done, new ProbeResult(false, ""));
   }
 

@@ -108,12 +108,10 @@ public record LinkFacts(
         .toList();
   }
 
-  /**
-   * Returns a finding for each bypassed link, with faults or without, except those of some nodes.
-   */
-  public List<Gap> bypasses(Collection<String> exempt) {
+  /** Returns a finding for each bypassed link among some nodes, with faults or without. */
+  public List<Gap> bypasses(Collection<String> nodes) {
     return uses.stream()
-        .filter(use -> !exempt.contains(use.from()) && !exempt.contains(use.to()))
+        .filter(use -> nodes.contains(use.from()) && nodes.contains(use.to()))
         .flatMap(use -> bypass(subject(use.from(), use.to()), List.of(use)).stream())
         .toList();
   }

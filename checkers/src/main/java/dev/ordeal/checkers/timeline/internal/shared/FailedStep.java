@@ -14,6 +14,8 @@ public record FailedStep(Type type, String f, String kind, String id, Moment at,
   public enum Type {
     /** An injection found no node to hit. */
     NO_TARGET,
+    /** An injection found only nodes that were down. */
+    TARGET_DOWN,
     /** An injection failed for another reason. */
     INJECTION,
     /** A heal failed, such as a restart. */

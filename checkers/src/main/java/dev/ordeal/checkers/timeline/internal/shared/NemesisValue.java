@@ -149,6 +149,10 @@ public final class NemesisValue {
     return List.of().equals(fields.get(NODES));
   }
 
+  boolean hasTargetDown() {
+    return hasNoTarget() && fields.containsKey("down");
+  }
+
   /** A link fault reports a grudge under the name of its shape: the senders per receiver. */
   FaultTargets targets() {
     var links = new HashSet<Link>();

@@ -91,7 +91,10 @@ final class TimelineReader {
     String kind = history.f(invocation);
     var report = NemesisValue.of(history.value(done));
     if (report.failure().isPresent()) {
-      Type type = report.hasNoTarget() ? Type.NO_TARGET : Type.INJECTION;
+      Type type =
+          report.hasTargetDown()
+              ? Type.TARGET_DOWN
+              : report.hasNoTarget() ? Type.NO_TARGET : Type.INJECTION;
       failures.add(new FailedStep(type, kind, kind, input.id(), at(done), report.failure().get()));
       return false;
     }

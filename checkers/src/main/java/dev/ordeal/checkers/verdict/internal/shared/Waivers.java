@@ -19,8 +19,11 @@ public record Waivers(List<String> codes) {
     var cause = Stream.of(Cause.values()).filter(one -> one.code().equals(name)).findFirst();
     if (cause.isEmpty()) {
       throw new IllegalArgumentException(
-          "\"%s\" is not the code of a finding: copy one from the findings: line of an inconclusive verdict, such as fault-unconfirmed:pause. An anomaly cannot be waived"
-              .formatted(code));
+          '"'
+              + code
+              + "\" is not the code of a finding: copy one from the findings: line of an"
+              + " inconclusive verdict, such as fault-unconfirmed:pause. An anomaly cannot be"
+              + " waived");
     }
     if (!VerdictPolicy.isWaivable(new Gap(cause.get(), ""))) {
       throw new IllegalArgumentException(
@@ -28,7 +31,8 @@ public record Waivers(List<String> codes) {
     }
   }
 
-  boolean cover(Gap gap) {
+  /** Returns whether the user accepts a finding. */
+  public boolean cover(Gap gap) {
     return VerdictPolicy.isWaivable(gap)
         && (codes.contains(gap.code()) || codes.contains(gap.cause().code()));
   }
