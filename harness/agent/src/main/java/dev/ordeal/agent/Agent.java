@@ -41,6 +41,7 @@ public final class Agent extends Thread {
   private void install(Bridge bridge) throws IOException, ReflectiveOperationException {
     bridge.set("active", points.active);
     bridge.set("points", points);
+    bridge.set("mains", points);
     bridge.set("calls", new ReplacedCalls(points));
     bridge.set("millis", clock);
     bridge.set("instants", clock);
@@ -83,8 +84,16 @@ public final class Agent extends Thread {
         clock.set(
             Long.parseLong(command[1]), Long.parseLong(command[2]), Double.parseDouble(command[3]));
       }
-      case Protocol.DISCOVER ->
-          points.discover(List.of(Arrays.copyOfRange(command, 1, command.length)));
+      case Protocol.DISCOVER -> {
+        points.discover(List.of(Arrays.copyOfRange(command, 1, command.length)));
+        points.beginAudit(isAlive());
+      }
+      case Protocol.PLACE -> {
+        points.place(
+            new DataFolder(command[1]), new Peers(List.of(command).subList(2, command.length)));
+        points.beginAudit(isAlive());
+      }
+      case Protocol.AUDIT -> points.audit(command[1]);
       case Protocol.METHOD -> transformer.addMethod(command[1]);
       case Protocol.ARM -> {
         var point = PointName.parse(command[2]);

@@ -27,9 +27,11 @@ record Application(List<String> prefixes, boolean isNarrowed) {
     for (String name : packages) {
       prefixes.add(name + ".");
     }
-    return prefixes.isEmpty()
-        ? new Application(List.of(project(mainClass())), false)
-        : new Application(prefixes, true);
+    return prefixes.isEmpty() ? ofMain(mainClass()) : new Application(prefixes, true);
+  }
+
+  static Application ofMain(String type) {
+    return new Application(List.of(project(type)), false);
   }
 
   /** Returns, for example, {@code org.h2.} for {@code org.h2.tools.Server}. */

@@ -14,7 +14,8 @@ public enum Call {
   FILE_DELETE("file delete", Failure.DISK),
   QUERY("Statement.executeQuery", Failure.NETWORK),
   UPDATE("Statement.execute", Failure.NETWORK),
-  COMMIT("Connection.commit", Failure.NETWORK);
+  COMMIT("Connection.commit", Failure.NETWORK),
+  HTTP("HttpClient.send", Failure.NETWORK);
 
   private final String words;
   private final Failure failure;

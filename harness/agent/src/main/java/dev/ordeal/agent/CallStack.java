@@ -1,5 +1,6 @@
 package dev.ordeal.agent;
 
+import dev.ordeal.agent.Protocol.Sight;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,16 +34,18 @@ final class CallStack {
   private final List<StackTraceElement> frames = new ArrayList<>();
   private final List<String> callers = new ArrayList<>();
   private final String site;
-  private final boolean isReported;
+  private final String line;
+  private final Sight sight;
 
   /**
    * Reads the current stack.
    *
    * @param isOfMethod whether the point is a named method, which needs no site
    */
-  CallStack(Application application, boolean isOfMethod) {
+  CallStack(Application application, boolean isOfMethod, Target target) {
     String own = null;
     String library = null;
+    String module = null;
     boolean isBackground = false;
     boolean isOfFullBuffer = false;
     for (StackTraceElement frame : new Throwable().getStackTrace()) {
@@ -51,29 +54,39 @@ final class CallStack {
         continue;
       }
       frames.add(frame);
+      if (frame.getLineNumber() <= 0 || NativeSocket.makesSystemCall(frame)) {
+        continue;
+      }
       if (own == null) {
         isBackground |= Application.startsWithAny(type, BACKGROUND);
         if (type.equals("java.io.BufferedOutputStream") && frame.getMethodName().equals("write")) {
           isOfFullBuffer = true;
-        } else if (frame.getLineNumber() > 0 && application.has(type)) {
+        } else if (application.has(type)) {
           own = place(frame);
-        } else if (library == null && frame.getLineNumber() > 0 && !Application.isOfJdk(frame)) {
+        } else if (library == null && !Application.isOfJdk(frame)) {
           library = place(frame);
+        } else if (module == null && !"java.base".equals(frame.getModuleName())) {
+          module = place(frame);
         }
       } else if (callers.size() < MOST_CALLERS
           && !isOfFullBuffer
           && !isOfMethod
-          && frame.getLineNumber() > 0
           && application.has(type)) {
         callers.add(place(frame));
       }
     }
-    // An event loop has no frame of the application.
-    String line = own != null ? own : library != null ? library : "";
-    site = isOfMethod ? "" : isOfFullBuffer ? FULL_BUFFER : line;
-    isReported =
-        isOfMethod
-            || (!isBackground && !site.isEmpty() && (own != null || !application.isNarrowed()));
+    // An event loop has no frame of the application, and may be the JDK's.
+    line = own != null ? own : library != null ? library : module != null ? module : "";
+    boolean isShared = target.isMultiplexed() || (own == null && !target.peer().isEmpty());
+    String peer = isShared ? PointName.WITH + target.peer() : "";
+    site = isOfMethod ? "" : isOfFullBuffer ? FULL_BUFFER : line + peer;
+    // An event loop may be sending a request of the chosen packages.
+    boolean isOutside = own == null && application.isNarrowed() && !target.isMultiplexed();
+    if (!isOfMethod && (isBackground || isOutside)) {
+      sight = Sight.EXCLUDED;
+    } else {
+      sight = isOfMethod || isOfFullBuffer || !line.isEmpty() ? Sight.POINTS : Sight.NAMELESS;
+    }
   }
 
   private static String place(StackTraceElement frame) {
@@ -104,18 +117,31 @@ final class CallStack {
 
   /** Returns whether discovery lists the point. */
   boolean isReported() {
-    return isReported;
+    return sight == Sight.POINTS;
+  }
+
+  Sight sight() {
+    return sight;
+  }
+
+  boolean hasFrameIn(String prefix) {
+    for (StackTraceElement frame : frames) {
+      if (frame.getClassName().startsWith(prefix)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   boolean matches(Gate.Arm arm) {
     PointName point = arm.point();
     if (arm.isExact()) {
-      return isReported
+      return isReported()
           && point.site().equals(site)
           && (point.caller().isEmpty() || callers.contains(point.caller()))
           && Collections.disjoint(callers, arm.otherCallers());
     }
-    return (point.site().isEmpty() ? isReported : point.isAt(site(point)))
+    return (point.site().isEmpty() ? isReported() : point.isAt(site(point)))
         && (point.caller().isEmpty() || passes(point.caller()));
   }
 
@@ -133,7 +159,7 @@ final class CallStack {
     var lines = new ArrayList<String>();
     boolean hasSite = false;
     for (StackTraceElement frame : frames) {
-      boolean isSite = !hasSite && place(frame).equals(site);
+      boolean isSite = !hasSite && place(frame).equals(line);
       if (lines.size() < MOST_REPORTED || isSite) {
         lines.add(frame.getClassName() + "." + frame.getMethodName() + "(" + place(frame) + ")");
       }

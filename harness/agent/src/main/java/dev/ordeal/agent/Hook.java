@@ -2,6 +2,7 @@ package dev.ordeal.agent;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Hook {
   public static volatile Function<Integer, BiConsumer<@Nullable Object, @Nullable Object>> points;
   public static volatile Function<@Nullable Object[], @Nullable Object> calls;
+  public static volatile Consumer<String> mains;
   public static volatile AtomicBoolean active;
   public static volatile LongSupplier millis;
   public static volatile UnaryOperator<Object> instants;
@@ -27,6 +29,11 @@ public final class Hook {
     if (active.get()) {
       points.apply(id).accept(subject, detail);
     }
+  }
+
+  /** Is called at the entry of a main method whose class is not on the class path. */
+  public static void launched(String type) {
+    mains.accept(type);
   }
 
   /** Replaces a call without arguments. */

@@ -25,6 +25,9 @@ final class HookedMethod {
   /** The hooks in the JDK. None of these methods calls another, so each call has one point. */
   static final List<HookedMethod> OF_JDK = ofJdk();
 
+  /** The hooks in Netty's native transports. No version needs to have all of these methods. */
+  static final List<HookedMethod> OF_NETTY = ofNetty();
+
   private final String owner;
   private final String signature;
   private final @Nullable Call call;
@@ -37,7 +40,8 @@ final class HookedMethod {
    *
    * @param signature the beginning of the name and descriptor, which may match several overloads
    * @param subject the socket or path of the call: the number of a local variable, or a field
-   * @param detail the local variable with the mode in which a file is opened, or -1
+   * @param detail the local variable with the mode in which a file is opened or mapped, its new
+   *     name, or the address to connect to; otherwise -1
    */
   private HookedMethod(
       String owner, String signature, @Nullable Call call, String subject, int detail) {
@@ -59,10 +63,10 @@ final class HookedMethod {
   private static List<HookedMethod> ofJdk() {
     var all = new ArrayList<HookedMethod>();
     String channel = "sun/nio/ch/SocketChannelImpl";
-    add(all, "java/net/Socket", Call.SOCKET_CONNECT, FIRST, "connect(Ljava/net/SocketAddress;I");
+    add(all, "java/net/Socket", Call.SOCKET_CONNECT, FIRST, 1, "connect(Ljava/net/SocketAddress;I");
     add(all, "java/net/Socket$SocketOutputStream", Call.SOCKET_WRITE, PARENT, "write([BII");
     add(all, "java/net/Socket$SocketInputStream", Call.SOCKET_READ, PARENT, "read([BII");
-    add(all, channel, Call.SOCKET_CONNECT, FIRST, "connect(", "blockingConnect(");
+    add(all, channel, Call.SOCKET_CONNECT, FIRST, 1, "connect(", "blockingConnect(");
     add(all, channel, Call.SOCKET_WRITE, FIRST, "write(", "blockingWriteFully(");
     add(all, channel, Call.SOCKET_READ, FIRST, "read(", "blockingRead(");
     add(all, "java/io/FileOutputStream", Call.FILE_CREATE, SECOND, "open(");
@@ -70,33 +74,58 @@ final class HookedMethod {
     add(all, "java/io/RandomAccessFile", Call.FILE_WRITE, PATH, "write(", "writeChars(");
     add(all, "java/io/RandomAccessFile", Call.FILE_WRITE, PATH, "writeBytes(Ljava/lang/String;");
     add(all, "java/io/File", Call.FILE_CREATE, FIRST, "createNewFile(");
-    add(all, "java/io/File", Call.FILE_RENAME, FIRST, "renameTo(");
+    add(all, "java/io/File", Call.FILE_RENAME, FIRST, 1, "renameTo(");
     add(all, "java/io/File", Call.FILE_DELETE, FIRST, "delete(");
     String path = "Ljava/nio/file/Path;";
-    add(all, "java/nio/file/Files", Call.FILE_CREATE, SECOND, "copy(" + path + path);
-    add(all, "java/nio/file/Files", Call.FILE_RENAME, FIRST, "move(");
+    add(all, "java/nio/file/Files", Call.FILE_CREATE, SECOND, 1, "copy(" + path + path);
+    add(all, "java/nio/file/Files", Call.FILE_CREATE, FIRST, 0, "createLink(");
+    add(all, "java/nio/file/Files", Call.FILE_RENAME, FIRST, 1, "move(");
     add(all, "java/nio/file/Files", Call.FILE_DELETE, FIRST, "delete(", "deleteIfExists(");
     add(all, "sun/nio/ch/FileChannelImpl", Call.FILE_WRITE, PATH, "write(", "truncate(");
+    add(all, "sun/nio/ch/FileChannelImpl", Call.FILE_WRITE, PATH, 1, "map(");
     add(all, "sun/nio/ch/FileChannelImpl", Call.FILE_SYNC, PATH, "force(");
     add(all, "java/nio/MappedByteBuffer", Call.FILE_SYNC, FIRST, "force(II");
     String options = "(Ljava/nio/file/Path;Ljava/util/Set;";
-    all.add(
-        new HookedMethod("java/nio/file/Files", "newOutputStream(", Call.FILE_CREATE, FIRST, 1));
-    all.add(new HookedMethod("java/io/RandomAccessFile", "open(", Call.FILE_CREATE, SECOND, 2));
-    all.add(
-        new HookedMethod(
-            "java/nio/file/Files", "newByteChannel" + options, Call.FILE_CREATE, FIRST, 1));
-    all.add(
-        new HookedMethod(
-            "java/nio/channels/FileChannel", "open" + options, Call.FILE_CREATE, FIRST, 1));
+    add(all, "java/nio/file/Files", Call.FILE_CREATE, FIRST, 1, "newOutputStream(");
+    add(all, "java/io/RandomAccessFile", Call.FILE_CREATE, SECOND, 2, "open(");
+    add(all, "java/nio/file/Files", Call.FILE_CREATE, FIRST, 1, "newByteChannel" + options);
+    add(all, "java/nio/channels/FileChannel", Call.FILE_CREATE, FIRST, 1, "open" + options);
+    return all;
+  }
+
+  private static List<HookedMethod> ofNetty() {
+    var all = new ArrayList<HookedMethod>();
+    add(all, NativeSocket.SOCKET, Call.SOCKET_CONNECT, FIRST, 1, "connect(Ljava/net/");
+    add(all, NativeSocket.SOCKET, Call.SOCKET_WRITE, FIRST, "send(", "sendAddress(");
+    add(all, NativeSocket.SOCKET, Call.SOCKET_READ, FIRST, "recv(", "recvAddress(");
+    add(all, NativeSocket.DESCRIPTOR, Call.SOCKET_WRITE, FIRST, "write(", "writeAddress(");
+    add(all, NativeSocket.DESCRIPTOR, Call.SOCKET_WRITE, FIRST, "writev(", "writevAddresses(");
+    add(all, NativeSocket.DESCRIPTOR, Call.SOCKET_READ, FIRST, "read(", "readAddress(");
     return all;
   }
 
   private static void add(
       List<HookedMethod> all, String owner, Call call, String subject, String... signatures) {
+    add(all, owner, call, subject, -1, signatures);
+  }
+
+  private static void add(
+      List<HookedMethod> all,
+      String owner,
+      Call call,
+      String subject,
+      int detail,
+      String... signatures) {
     for (String signature : signatures) {
-      all.add(new HookedMethod(owner, signature, call, subject, -1));
+      all.add(new HookedMethod(owner, signature, call, subject, detail));
     }
+  }
+
+  /** Returns the {@link #owner} of a class's hooks, which for Netty omits the package's prefix. */
+  static String unshaded(String type) {
+    return type.endsWith(NativeSocket.SOCKET)
+        ? NativeSocket.SOCKET
+        : type.endsWith(NativeSocket.DESCRIPTOR) ? NativeSocket.DESCRIPTOR : type;
   }
 
   String owner() {

@@ -30,8 +30,8 @@ final class JdbcCall {
   private JdbcCall() {}
 
   /** Runs a call of {@link ReplacedCalls}. Of the wrappers of a pool, the outermost has points. */
-  static @Nullable Object run(Points points, @Nullable Object[] call) throws SQLException {
-    String method = ReplacedCalls.METHODS.get((Integer) Objects.requireNonNull(call[0]));
+  static @Nullable Object run(Points points, String method, @Nullable Object[] call)
+      throws SQLException {
     Object target = Objects.requireNonNull(call[1]);
     ThreadState thread = points.thread();
     if (thread.isInJdbc) {

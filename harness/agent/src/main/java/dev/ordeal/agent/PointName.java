@@ -8,7 +8,8 @@ import java.util.StringJoiner;
  * before shop.Orders.confirm}.
  *
  * @param call the words of a {@link Call}, or a method with its class and package
- * @param site a file with or without a line, or empty for any place
+ * @param site a file with or without a line, or empty for any place; the site of an event loop also
+ *     names the service that it calls, as in {@code Loop.java:9 with payments}
  * @param caller a further line that must be on the stack, or empty
  */
 public record PointName(boolean isAfter, String call, String site, String caller) {
@@ -16,6 +17,7 @@ public record PointName(boolean isAfter, String call, String site, String caller
   private static final String AFTER = "after ";
   private static final String AT = " at ";
   private static final String VIA = " via ";
+  static final String WITH = " with ";
 
   /** The hooks use the JDK, so a hook in one of its methods could call itself without end. */
   private static final List<String> JDK = List.of("java.", "jdk.", "sun.");
@@ -84,6 +86,11 @@ public record PointName(boolean isAfter, String call, String site, String caller
       }
     }
     return true;
+  }
+
+  /** Returns whether the site serves all requests to a service, whichever line began them. */
+  public boolean isShared() {
+    return site.contains(WITH);
   }
 
   /** Returns whether a frame at this file and line is at the site. */

@@ -1,6 +1,9 @@
 package dev.ordeal.agent;
 
 import dev.ordeal.agent.Protocol.Failure;
+import java.io.File;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -8,13 +11,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the calls of the hooks, reports new points, and lets the {@link Gate} hold threads. */
-final class Points implements Function<Integer, BiConsumer<@Nullable Object, @Nullable Object>> {
+final class Points
+    implements Function<Integer, BiConsumer<@Nullable Object, @Nullable Object>>, Consumer<String> {
   private final Link link;
   private final Gate gate;
+  private final Sightings sightings;
   private final Sampler sampler = new Sampler();
   private final List<BiConsumer<@Nullable Object, @Nullable Object>> handlers =
       new CopyOnWriteArrayList<>();
@@ -28,6 +34,10 @@ final class Points implements Function<Integer, BiConsumer<@Nullable Object, @Nu
       };
 
   private volatile @Nullable Application application;
+  private volatile @Nullable Application launched;
+  private volatile @Nullable DataFolder folder;
+  private volatile Peers peers = new Peers(List.of());
+  private volatile boolean hasFailedCalls;
   private volatile boolean isDiscovering;
   private volatile boolean hasJdbc;
   private boolean isTested;
@@ -52,6 +62,7 @@ final class Points implements Function<Integer, BiConsumer<@Nullable Object, @Nu
   Points(Link link, Gate gate) {
     this.link = link;
     this.gate = gate;
+    this.sightings = new Sightings(link);
   }
 
   @Override
@@ -68,7 +79,37 @@ final class Points implements Function<Integer, BiConsumer<@Nullable Object, @Nu
   void discover(List<String> packages) {
     application = Application.of(packages);
     reported.clear();
+    sightings.clear();
     isDiscovering = true;
+    refresh();
+  }
+
+  /** Takes the class that a launcher, such as Spring Boot's, runs as the real main class. */
+  @Override
+  public void accept(String mainClass) {
+    if (launched == null && Thread.currentThread().getName().equals("main")) {
+      launched = Application.ofMain(mainClass);
+    }
+  }
+
+  void place(DataFolder data, Peers addresses) {
+    folder = data;
+    peers = addresses;
+  }
+
+  void beginAudit(boolean isRunning) {
+    DataFolder data = folder;
+    if (data != null && isDiscovering) {
+      data.begin(isRunning);
+    }
+  }
+
+  void audit(String number) {
+    DataFolder data = folder;
+    var fields = new ArrayList<Object>(List.of(Protocol.AUDITED, number));
+    fields.addAll(data == null ? List.of(false) : data.audit());
+    link.send(fields.toArray());
+    sightings.clear();
   }
 
   void stopDiscovery() {
@@ -82,7 +123,7 @@ final class Points implements Function<Integer, BiConsumer<@Nullable Object, @Nu
 
   /** Turns the hooks on or off. It must be called after each command of the harness. */
   synchronized void refresh() {
-    active.set(!isTested || hasJdbc || !isIdle());
+    active.set(!isTested || hasJdbc || hasFailedCalls || !isIdle());
   }
 
   synchronized void endSelfTest() {
@@ -122,42 +163,106 @@ final class Points implements Function<Integer, BiConsumer<@Nullable Object, @Nu
       ThreadState thread = thread();
       if (thread.passed != null) {
         thread.passed.add(method);
-      } else if (call != null && call.isOfSocket() && thread.isInJdbc) {
-        thread.usedSocket = true;
-      } else if (reach(
-          thread, isAfter, method.words(), call, isAfter ? Failure.NONE : method.failure())) {
+      } else if (call == null || subject == null) {
+        pass(thread, Target.NONE, subject);
+      } else if (call.isOfSocket()) {
+        useSocket(thread, subject, detail);
+      } else {
+        useFile(thread, subject, detail);
+      }
+    }
+
+    private void useSocket(ThreadState thread, Object socket, @Nullable Object address) {
+      if (hasFailedCalls && !isAfter && Exceptions.wasReset(socket)) {
+        Exceptions.raise(method.fail(socket));
+      }
+      thread.usedSocket |= thread.isInJdbc;
+      Target target = isIdle() ? null : peers.of(socket, address);
+      if (target != null && !thread.isInJdbc) {
+        pass(thread, target, socket);
+      } else if (target != null && isDiscovering && sightings.isNew(target)) {
+        sightings.add(target, stack(method.call(), target), application());
+      }
+    }
+
+    private void useFile(ThreadState thread, Object file, @Nullable Object detail) {
+      if (!(detail instanceof MapMode)) {
+        pass(thread, Target.FILES, file);
+      }
+      DataFolder data = folder;
+      if (data == null || !isDiscovering) {
+        return;
+      }
+      if (MapMode.READ_WRITE.equals(detail)) {
+        data.noteMapped(file.toString());
+      } else if (detail instanceof Path || detail instanceof File) {
+        data.notePlaced(detail.toString());
+      } else if (detail == null && method.call() == Call.FILE_WRITE) {
+        data.noteWrite(file.toString(), isAfter);
+      }
+    }
+
+    private void pass(ThreadState thread, Target target, @Nullable Object subject) {
+      Failure failure = isAfter ? Failure.NONE : method.failure();
+      if (reach(thread, isAfter, method.words(), method.call(), target, failure)) {
+        hasFailedCalls = true;
+        refresh();
         Exceptions.raise(method.fail(subject));
       }
     }
   }
 
-  /**
-   * Passes a point, and returns whether its call must throw.
-   *
-   * @param call null for a method that the user has named
-   */
-  boolean reach(
-      ThreadState thread, boolean isAfter, String words, @Nullable Call call, Failure failure) {
+  /** Passes a point of a replaced call, and returns whether the call must throw. */
+  boolean reach(ThreadState thread, boolean isAfter, String words, Call call, Failure failure) {
+    return reach(thread, isAfter, words, call, Target.NONE, failure);
+  }
+
+  private boolean reach(
+      ThreadState thread,
+      boolean isAfter,
+      String words,
+      @Nullable Call call,
+      Target target,
+      Failure failure) {
     if (isIdle()) {
       return false;
     }
     gate.awaitThaw();
-    boolean mayHold = gate.mayHold(isAfter, words);
-    if (!mayHold && !(isDiscovering && sampler.allows(thread.quota, call, isAfter))) {
-      return false;
+    boolean isWanted =
+        gate.mayHold(isAfter, words)
+            || (isDiscovering
+                && (sightings.isNew(target) || sampler.allows(thread.quota, call, isAfter)));
+    return isWanted && reach(isAfter, words, stack(call, target), target, failure);
+  }
+
+  /** Passes a point whose stack has been read, perhaps by another thread. */
+  boolean reach(boolean isAfter, String words, CallStack stack, Target target, Failure failure) {
+    gate.awaitThaw();
+    if (isDiscovering) {
+      sightings.add(target, stack, application());
+      if (stack.isReported()) {
+        report(new PointName(isAfter, words, stack.site()).text(), stack, failure, thread());
+      }
     }
+    return gate.mayHold(isAfter, words) && gate.pass(isAfter, words, stack, failure);
+  }
+
+  /** Reads the current stack. The call is null for a method that the user has named. */
+  CallStack stack(@Nullable Call call, Target target) {
     long began = System.nanoTime();
-    var stack = new CallStack(application(), call == null);
-    if (isDiscovering && stack.isReported()) {
-      report(new PointName(isAfter, words, stack.site()).text(), stack, failure, thread);
-    }
+    var stack = new CallStack(application(), call == null, target);
     sampler.spent(System.nanoTime() - began);
-    return mayHold && gate.pass(isAfter, words, stack, failure);
+    return stack;
   }
 
   private Application application() {
     Application known = application;
-    return known != null ? known : (application = Application.of(List.of()));
+    if (known == null) {
+      known = Application.of(List.of());
+      application = known;
+    }
+    Application real = launched;
+    return real == null || known.isNarrowed() ? known : real;
   }
 
   private void report(String point, CallStack stack, Failure failure, ThreadState thread) {

@@ -63,6 +63,41 @@ public final class Protocol {
   /** From the agent, at any time: a class that could not be changed, with the reason. */
   public static final String BROKEN = "broken";
 
+  /**
+   * To the agent: the node's data folder, and then a service, a host and a port for each address
+   * that the node was given. The service is empty for an address on which it listens.
+   */
+  public static final String PLACE = "place";
+
+  /** To the agent: a number. It responds with {@link #AUDITED}, and repeats each {@link #SAW}. */
+  public static final String AUDIT = "audit";
+
+  /**
+   * From the agent: that number, whether calls that it saw have changed the data folder since the
+   * last audit, and the files that have changed without such a call.
+   */
+  public static final String AUDITED = "audited";
+
+  /** From the agent: a {@link Scope}, its service or package if any, and a {@link Sight}. */
+  public static final String SAW = "saw";
+
+  /** A part of a node's I/O. */
+  public enum Scope {
+    OUTGOING,
+    INCOMING,
+    FILES,
+    PACKAGE
+  }
+
+  /** What discovery makes of a call, from the least to the most. */
+  public enum Sight {
+    /** No frame has a line that could name a point. */
+    NAMELESS,
+    /** The call is outside the chosen packages, or is background work such as logging. */
+    EXCLUDED,
+    POINTS
+  }
+
   /** The exception that a call can really throw at a point. */
   public enum Failure {
     NONE,

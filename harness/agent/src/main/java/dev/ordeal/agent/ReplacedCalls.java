@@ -5,20 +5,26 @@ import dev.ordeal.agent.Protocol.Failure;
 import java.io.FileDescriptor;
 import java.io.SyncFailedException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the calls that are hooked in their callers: those of JDBC, which has many implementations,
- * and {@link FileDescriptor#sync}, which is native.
+ * those of the HTTP client, whose result may be replaced, and {@link FileDescriptor#sync}, which is
+ * native.
  */
 final class ReplacedCalls implements Function<@Nullable Object[], @Nullable Object> {
   private static final String SQL = "(Ljava/lang/String;";
+  private static final String REQUEST =
+      "(Ljava/net/http/HttpRequest;Ljava/net/http/HttpResponse$BodyHandler;)";
 
   /** The names and parameters of the methods. The position of each is its id. */
   static final List<String> METHODS =
       List.of(
           "sync()",
+          "send" + REQUEST,
+          "sendAsync" + REQUEST,
           "commit()",
           "executeQuery()",
           "executeQuery" + SQL + ")",
@@ -44,6 +50,7 @@ final class ReplacedCalls implements Function<@Nullable Object[], @Nullable Obje
   static final List<String> OWNERS =
       List.of(
           "java/io/FileDescriptor",
+          "java/net/http/HttpClient",
           "java/sql/Connection",
           "java/sql/Statement",
           "java/sql/PreparedStatement",
@@ -63,7 +70,10 @@ final class ReplacedCalls implements Function<@Nullable Object[], @Nullable Obje
         sync(file);
         return null;
       }
-      return JdbcCall.run(points, call);
+      String method = METHODS.get((Integer) Objects.requireNonNull(call[0]));
+      return method.endsWith(REQUEST)
+          ? HttpCall.run(points, method.startsWith("sendAsync"), call)
+          : JdbcCall.run(points, method, call);
     } catch (Exception failure) {
       Exceptions.<RuntimeException>raise(failure);
       throw new AssertionError(failure);

@@ -26,6 +26,11 @@ final class Rewriter extends ClassVisitor {
 
   private static final int INTERFACE_METHOD = 11;
 
+  private static final int TEXT = 1;
+
+  /** The four bytes of the name {@code main}. */
+  private static final int MAIN = 0x6d61696e;
+
   /** The most values that a hook adds to the operand stack. */
   private static final int STACK = 3;
 
@@ -36,18 +41,21 @@ final class Rewriter extends ClassVisitor {
   private final List<Entry> entries;
   private final boolean replacesCalls;
   private final boolean replacesClock;
+  private final boolean reportsMain;
 
   private Rewriter(
       ClassWriter writer,
       String owner,
       List<Entry> entries,
       boolean replacesCalls,
-      boolean replacesClock) {
+      boolean replacesClock,
+      boolean reportsMain) {
     super(Opcodes.ASM9, writer);
     this.owner = owner;
     this.entries = entries;
     this.replacesCalls = replacesCalls;
     this.replacesClock = replacesClock;
+    this.reportsMain = reportsMain;
   }
 
   /** Loads the classes that rewriting needs, which reads their jars. */
@@ -59,15 +67,22 @@ final class Rewriter extends ClassVisitor {
 
   /** Returns the changed class, or null if it needs no hook. */
   static byte @Nullable [] rewrite(
-      byte[] bytes, List<Entry> entries, boolean mayCall, boolean mayReadClock) {
+      byte[] bytes,
+      List<Entry> entries,
+      boolean mayCall,
+      boolean mayReadClock,
+      boolean mayBeLaunched) {
     var reader = new ClassReader(bytes);
     boolean calls = false;
     boolean readsClock = false;
+    boolean hasMain = false;
     char[] buffer = new char[reader.getMaxStringLength()];
     for (int item = 1; item < reader.getItemCount(); item++) {
       int at = reader.getItem(item);
       int tag = at == 0 ? 0 : reader.readByte(at - 1);
-      if (tag == METHOD || tag == INTERFACE_METHOD) {
+      if (tag == TEXT && mayBeLaunched) {
+        hasMain |= reader.readUnsignedShort(at) == Integer.BYTES && reader.readInt(at + 2) == MAIN;
+      } else if (tag == METHOD || tag == INTERFACE_METHOD) {
         String type = reader.readClass(at, buffer);
         if (mayCall && ReplacedCalls.OWNERS.contains(type)) {
           calls = true;
@@ -78,11 +93,12 @@ final class Rewriter extends ClassVisitor {
         }
       }
     }
-    if (entries.isEmpty() && !calls && !readsClock) {
+    if (entries.isEmpty() && !calls && !readsClock && !hasMain) {
       return null;
     }
     var writer = new ClassWriter(reader, 0);
-    reader.accept(new Rewriter(writer, reader.getClassName(), entries, calls, readsClock), 0);
+    reader.accept(
+        new Rewriter(writer, reader.getClassName(), entries, calls, readsClock, hasMain), 0);
     return writer.toByteArray();
   }
 
@@ -103,6 +119,11 @@ final class Rewriter extends ClassVisitor {
         visitor = new EntryAndExits(visitor, entry, descriptor);
       }
     }
+    if (reportsMain
+        && name.equals("main")
+        && (descriptor.equals("([Ljava/lang/String;)V") || descriptor.equals("()V"))) {
+      visitor = new Main(visitor);
+    }
     return replacesCalls || replacesClock ? new Calls(visitor) : visitor;
   }
 
@@ -122,7 +143,7 @@ final class Rewriter extends ClassVisitor {
     EntryAndExits(MethodVisitor next, Entry entry, String descriptor) {
       super(Opcodes.ASM9, next);
       this.entry = entry;
-      this.hasIntDetail = descriptor.contains("I)");
+      this.hasIntDetail = entry.method.call() == Call.FILE_CREATE && descriptor.contains("I)");
     }
 
     @Override
@@ -166,6 +187,24 @@ final class Rewriter extends ClassVisitor {
     @Override
     public void visitMaxs(int stack, int locals) {
       super.visitMaxs(stack + STACK, locals);
+    }
+  }
+
+  private final class Main extends MethodVisitor {
+    Main(MethodVisitor next) {
+      super(Opcodes.ASM9, next);
+    }
+
+    @Override
+    public void visitCode() {
+      super.visitCode();
+      mv.visitLdcInsn(owner.replace('/', '.'));
+      callHook(mv, "launched", "(Ljava/lang/String;)V");
+    }
+
+    @Override
+    public void visitMaxs(int stack, int locals) {
+      super.visitMaxs(stack + 1, locals);
     }
   }
 

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.NonReadableChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -94,6 +95,14 @@ final class SelfTest extends Thread {
     }
   }
 
+  private static void linkToItself(Path file) {
+    try {
+      Files.createLink(file, file);
+    } catch (IOException | UnsupportedOperationException expected) {
+      // The call has passed its hook, even on a file system without links.
+    }
+  }
+
   private static void useFiles() throws IOException {
     String name = "ordeal-agent-" + Long.toHexString(System.nanoTime());
     Path folder = Files.createDirectory(Path.of(System.getProperty("java.io.tmpdir"), name));
@@ -114,6 +123,7 @@ final class SelfTest extends Thread {
       second.toFile().delete();
       Files.newOutputStream(first).close();
       Files.newByteChannel(first, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+      linkToItself(first);
       Files.copy(first, second);
       Files.move(first, second, StandardCopyOption.REPLACE_EXISTING);
       try (var channel =
@@ -124,6 +134,9 @@ final class SelfTest extends Thread {
         // A direct buffer passes the same hook, and mapping a file is slow the first time.
         ((MappedByteBuffer) ByteBuffer.allocateDirect(0)).force(0, 0);
         channel.force(false);
+        channel.map(FileChannel.MapMode.READ_ONLY, 0, 0);
+      } catch (NonReadableChannelException expected) {
+        // The mapping has passed its hook.
       }
     } finally {
       Files.deleteIfExists(first);

@@ -46,8 +46,12 @@ final class Transformer implements ClassFileTransformer {
   void install(boolean withPoints, boolean withClock) {
     hasPoints = withPoints;
     hasClock = withClock;
-    for (HookedMethod method : withPoints ? HookedMethod.OF_JDK : List.<HookedMethod>of()) {
-      add(method);
+    if (withPoints) {
+      for (List<HookedMethod> some : List.of(HookedMethod.OF_JDK, HookedMethod.OF_NETTY)) {
+        for (HookedMethod method : some) {
+          add(method);
+        }
+      }
     }
     var owners = new HashSet<>(hooked.keySet());
     owners.addAll(withClock ? CLOCKS : Set.of());
@@ -103,13 +107,14 @@ final class Transformer implements ClassFileTransformer {
       return null;
     }
     boolean isOfJdk = loader == null || loader == ClassLoader.getPlatformClassLoader();
-    var entries = hooked.getOrDefault(name, List.of());
+    var entries = hooked.getOrDefault(HookedMethod.unshaded(name), List.of());
     boolean mayCall = hasPoints && !isOfJdk;
+    boolean mayBeLaunched = mayCall && loader != ClassLoader.getSystemClassLoader();
     boolean mayReadClock = hasClock && (!isOfJdk || CLOCKS.contains(name));
     try {
       return entries.isEmpty() && !mayCall && !mayReadClock
           ? null
-          : Rewriter.rewrite(bytes, entries, mayCall, mayReadClock);
+          : Rewriter.rewrite(bytes, entries, mayCall, mayReadClock, mayBeLaunched);
     } catch (RuntimeException | LinkageError failure) {
       // The JVM would ignore the exception.
       link.send(Protocol.BROKEN, name + " (" + failure + ")");
