@@ -17,6 +17,12 @@ record SweepActions(Set<Action> actions) {
   /** How often a call throws after its effect. What a retry then does depends on the data. */
   private static final int LOST_RESPONSES = 4;
 
+  /**
+   * How many successive reads of an event loop get an exception. They serve different requests, and
+   * some of them only find that no more data has arrived.
+   */
+  private static final int SHARED_READS = 8;
+
   /** Returns the faults for a point, the cheapest first. */
   List<Due> at(String point, Failure failure, boolean isAtStart) {
     var name = PointName.parse(point);
@@ -29,7 +35,9 @@ record SweepActions(Set<Action> actions) {
     var chosen = new ArrayList<Due>();
     if (fails) {
       var exception = due(Action.NETWORK_ERROR, Timing.FIRST);
-      chosen.addAll(Collections.nCopies(isAfterEffect ? LOST_RESPONSES : 1, exception));
+      boolean isSharedRead = name.isShared() && name.call().equals(Call.SOCKET_READ.words());
+      int times = isSharedRead ? SHARED_READS : isAfterEffect ? LOST_RESPONSES : 1;
+      chosen.addAll(Collections.nCopies(times, exception));
     }
     if (actions.contains(Action.DELAY) && !name.isAfter() && !isAtStart) {
       chosen.add(due(Action.DELAY, Timing.FIRST));

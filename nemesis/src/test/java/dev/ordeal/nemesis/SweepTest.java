@@ -1,39 +1,24 @@
 package dev.ordeal.nemesis;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.Protocol.Failure;
-import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.Workload;
-import dev.ordeal.harness.client.Client;
-import dev.ordeal.harness.client.Outcomes;
-import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.cluster.processes.JavaCommand;
-import dev.ordeal.harness.cluster.processes.ProcessBackend;
-import dev.ordeal.harness.generator.Generators;
-import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Sweep.Action;
 import dev.ordeal.nemesis.explore.Counterexample;
 import dev.ordeal.nemesis.internal.triggers.PointSweeper.Due;
 import dev.ordeal.nemesis.internal.triggers.PointSweeper.Timing;
-import dev.ordeal.results.RunStore;
 import dev.ordeal.results.run.Outcome;
-import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,49 +33,8 @@ class SweepTest {
 
   @TempDir private Path runs;
 
-  private static long next(Node node) throws IOException {
-    try (var socket = new Socket(node.address().getAddress(), node.address().getPort())) {
-      socket.setSoTimeout(10_000);
-      socket.getOutputStream().write('+');
-      String number = new String(socket.getInputStream().readAllBytes(), UTF_8);
-      if (number.isEmpty()) {
-        throw new IOException("no response");
-      }
-      return Long.parseLong(number);
-    }
-  }
-
-  private static Verdict areUnique(History history) {
-    var seen = new HashMap<Object, Op>();
-    for (Op op : history) {
-      Op earlier = op.type() == Op.Type.OK ? seen.put(op.value(), op) : null;
-      if (earlier != null) {
-        return Verdict.of(
-            List.of(Anomaly.of("duplicate-id", op.value() + " was returned twice", earlier, op)));
-      }
-    }
-    return Verdict.valid();
-  }
-
   private Trial trial(boolean isBuggy, Plan plan) {
-    var client = Outcomes.standard().connector(node -> Client.on("next", op -> op.ok(next(node))));
-    var next = Generators.invoke("next");
-    var server = JavaCommand.of(Counting.class).arguments("${port}", "" + isBuggy);
-    return Trial.named("counting")
-        .store(RunStore.at(runs))
-        .quiet()
-        .on(ProcessBackend.of(1, server).probe(Question.none()))
-        .workload(
-            new Workload(
-                "ids",
-                client,
-                next.repeat().rate(100),
-                next.repeat().rate(10).untilOk(),
-                "unique",
-                SweepTest::areUnique))
-        .concurrency(2)
-        .faults(plan)
-        .time(ofSeconds(60));
+    return CountingTrials.of(runs, isBuggy ? Counting.Mode.BUGGY : Counting.Mode.CORRECT, plan);
   }
 
   private static String faultsAtPoints(Run run) {
@@ -115,6 +59,10 @@ class SweepTest {
                 + " before file create, kill before file delete, kill before file delete via, kill"
                 + " before file rename, kill before file write]");
     assertThat(run.assertValid().text()).contains("14 of 14 points exercised");
+    assertThat(run.verdict().evidence().obligations())
+        .filteredOn(one -> one.status() == Obligation.Status.MET)
+        .extracting(Obligation::name)
+        .contains("sweep points", "sweep any->n1", "sweep n1/");
     assertThat(isolatedPoints(run))
         .hasSize(7)
         .noneMatch(point -> point.matches("after socket write.*|.* file delete.*"));
@@ -171,6 +119,14 @@ class SweepTest {
     Run run = trial(false, Plan.sweep()).time(ofSeconds(1)).run();
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.text()).contains("The time ended before the sweep did");
+  }
+
+  @Test
+  void a_sweep_names_a_file_whose_writes_it_does_not_see() {
+    Run run =
+        CountingTrials.of(runs, Counting.Mode.HIDDEN_BUG, Plan.sweep()).time(ofSeconds(5)).run();
+    assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(run.text()).contains("The file n1/count has writes without points");
   }
 
   @Test

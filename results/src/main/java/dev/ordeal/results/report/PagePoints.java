@@ -74,7 +74,7 @@ final class PagePoints {
 
   /** Returns the position of the frame that the point's name refers to, or -1. */
   private static int site(Found found) {
-    String point = found.point().replaceFirst(" via .*", "");
+    String point = found.point().replaceFirst(" (with|via) .*", "");
     int at = point.indexOf(AT);
     String place = at < 0 ? "" : "(" + point.substring(at + AT.length());
     String method = point.substring(point.indexOf(' ') + 1) + "(";

@@ -94,8 +94,7 @@ class ArtemisSweepTrial {
     public static void main(String[] arguments) throws Exception {
       var configuration =
           new ConfigurationImpl()
-              // The agent cannot see epoll.
-              .addAcceptorConfiguration("tcp", "tcp://" + arguments[0] + "?useEpoll=false")
+              .addAcceptorConfiguration("tcp", "tcp://" + arguments[0])
               .addQueueConfiguration(
                   QueueConfiguration.of(QUEUE).setRoutingType(RoutingType.ANYCAST))
               .addAddressSetting(QUEUE, new AddressSettings().setMaxDeliveryAttempts(-1))

@@ -108,7 +108,6 @@ class RatisSweepTrial {
       var properties = netty();
       NettyConfigKeys.Server.setHost(properties, arguments[0]);
       NettyConfigKeys.Server.setPort(properties, Integer.parseInt(arguments[1]));
-      NettyConfigKeys.Server.setUseEpoll(properties, false); // The agent cannot see epoll.
       RaftServerConfigKeys.setStorageDir(properties, List.of(new File("raft")));
       RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(512));
       RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(512));

@@ -131,7 +131,7 @@ public final class LinkMesh implements Network, AutoCloseable {
     return known(direct).map(Traffic.class::cast);
   }
 
-  private Optional<ProxyTraffic> known(Supplier<Set<Link>> direct) {
+  Optional<ProxyTraffic> known(Supplier<Set<Link>> direct) {
     return isJoint
         ? Optional.of(new ProxyTraffic(control, api, proxies.byName(), direct))
         : Optional.empty();

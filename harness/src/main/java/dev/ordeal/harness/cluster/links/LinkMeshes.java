@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.internal.InParallel;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,6 +66,17 @@ public final class LinkMeshes implements Network, AutoCloseable {
    */
   public void probesComeFrom(Collection<Integer> ports) {
     each("announcing probes", mesh -> mesh.probesComeFrom(ports));
+  }
+
+  /**
+   * Returns when each link last carried data from the side that opens its connections, or from the
+   * other side. It is empty unless every proxy server reports traffic.
+   */
+  public Optional<Map<Link, Instant>> lastData(boolean isOfOpener) {
+    var known = meshes.stream().flatMap(mesh -> mesh.known(Set::of).stream()).toList();
+    var times = new LinkedHashMap<Link, Instant>();
+    known.forEach(traffic -> times.putAll(traffic.lastData(isOfOpener)));
+    return known.size() < meshes.size() ? Optional.empty() : Optional.of(times);
   }
 
   /** Closes the connections from all nodes to the given node; see {@link LinkMesh#drop}. */

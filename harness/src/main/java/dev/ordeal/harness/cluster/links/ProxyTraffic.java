@@ -124,6 +124,19 @@ final class ProxyTraffic implements Traffic {
         : Instant.MIN;
   }
 
+  Map<Link, Instant> lastData(boolean isOfOpener) {
+    String stream = isOfOpener ? "upstream" : "downstream";
+    var times = new HashMap<Link, Instant>();
+    for (JsonElement one : ask().getAsJsonArray("proxies")) {
+      var link = links.get(one.getAsJsonObject().get("proxy").getAsString());
+      var time = time(one.getAsJsonObject(), stream);
+      if (link != null && time.isAfter(times.getOrDefault(link, Instant.MIN))) {
+        times.put(link, time);
+      }
+    }
+    return times;
+  }
+
   /** Tells the server that connections from exactly these source ports are probes. */
   void probesComeFrom(Collection<Integer> ports) {
     var array = new JsonArray();

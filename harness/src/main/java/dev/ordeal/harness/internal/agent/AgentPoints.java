@@ -4,6 +4,7 @@ import dev.ordeal.agent.Link;
 import dev.ordeal.agent.Protocol;
 import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.agent.Protocol.Failure;
+import dev.ordeal.checkers.timeline.internal.shared.IoMeasure;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.internal.shared.JvmPoints;
 import java.util.List;
@@ -88,6 +89,16 @@ final class AgentPoints implements JvmPoints {
   @Override
   public Optional<List<String>> brokenHooks(Node node) {
     return Optional.of(node.name()).filter(tested::contains).map(name -> List.copyOf(broken(name)));
+  }
+
+  @Override
+  public boolean hasRejectedAgent(Node node) {
+    return obstacle(node).isPresent() && agents.complaint(node.name()).isPresent();
+  }
+
+  @Override
+  public List<IoMeasure> audit(List<Node> nodes, List<String> packages) {
+    return agents.audit().run(nodes.stream().map(Node::name).toList(), packages);
   }
 
   private Set<String> broken(String node) {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.agent;
 import dev.ordeal.agent.Link;
 import dev.ordeal.agent.Protocol;
 import dev.ordeal.harness.cluster.Clocks;
+import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.internal.shared.JvmPoints;
@@ -11,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,11 +30,16 @@ public final class Agents {
   private final Map<String, NodeAgent> nodes = new ConcurrentHashMap<>();
   private final AgentPoints points = new AgentPoints(this);
   private final AgentClocks clocks = new AgentClocks(this);
+  private final IoAudit audit;
   private @Nullable AgentFiles files;
 
+  /** An address at which a node reaches a service, or on which it listens if that is empty. */
+  public record Route(String service, HostPort address) {}
+
   /** Creates the agents, given the log file of each node. No node has one yet. */
-  public Agents(Function<String, Path> logs) {
+  public Agents(Function<String, Path> logs, IoAudit.Proxies proxies) {
     this.logs = logs;
+    this.audit = new IoAudit(this, proxies);
   }
 
   /** Prepares the agent of a node that has not been started yet. */
@@ -56,11 +64,24 @@ public final class Agents {
   }
 
   private void receive(String node, Link link, String[] message) {
-    if (message[0].equals(Protocol.TIME)) {
-      clocks.receive(message);
-    } else {
-      points.receive(node, link, message);
+    switch (message[0]) {
+      case Protocol.TIME -> clocks.receive(message);
+      case Protocol.SAW, Protocol.AUDITED -> audit.receive(node, message);
+      default -> points.receive(node, link, message);
     }
+  }
+
+  /** Gives a node's agent, if any, the data folder and the addresses as the node sees them. */
+  public void place(String node, String data, List<Route> routes) {
+    var message = new ArrayList<Object>(List.of(Protocol.PLACE, data));
+    for (Route route : routes) {
+      message.addAll(List.of(route.service, route.address.host(), route.address.port()));
+    }
+    of(node).ifPresent(agent -> agent.replace(Protocol.PLACE, message.toArray()));
+  }
+
+  IoAudit audit() {
+    return audit;
   }
 
   /** Returns the folder with the files of a node's agent, if it has one. */
@@ -122,7 +143,8 @@ public final class Agents {
                             + " agent"));
   }
 
-  private Optional<String> complaint(String node) {
+  /** Returns the line in which a JVM of the node reported that it runs without the agent. */
+  Optional<String> complaint(String node) {
     try (var lines = Files.lines(logs.apply(node), StandardCharsets.ISO_8859_1)) {
       return lines.filter(line -> line.contains(Protocol.CANNOT_START)).findFirst();
     } catch (IOException | UncheckedIOException unreadable) {

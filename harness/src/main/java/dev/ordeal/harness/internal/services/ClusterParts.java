@@ -20,7 +20,7 @@ public final class ClusterParts {
   private final Wiring wiring;
   private final NodeData data;
   private final FileLogs logs;
-  private final Agents agents = new Agents(this::logFile);
+  private final Agents agents;
   private final LoopbackPorts ports = new LoopbackPorts();
   private final Map<String, ServiceHost> hosts = new LinkedHashMap<>();
   private final Map<String, AtomicLong> lookups = new ConcurrentHashMap<>();
@@ -29,6 +29,7 @@ public final class ClusterParts {
     this.site = site;
     this.topology = topology;
     this.wiring = new Wiring(topology);
+    this.agents = new Agents(this::logFile, new AgentPeers(topology, wiring));
     this.data = new NodeData(site, topology);
     this.logs = new FileLogs(node -> logFile(node.name()));
     topology.services().forEach(spec -> hosts.put(spec.name(), spec.runner().host(spec, this)));

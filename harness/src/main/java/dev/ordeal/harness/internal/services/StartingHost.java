@@ -69,7 +69,10 @@ public abstract class StartingHost extends ServiceHost {
     return parts().data().scratch(spec().isNamed() ? "clocks-" + spec().name() : "clocks");
   }
 
-  /** Returns the addresses that a node needs, and its data folder as the node sees it. */
+  /**
+   * Returns the addresses that a node needs, and its data folder as the node sees it. Its agent
+   * gets them too.
+   */
   protected final NodePlace place(String node, String data) {
     var named = new TreeMap<String, NodePlace.Port>();
     spec().ports().stream()
@@ -77,8 +80,11 @@ public abstract class StartingHost extends ServiceHost {
         .forEach(
             port -> named.put(port, new NodePlace.Port(listen(node, port), peers(node, port))));
     var first = LinkLayout.FIRST;
-    return new NodePlace(
-        node, listen(node, first), peers(node, first), data, named, endpoints(node));
+    var place =
+        new NodePlace(node, listen(node, first), peers(node, first), data, named, endpoints(node));
+    var routes = new AgentPeers(parts().topology(), parts().wiring()).routes(place);
+    parts().agents().place(node, data, routes);
+    return place;
   }
 
   private SortedMap<String, HostPort> peers(String node, String port) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Measures what the agent adds to the startup of a small program, to file writes of 64 bytes, and
@@ -31,7 +32,7 @@ final class AgentBench {
 
   private AgentBench(Path folder, String[] flags) {
     this.folder = folder;
-    this.agents = new Agents(folder::resolve);
+    this.agents = new Agents(folder::resolve, any -> Optional.empty());
     this.flags = flags;
   }
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,7 +93,7 @@ class AgentLaunchTest {
 
   @Test
   void a_held_thread_continues_with_a_correct_clock_when_the_harness_goes_away() throws Exception {
-    var agents = new Agents(folder::resolve);
+    var agents = new Agents(folder::resolve, any -> Optional.empty());
     var node = new AgentProcess.Named("orphan");
     var held = new CompletableFuture<Hit>();
     agents.add(node.name(), true, true);

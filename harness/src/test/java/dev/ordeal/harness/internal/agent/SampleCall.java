@@ -55,6 +55,7 @@ enum SampleCall {
   FILES_STREAM(Kind.CREATE_PATH, f -> Files.newOutputStream(f.absent()).close()),
   FILES_APPEND(Kind.WRITE, f -> Files.write(f.present(), new byte[2], APPEND)),
   FILES_COPY(Kind.CREATE_PATH, f -> Files.copy(f.present(), f.absent())),
+  FILES_LINK(Kind.CREATE_PATH, f -> Files.createLink(f.absent(), f.present())),
   FILES_MOVE(Kind.MOVE, f -> Files.move(f.present(), f.absent())),
   FILES_DELETE(Kind.DELETE, f -> Files.delete(f.present())),
   FILES_DELETE_IF_EXISTS(Kind.DELETE, f -> Files.deleteIfExists(f.present())),

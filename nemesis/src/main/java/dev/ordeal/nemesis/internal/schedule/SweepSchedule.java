@@ -118,7 +118,10 @@ public record SweepSchedule(
         long end = successes < SUCCESSES ? due + settings.patience / 2 : due;
         yield now < end
             ? new Pending(end, this)
-            : emit(list(Map.of()), in(Stage.LISTING, 0), context);
+            : emit(
+                list(isAtStarts ? Map.of(PointTable.AT_STARTS, true) : Map.of()),
+                in(Stage.LISTING, 0),
+                context);
       }
       case LISTING -> new Pending(Long.MAX_VALUE, this);
       // Even if no known point is left, the crashes may have kept periodic work from running.

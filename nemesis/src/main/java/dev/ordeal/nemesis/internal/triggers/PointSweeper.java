@@ -2,9 +2,11 @@ package dev.ordeal.nemesis.internal.triggers;
 
 import static java.util.Comparator.naturalOrder;
 
+import dev.ordeal.agent.Call;
 import dev.ordeal.agent.PointName;
 import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.agent.Protocol.Failure;
+import dev.ordeal.checkers.timeline.internal.shared.IoMeasure;
 import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
@@ -17,6 +19,7 @@ import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.injection.Holds;
 import dev.ordeal.nemesis.internal.triggers.SweepOrder.Part;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +44,9 @@ public final class PointSweeper implements Condition, Nemesis {
   /** How long no armed point must have been reached before those of the next part are armed. */
   private static final Executor LATER =
       CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Runnable::run);
+
+  /** The period of the audits during a watch. An audit waits for the agents. */
+  private static final Executor NEXT_AUDIT = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
 
   /** Returns the faults for a point, in the order in which they are injected. */
   public interface Faults {
@@ -74,12 +81,19 @@ public final class PointSweeper implements Condition, Nemesis {
   private List<Node> nodes = List.of();
   private JvmPoints.@Nullable Armed armed;
   private Runnable rearm = () -> {};
+  private volatile List<IoMeasure> recordedIo = List.of();
+
+  /** Whether the remaining watches are too short to arm the parts one after another. */
+  private volatile boolean isAtStarts;
 
   private static final class State {
     final PointName name;
     final CallPaths paths;
     Point point;
     final List<String> injected = new ArrayList<>();
+
+    /** The calls that were let through during the current watch. */
+    int skipped;
 
     State(PointName name, CallPaths paths, Point point) {
       this.name = name;
@@ -120,23 +134,45 @@ public final class PointSweeper implements Condition, Nemesis {
   public Object invoke(Op op, Cluster cluster) {
     var agents = cluster.capability(JvmPoints.class).orElseThrow();
     var processes = cluster.capability(Processes.class).orElseThrow();
+    var swept = discovering(agents, cluster);
     var down =
-        discovering(agents, cluster).stream()
-            .filter(node -> !processes.alive(node) && !holds.isHeld(node))
-            .toList();
+        swept.stream().filter(node -> !processes.alive(node) && !holds.isHeld(node)).toList();
     var value =
         new LinkedHashMap<Object, @Nullable Object>(
             op.value() instanceof Map<?, ?> given ? given : Map.of());
     if (!down.isEmpty()) {
       value.put(PointTable.DOWN, down.stream().map(Node::name).toList());
     }
+    isAtStarts = value.containsKey(PointTable.AT_STARTS);
+    var io = agents.audit(swept, packages).stream().map(this::withinActions).toList();
     if (value.containsKey(PointTable.ENDED)) {
-      value.put(PointTable.BROKEN, broken(agents));
+      value.put(PointTable.BROKEN, broken(agents, targets.apply(cluster)));
     } else {
       processes.startTogether(down);
     }
+    if (!io.equals(recordedIo)) {
+      recordedIo = io;
+      value.put(PointTable.IO, io.stream().map(IoMeasure::data).toList());
+    }
     value.put(PointTable.FOUND, found());
     return value;
+  }
+
+  /** Excludes I/O at which the sweep's actions would inject nothing. */
+  private IoMeasure withinActions(IoMeasure measure) {
+    boolean hasFaults =
+        switch (measure.kind()) {
+          case LINK -> hasFaults(Call.SOCKET_WRITE, Failure.NETWORK);
+          case FILE -> hasFaults(Call.FILE_WRITE, Failure.DISK);
+          case PACKAGE -> true;
+        };
+    return hasFaults
+        ? measure
+        : new IoMeasure(measure.kind(), measure.subject(), IoMeasure.Result.EXCLUDED);
+  }
+
+  private boolean hasFaults(Call call, Failure failure) {
+    return !faults.at(new PointName(false, call.words(), "").text(), failure, false).isEmpty();
   }
 
   private synchronized List<Node> discovering(JvmPoints agents, Cluster cluster) {
@@ -172,16 +208,20 @@ public final class PointSweeper implements Condition, Nemesis {
     return rows;
   }
 
-  private synchronized List<String> broken(JvmPoints agents) {
-    return nodes.stream()
-        .flatMap(
-            node ->
-                agents
-                    .brokenHooks(node)
-                    .orElse(List.of("the self-test of " + node.name() + " did not end"))
-                    .stream())
-        .distinct()
-        .toList();
+  private synchronized List<String> broken(JvmPoints agents, List<Node> wanted) {
+    var without =
+        wanted.stream()
+            .filter(agents::hasRejectedAgent)
+            .flatMap(node -> agents.obstacle(node).stream());
+    var hooks =
+        nodes.stream()
+            .flatMap(
+                node ->
+                    agents
+                        .brokenHooks(node)
+                        .orElse(List.of("the self-test of " + node.name() + " did not end"))
+                        .stream());
+    return Stream.concat(without, hooks).distinct().toList();
   }
 
   private synchronized void add(Point point) {
@@ -246,15 +286,32 @@ public final class PointSweeper implements Condition, Nemesis {
   public synchronized void watch(Cluster cluster, Watch watch) {
     discovered.forEach(order::returnTo);
     discovered.clear();
+    points.values().forEach(state -> state.skipped = 0);
     order.skipTo(
         points.values().stream()
-            .filter(state -> !state.point.isAtStart())
+            .filter(state -> !state.point.isAtStart() && !isAtStarts)
             .flatMap(state -> partOf(state).stream())
             .min(naturalOrder())
             .orElse(Part.LAST));
     rearm = () -> armAll(cluster, watch);
     rearm.run();
     LATER.execute(() -> advance(watch));
+    auditLater(cluster.capability(JvmPoints.class).orElseThrow(), nodes, watch);
+  }
+
+  /** Audits a long wait, because the crash that ends it loses what the agent knows about files. */
+  private void auditLater(JvmPoints agents, List<Node> swept, Watch watch) {
+    NEXT_AUDIT.execute(
+        () -> {
+          try {
+            if (!watch.isClosed()) {
+              agents.audit(swept, packages);
+              auditLater(agents, swept, watch);
+            }
+          } catch (IllegalStateException noProxies) {
+            // The cluster has closed, or else the next listing of points fails too.
+          }
+        });
   }
 
   private void armAll(Cluster cluster, Watch watch) {
@@ -284,6 +341,13 @@ public final class PointSweeper implements Condition, Nemesis {
       // Another hit was first, or this call cannot throw, although an earlier one here could.
       hit.end(Ending.CONTINUE);
       rearm.run();
+      return;
+    }
+    if (state.name.isShared()
+        && state.skipped++ < Collections.frequency(state.injected, due.get().kind)) {
+      // Each repetition goes to a later call, and so to another of the requests at this site.
+      rearm.run();
+      hit.end(Ending.CONTINUE);
       return;
     }
     holds.calls().add(hit);

@@ -4,10 +4,12 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param hasEnded whether the sweep ended before the trial's time did
  * @param down the nodes that were down when it ended
  * @param brokenHooks the hooks of the agent that did not work, whose points are missing
+ * @param io the latest comparison of the I/O that the agent saw with independent measures
+ * @param hit the points at which a thread was held for a fault
  */
 public record PointTable(
-    List<Row> rows, boolean hasEnded, List<String> down, List<String> brokenHooks) {
+    List<Row> rows,
+    boolean hasEnded,
+    List<String> down,
+    List<String> brokenHooks,
+    List<IoMeasure> io,
+    Set<String> hit) {
 
   /** The nemesis operation that records points, and the fields of its value. */
   public static final String MARK = "points";
@@ -27,6 +36,8 @@ public record PointTable(
   public static final String ENDED = "ended";
   public static final String DOWN = "down";
   public static final String BROKEN = "broken";
+  public static final String IO = "io";
+  public static final String AT_STARTS = "at-starts";
 
   /** The field of a sweep's hit with the kind of fault that is due. */
   public static final String FAULT = "fault";
@@ -95,6 +106,8 @@ public record PointTable(
   public static Optional<PointTable> of(FaultTimeline timeline) {
     History history = timeline.history();
     var found = new LinkedHashMap<String, Found>();
+    var hit = new HashSet<String>();
+    Object io = null;
     Map<?, ?> last = null;
     for (int at = history.nextOfNemesis(0);
         at < history.size();
@@ -105,6 +118,11 @@ public record PointTable(
           && value.containsKey(FOUND)) {
         Found.in(value).forEach(point -> found.put(point.point(), point));
         last = value;
+        io = value.containsKey(IO) ? value.get(IO) : io;
+      } else if (history.f(at).equals(PlanMarks.HIT)
+          && history.value(at) instanceof Map<?, ?> value
+          && value.containsKey(FAULT)) {
+        hit.add(String.valueOf(value.get("saw")));
       }
     }
     if (last == null) {
@@ -129,7 +147,12 @@ public record PointTable(
             .toList();
     return Optional.of(
         new PointTable(
-            rows, last.containsKey(ENDED), texts(last.get(DOWN)), texts(last.get(BROKEN))));
+            rows,
+            last.containsKey(ENDED),
+            texts(last.get(DOWN)),
+            texts(last.get(BROKEN)),
+            IoMeasure.in(io),
+            hit));
   }
 
   private static List<String> texts(@Nullable Object value) {

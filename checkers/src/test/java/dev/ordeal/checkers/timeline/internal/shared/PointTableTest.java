@@ -2,7 +2,10 @@ package dev.ordeal.checkers.timeline.internal.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.timeline.internal.shared.PointTable.Found;
 import dev.ordeal.checkers.timeline.internal.shared.PointTable.Row;
 import dev.ordeal.history.History;
@@ -124,6 +127,48 @@ class PointTableTest {
         .singleElement()
         .asString()
         .endsWith("these nodes stayed down: n1, n2.");
+  }
+
+  private static Evidence evidence(String ops) {
+    return EvidenceOf.history(History.parse(DISCOVERY + kill(3, "before a", true) + ops), KINDS);
+  }
+
+  @Test
+  void each_measure_meets_its_obligation_or_names_the_blind_spot() {
+    var evidence =
+        evidence(
+            """
+            8s nemesis invoke points
+            8s nemesis info points {found [], io [\
+            {kind link, subject "a->b", result seen} {kind link, subject "a->c", result unseen} \
+            {kind file, subject "a/", result excluded} \
+            {kind file, subject "b/", result unmeasured} \
+            {kind package, subject shop, result unseen}]}
+            """
+                + last("{ended true, found []}"));
+
+    assertThat(evidence.causes())
+        .extracting(Gap::code)
+        .containsExactly("sweep-blind:a->c", "sweep-blind:b/", "sweep-blind:shop");
+    assertThat(evidence.obligations())
+        .filteredOn(one -> one.kind() == Obligation.Kind.SWEEP)
+        .extracting(one -> one.subject() + " " + one.status())
+        .contains("a->b MET", "a/ NOT_APPLICABLE", "points MET", "rare points NOT_APPLICABLE");
+  }
+
+  @Test
+  void a_point_whose_fault_missed_and_a_method_that_never_ran_are_gaps() {
+    var evidence =
+        evidence(
+            """
+            5s nemesis invoke hit
+            5s nemesis info hit {node n2, saw "after b", fault kill}
+            """
+                + last("{ended true, found [{point \"before a.B.c\", node n1, stack []}]}"));
+
+    assertThat(evidence.causes())
+        .extracting(Gap::code)
+        .containsExactly("sweep-incomplete:after b", "sweep-incomplete:before a.B.c");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordeal.harness.cluster.internal.shared;
 
 import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.agent.Protocol.Failure;
+import dev.ordeal.checkers.timeline.internal.shared.IoMeasure;
 import dev.ordeal.harness.cluster.Node;
 import java.util.List;
 import java.util.Optional;
@@ -75,4 +76,15 @@ public interface JvmPoints {
 
   /** Returns the hooks that do not work in a node, once its agent has tested them. */
   Optional<List<String>> brokenHooks(Node node);
+
+  /** Returns whether a node is a JVM in which the agent could not start. */
+  boolean hasRejectedAgent(Node node);
+
+  /**
+   * Compares what discovery has seen since the first call with the traffic and the files of the
+   * nodes. A crash loses the changes to files since the latest call.
+   *
+   * @param packages the packages that must have points
+   */
+  List<IoMeasure> audit(List<Node> nodes, List<String> packages);
 }

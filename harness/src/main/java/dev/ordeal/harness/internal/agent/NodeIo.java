@@ -1,0 +1,120 @@
+package dev.ordeal.harness.internal.agent;
+
+import dev.ordeal.agent.Protocol.Scope;
+import dev.ordeal.agent.Protocol.Sight;
+import dev.ordeal.checkers.timeline.internal.shared.IoMeasure;
+import dev.ordeal.checkers.timeline.internal.shared.IoMeasure.Kind;
+import dev.ordeal.checkers.timeline.internal.shared.IoMeasure.Result;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+
+/**
+ * What the agents of one node saw, compared with its traffic and its files. Time is divided into
+ * periods, each of which ends with an audit. Thread-safe.
+ */
+final class NodeIo {
+  private static final int MOST_FILES = 20;
+
+  /** A crash can lose an agent's last report, so one unexplained period proves nothing. */
+  private static final int BLIND_PERIODS = 2;
+
+  private record Part(Scope scope, String name) {
+    static Part ofPeer(String peer) {
+      return new Part(peer.isEmpty() ? Scope.INCOMING : Scope.OUTGOING, peer);
+    }
+  }
+
+  private final String node;
+  private final Map<Part, Sight> sights = new HashMap<>();
+  private final Map<Part, Integer> lastSeen = new HashMap<>();
+
+  /** For each peer with traffic, the number of periods in which the agents saw none of it. */
+  private final Map<String, Integer> unexplained = new TreeMap<>();
+
+  /** For each audit, the files whose change no JVM of the node saw. */
+  private final Map<String, Set<String>> unseenFiles = new HashMap<>();
+
+  private Map<String, Instant> sent = Map.of();
+  private int period;
+  private boolean hasChangedFiles;
+
+  NodeIo(String node) {
+    this.node = node;
+  }
+
+  synchronized void saw(Scope scope, String name, Sight sight) {
+    var part = new Part(scope, name);
+    sights.merge(part, sight, BinaryOperator.maxBy(Comparator.<Sight>naturalOrder()));
+    lastSeen.put(part, period);
+  }
+
+  synchronized void audited(String number, boolean hasChanges, List<String> unseen) {
+    hasChangedFiles |= hasChanges;
+    unseenFiles.computeIfAbsent(number, any -> new TreeSet<>(unseen)).retainAll(Set.copyOf(unseen));
+  }
+
+  /**
+   * Ends a period. The first one only establishes the baseline.
+   *
+   * @param lastSent as {@link IoAudit.Proxies#lastSent} returns it
+   */
+  synchronized void endPeriod(Map<String, Instant> lastSent) {
+    lastSent.forEach(
+        (peer, time) -> {
+          if (period > 0 && !time.equals(sent.get(peer))) {
+            // Data may reach the proxy in the period after its call.
+            boolean isSeen = lastSeen.getOrDefault(Part.ofPeer(peer), -1) >= period - 1;
+            unexplained.merge(peer, isSeen ? 0 : 1, Integer::sum);
+          }
+        });
+    sent = lastSent;
+    period++;
+  }
+
+  synchronized boolean hasPointsIn(String packageName) {
+    return sights.containsKey(new Part(Scope.PACKAGE, packageName));
+  }
+
+  synchronized List<IoMeasure> measures() {
+    var all = new ArrayList<IoMeasure>();
+    unexplained.forEach(
+        (peer, periods) ->
+            all.add(
+                new IoMeasure(
+                    Kind.LINK,
+                    peer.isEmpty() ? "any->" + node : node + "->" + peer,
+                    periods >= BLIND_PERIODS ? Result.UNSEEN : result(Part.ofPeer(peer)))));
+    // Without its numbers, the name of a segment is the same in each run, as a waiver needs.
+    var files =
+        unseenFiles.values().stream()
+            .flatMap(Set::stream)
+            .map(file -> file.replaceAll("\\d+", "N"))
+            .distinct()
+            .sorted()
+            .limit(MOST_FILES)
+            .toList();
+    files.forEach(file -> all.add(new IoMeasure(Kind.FILE, node + "/" + file, Result.UNSEEN)));
+    if (unseenFiles.isEmpty()) {
+      all.add(new IoMeasure(Kind.FILE, node + "/", Result.UNMEASURED));
+    } else if (hasChangedFiles && files.isEmpty()) {
+      all.add(new IoMeasure(Kind.FILE, node + "/", result(new Part(Scope.FILES, ""))));
+    }
+    return all;
+  }
+
+  private Result result(Part part) {
+    return switch (sights.getOrDefault(part, Sight.NAMELESS)) {
+      case NAMELESS -> Result.UNSEEN;
+      case EXCLUDED -> Result.EXCLUDED;
+      case POINTS -> Result.SEEN;
+    };
+  }
+}

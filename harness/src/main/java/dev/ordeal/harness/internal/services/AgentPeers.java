@@ -1,0 +1,70 @@
+package dev.ordeal.harness.internal.services;
+
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.cluster.NodePlace;
+import dev.ordeal.harness.internal.agent.Agents.Route;
+import dev.ordeal.harness.internal.agent.IoAudit;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+
+/** Gives the addresses and the traffic of a node the same names: those of its peers' services. */
+record AgentPeers(Topology topology, Wiring wiring) implements IoAudit.Proxies {
+  private static final String INCOMING = "";
+
+  /** Returns the addresses on which a node listens, and those at which it reaches others. */
+  List<Route> routes(NodePlace place) {
+    var routes = new ArrayList<Route>();
+    var ports = new ArrayList<>(place.ports().values());
+    ports.add(new NodePlace.Port(place.listen(), place.peers()));
+    for (NodePlace.Port port : ports) {
+      routes.add(new Route(INCOMING, port.listen()));
+      port.peers().forEach((peer, address) -> routes.add(new Route(service(peer), address)));
+    }
+    for (NodePlace.Endpoint to : place.endpoints()) {
+      routes.add(new Route(to.service(), to.address()));
+      int number = topology.of(to.node()).number(to.port());
+      if (number != ServiceSpec.UNNUMBERED
+          && topology.of(place.name()).kind() == Runner.Kind.CONTAINERS) {
+        routes.add(new Route(to.service(), new HostPort(to.service(), number)));
+      }
+    }
+    return routes;
+  }
+
+  @Override
+  public Optional<Map<String, Instant>> lastSent(String node) {
+    var mesh = wiring.mesh();
+    return mesh.lastData(true)
+        .flatMap(requests -> mesh.lastData(false).map(back -> byPeer(node, requests, back)));
+  }
+
+  private Map<String, Instant> byPeer(
+      String node, Map<Link, Instant> requests, Map<Link, Instant> responses) {
+    var sent = new HashMap<String, Instant>();
+    var later = BinaryOperator.<Instant>maxBy(Comparator.naturalOrder());
+    requests.forEach(
+        (link, time) -> {
+          if (link.from().equals(node)) {
+            sent.merge(service(link.to()), time, later);
+          }
+        });
+    responses.forEach(
+        (link, time) -> {
+          if (link.to().equals(node)) {
+            sent.merge(INCOMING, time, later);
+          }
+        });
+    return sent;
+  }
+
+  private String service(String node) {
+    return topology.isNamed() ? topology.of(node).name() : "peers";
+  }
+}

@@ -1,0 +1,147 @@
+package dev.ordeal.harness.internal.agent;
+
+import static dev.ordeal.harness.internal.agent.AgentCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.ordeal.agent.Protocol.Ending;
+import dev.ordeal.agent.Protocol.Scope;
+import dev.ordeal.agent.Protocol.Sight;
+import dev.ordeal.checkers.timeline.internal.shared.IoMeasure;
+import dev.ordeal.checkers.timeline.internal.shared.IoMeasure.Kind;
+import dev.ordeal.harness.cluster.internal.shared.JvmPoints.Point;
+import dev.ordeal.harness.cluster.processes.JavaCommand;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that I/O on other threads has points, and that I/O without points is noticed. */
+class IoAuditTest {
+  private static final AtomicInteger REQUESTS = new AtomicInteger();
+
+  private static HttpServer server;
+  private static AgentCluster on;
+  private static List<Point> found;
+  @TempDir private static Path folder;
+
+  @BeforeAll
+  static void start() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          REQUESTS.incrementAndGet();
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    server.start();
+    String address = "127.0.0.1:" + server.getAddress().getPort();
+    var command =
+        JavaCommand.of(IoNode.class)
+            .classPath(AgentCluster.CLASSES.toString())
+            .archived(false)
+            .flags("-Xlog:gc:file=gc-%p.log")
+            .arguments("${port}", "${pay.port}", "${mail.port}");
+    var stack =
+        Stack.of(
+            Service.java("app", command),
+            Service.running("pay", () -> address),
+            Service.running("mail", () -> address));
+    on = new AgentCluster(stack, folder);
+    found = on.discover(List.of());
+    audit(Kind.LINK);
+  }
+
+  @AfterAll
+  static void close() {
+    server.stop(0);
+    if (on != null) {
+      on.close();
+    }
+  }
+
+  private static List<String> audit(Kind kind) {
+    return texts(on.points.audit(List.of(on.node), List.of()), kind);
+  }
+
+  private static List<String> texts(List<IoMeasure> measures, Kind kind) {
+    return measures.stream()
+        .filter(measure -> measure.kind() == kind)
+        .map(measure -> measure.subject() + " " + measure.result())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"send", "sendAsync"})
+  void an_http_request_fails_at_its_callers_line_before_or_after_its_effect(String method)
+      throws IOException {
+    int before = REQUESTS.get();
+
+    on.arm("before HttpClient.send", false, Ending.THROW);
+    assertThat(on.send(method)).isEqualTo("ConnectException");
+    assertThat(REQUESTS).hasValue(before);
+
+    var hit = on.arm("after HttpClient.send", false, Ending.THROW);
+    assertThat(on.send(method)).isEqualTo("IOException");
+    assertThat(REQUESTS).hasValue(before + 1);
+    assertThat(await(hit).point()).matches("after HttpClient.send at IoNode.java:\\d+");
+    assertThat(on.send(method)).isEqualTo("ok");
+  }
+
+  @Test
+  void an_event_loop_of_the_jdk_has_points_that_name_its_peer() throws IOException {
+    on.send("sendAsync");
+    on.sync();
+
+    assertThat(found)
+        .extracting(Point::name)
+        .anyMatch(name -> name.matches("before socket read at SocketTube.java:\\d+ with pay"));
+  }
+
+  @Test
+  void only_the_link_whose_traffic_passes_no_hook_is_unseen() throws IOException {
+    assertThat(List.of(on.send("send"), on.send("channel"))).containsOnly("ok");
+
+    assertThat(audit(Kind.LINK))
+        .containsExactly("any->app SEEN", "app->mail UNSEEN", "app->pay SEEN");
+  }
+
+  @Test
+  void only_the_files_that_change_without_a_hook_are_unseen() throws IOException {
+    for (String command : List.of("rename", "append")) {
+      assertThat(on.send(command)).isEqualTo("ok");
+      assertThat(audit(Kind.FILE)).as(command).containsExactly("app/ SEEN");
+    }
+
+    assertThat(on.send("hide")).isEqualTo("ok");
+
+    assertThat(audit(Kind.FILE)).containsExactly("app/mapped UNSEEN", "app/segment-N UNSEEN");
+  }
+
+  @Test
+  void one_call_does_not_explain_the_later_traffic_of_its_link() {
+    var io = new NodeIo("app");
+    io.saw(Scope.OUTGOING, "db", Sight.POINTS);
+    for (int second : List.of(1, 2, 3, 3, 3)) {
+      io.endPeriod(Map.of("db", Instant.ofEpochSecond(second)));
+    }
+    assertThat(texts(io.measures(), Kind.LINK)).containsExactly("app->db SEEN");
+
+    io.endPeriod(Map.of("db", Instant.ofEpochSecond(4)));
+
+    assertThat(texts(io.measures(), Kind.LINK)).containsExactly("app->db UNSEEN");
+  }
+}
