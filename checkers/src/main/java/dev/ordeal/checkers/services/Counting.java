@@ -9,6 +9,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.shared.FinalReads;
+import dev.ordeal.checkers.internal.shared.Shortfall;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Counter;
 import dev.ordeal.checkers.vocabulary.Reading;
@@ -36,7 +37,6 @@ enum Counting {
   EXACT;
 
   private static final Counter MODEL = new Counter();
-  private static final String DIVERGENT = "divergent-replicas";
 
   /** The search budget before pairs of reads are compared, or if there is no deadline. */
   private static final long BUDGET_STEPS = 1_000_000;
@@ -125,22 +125,22 @@ enum Counting {
   private static void checkFinalState(
       Object key, Tally tally, FinalReads finals, Findings findings) {
     var state = finalState(tally, finals);
-    var wrong = state.deciding().stream().filter(tally::isWrong).toList();
-    if (wrong.isEmpty()) {
+    var shortfall = Shortfall.in(state.deciding(), tally::isWrong);
+    if (shortfall.isEmpty()) {
       state
           .lasting(Tally::count)
           .ifPresent(two -> findings.add(key, divergent(key, state, two.one(), two.other(), "")));
       return;
     }
-    ClientOperation last = wrong.get(wrong.size() - 1);
-    var right = state.deciding().stream().filter(read -> !tally.isWrong(read)).findFirst();
+    ClientOperation last = shortfall.get().missing();
+    var right = shortfall.get().holding();
     if (right.isPresent()) {
       findings.add(key, divergent(key, state, right.get(), last, ", but " + bound(tally, last)));
       return;
     }
     String name = tally.isLow(last) ? "lost-increment" : "repeated-increment";
     findings.add(key, name, () -> outOfBounds(name, key, tally, last));
-    wrong.stream()
+    state.deciding().stream()
         .filter(
             other -> Math.abs(Tally.count(other) - Tally.count(last)) > tally.leeway(other, last))
         .findFirst()
@@ -196,7 +196,7 @@ enum Counting {
                 state.when(other),
                 bound);
     var witness = ClientOperation.witness(Stream.of(one, other));
-    return new Anomaly(DIVERGENT, because, witness, List.of(), other.response());
+    return new Anomaly(Shortfall.DIVERGENT, because, witness, List.of(), other.response());
   }
 
   private static Anomaly outOfBounds(String name, Object key, Tally tally, ClientOperation read) {

@@ -4,14 +4,15 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.shared.FinalReads;
 import dev.ordeal.checkers.internal.shared.FinalReads.Deciding;
+import dev.ordeal.checkers.internal.shared.Shortfall;
 import dev.ordeal.history.Notation;
-import java.util.LinkedHashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a grow-only set or log still contains every acknowledged element at the end of a run.
@@ -19,12 +20,11 @@ import org.jspecify.annotations.Nullable;
  * of these reads returns it. If only some of them return it, the replicas have diverged.
  */
 final class LostElements {
-  private static final String DIVERGENT = "divergent-replicas";
 
   private final String lost;
   private final List<ClientOperation> acknowledged;
   private final FinalState state;
-  private final Map<ClientOperation, Set<Object>> found = new LinkedHashMap<>();
+  private final Map<ClientOperation, Set<Object>> found = new IdentityHashMap<>();
 
   /**
    * Selects the deciding reads.
@@ -46,19 +46,11 @@ final class LostElements {
   void check(Findings findings) {
     boolean isComplete = true;
     for (ClientOperation add : acknowledged) {
-      ClientOperation missing = null;
-      ClientOperation holding = null;
-      for (var read : found.entrySet()) {
-        if (read.getValue().contains(add.input())) {
-          holding = read.getKey();
-        } else if (add.isBefore(read.getKey())) {
-          missing = read.getKey();
-        }
-      }
-      if (missing != null) {
-        isComplete = false;
-        report(add, missing, holding, findings);
-      }
+      Predicate<ClientOperation> has =
+          read -> found.getOrDefault(read, Set.of()).contains(add.input());
+      var shortfall = Shortfall.in(state.deciding(), has.negate().and(add::isBefore), has);
+      shortfall.ifPresent(one -> report(add, one, findings));
+      isComplete &= shortfall.isEmpty();
     }
     if (isComplete) {
       state.lasting(LostElements::elements).ifPresent(nodes -> report(nodes, findings));
@@ -66,15 +58,14 @@ final class LostElements {
   }
 
   private void report(
-      ClientOperation add,
-      ClientOperation missing,
-      @Nullable ClientOperation holding,
-      Findings findings) {
+      ClientOperation add, Shortfall<ClientOperation> shortfall, Findings findings) {
+    ClientOperation missing = shortfall.missing();
+    ClientOperation holding = shortfall.holding().orElse(null);
     Object element = add.element(add.input());
     if (holding == null) {
       findings.add(element, lost, () -> lost(add, missing));
     } else {
-      findings.add(element, DIVERGENT, () -> divergent(add, missing, holding));
+      findings.add(element, Shortfall.DIVERGENT, () -> divergent(add, missing, holding));
     }
   }
 
@@ -96,10 +87,12 @@ final class LostElements {
                   state.when(missing));
       findings.add(
           holding.element(element),
-          DIVERGENT,
+          Shortfall.DIVERGENT,
           () ->
               new Anomaly(
-                  DIVERGENT, because, ClientOperation.witness(Stream.of(holding, missing))));
+                  Shortfall.DIVERGENT,
+                  because,
+                  ClientOperation.witness(Stream.of(holding, missing))));
     }
   }
 
@@ -119,7 +112,7 @@ final class LostElements {
                 state.reader(missing),
                 state.when(missing));
     return new Anomaly(
-        DIVERGENT,
+        Shortfall.DIVERGENT,
         because,
         ClientOperation.witness(Stream.of(add, holding, missing)),
         List.of(),

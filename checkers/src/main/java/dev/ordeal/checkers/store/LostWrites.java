@@ -10,6 +10,7 @@ import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.shared.FinalReads;
 import dev.ordeal.checkers.internal.shared.FinalReads.Deciding;
+import dev.ordeal.checkers.internal.shared.Shortfall;
 import dev.ordeal.checkers.store.internal.shared.KeyUpdates;
 import dev.ordeal.checkers.store.internal.shared.KeyUpdates.Read;
 import dev.ordeal.checkers.store.internal.shared.KeyUpdates.Update;
@@ -45,7 +46,7 @@ final class LostWrites implements Checker {
       Object key, KeyUpdates updates, Update write, Read read, Optional<Read> right) {
     String name() {
       if (right.isPresent()) {
-        return "divergent-replicas";
+        return Shortfall.DIVERGENT;
       }
       if (read.value() == null && updates.sources(read).isEmpty()) {
         return "lost-write";
@@ -95,15 +96,15 @@ final class LostWrites implements Checker {
   }
 
   private static Optional<Miss> miss(Object key, KeyUpdates updates, List<Read> deciding) {
-    var right = deciding.stream().filter(read -> updates.missedBy(read).isEmpty()).findFirst();
-    return deciding.stream()
-        .flatMap(
-            read ->
-                updates
-                    .missedBy(read)
-                    .map(write -> new Miss(key, updates, write, read, right))
-                    .stream())
-        .reduce((earlier, later) -> later);
+    return Shortfall.in(deciding, read -> updates.missedBy(read).isPresent())
+        .map(
+            one ->
+                new Miss(
+                    key,
+                    updates,
+                    updates.missedBy(one.missing()).orElseThrow(),
+                    one.missing(),
+                    one.holding()));
   }
 
   private static Verdict kept(int keys, Map<Object, Deciding<Read>> unread) {

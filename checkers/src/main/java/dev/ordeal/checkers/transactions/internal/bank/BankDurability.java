@@ -9,6 +9,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Count;
 import dev.ordeal.checkers.internal.shared.FinalReads;
+import dev.ordeal.checkers.internal.shared.Shortfall;
 import dev.ordeal.checkers.transactions.internal.Crashes;
 import dev.ordeal.checkers.transactions.internal.Txn;
 import dev.ordeal.checkers.transactions.internal.Witness;
@@ -85,10 +86,8 @@ public final class BankDurability {
     if (!isOpened) {
       return Verdict.valid();
     }
-    return reads.stream()
-        .filter(read -> !explain(read).orElse(true))
-        .reduce((earlier, later) -> later)
-        .map(wrong -> unexplained(wrong, reads))
+    return Shortfall.in(reads, read -> !explain(read).orElse(true), this::isExplained)
+        .map(this::unexplained)
         .orElseGet(() -> unrefuted(reads));
   }
 
@@ -128,13 +127,14 @@ public final class BankDurability {
         : Verdict.valid();
   }
 
-  private Verdict unexplained(Read wrong, List<Read> reads) {
-    Optional<Read> good = reads.stream().filter(this::isExplained).findFirst();
+  private Verdict unexplained(Shortfall<Read> shortfall) {
+    Read wrong = shortfall.missing();
+    Optional<Read> good = shortfall.holding();
     if (good.isPresent()) {
       String because =
           "the acknowledged transfers explain the final balances at %s, but not those at %s (%s)"
               .formatted(node(good.get()), node(wrong), when(wrong));
-      return verdict("divergent-replicas", because, good.get().operation(), wrong);
+      return verdict(Shortfall.DIVERGENT, because, good.get().operation(), wrong);
     }
     if (wrong.isEmpty()) {
       String because =

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Count;
 import dev.ordeal.checkers.internal.shared.FinalReads;
+import dev.ordeal.checkers.internal.shared.Shortfall;
 import dev.ordeal.checkers.transactions.internal.Crashes;
 import dev.ordeal.checkers.transactions.internal.Witness;
 import dev.ordeal.checkers.transactions.internal.durability.CommittedWrites.Write;
@@ -119,7 +120,7 @@ final class LossReport {
                 finals.reader(history.process(good.txn())),
                 missed(example));
     var count = new Count(lost.size(), committed.isList(example.write().key()));
-    add("divergent-replicas", count, because, example, IntStream.of(good.txn()));
+    add(Shortfall.DIVERGENT, count, because, example, IntStream.of(good.txn()));
   }
 
   private void add(String name, Count count, String because, Loss loss, IntStream others) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.durability;
 
+import dev.ordeal.checkers.internal.shared.Shortfall;
 import dev.ordeal.checkers.transactions.internal.Crashes;
 import dev.ordeal.checkers.transactions.internal.durability.CommittedWrites.Write;
 import dev.ordeal.history.History;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The writes of committed transactions that are missing at the end of a run. They are found by
@@ -42,13 +44,19 @@ final class Losses {
     }
     misses.forEach(
         (write, missedBy) -> {
-          KeyRead last = missedBy.get(missedBy.size() - 1);
+
           // A register may hold a later value, which neither shows nor misses the write.
-          boolean isKept =
-              committed.isList(write.key())
-                  ? !showing(write).isEmpty()
-                  : missedBy.size() < reads.size();
-          if (isKept) {
+          Predicate<KeyRead> lacks = missedBy::contains;
+          var shortfall =
+              Shortfall.in(
+                      reads,
+                      lacks,
+                      committed.isList(write.key())
+                          ? read -> committed.shows(read, write)
+                          : lacks.negate())
+                  .orElseThrow();
+          KeyRead last = shortfall.missing();
+          if (shortfall.holding().isPresent()) {
             onSomeNodes.add(new Loss(write, last));
           } else {
             everywhere.put(write, last);
