@@ -54,7 +54,7 @@ record Rehearsal(Path folder, long seed, Consumer<World> events) {
             "idle",
             node -> op -> op.ok(),
             Generators.invoke("idle").repeat().stagger(ofMillis(20)),
-            Generators.invoke("idle"),
+            Generators.eachProcess(Generators.invoke("idle")),
             "none",
             history -> Verdict.valid());
     return Trial.named("plan")

@@ -49,13 +49,13 @@ public final class CutTrials {
 
   /**
    * Injects power loss on one or all nodes, with slow links and disks so that many transfers are in
-   * flight. Uses few clients, because each power loss leaves indeterminate transfers, and the
-   * balances cannot resolve many of them.
+   * flight. Uses one client per node, because each power loss leaves indeterminate transfers, and
+   * the balances cannot resolve many of them.
    */
   public static Trial losses(Trial trial) {
     return trial
         .workload(bank())
-        .concurrency(4)
+        .concurrency(5)
         .faults(
             Plan.together(
                 slowSync(all(), ofMillis(15)).once(ofSeconds(11)),
