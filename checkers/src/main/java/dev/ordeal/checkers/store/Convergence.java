@@ -90,12 +90,14 @@ public final class Convergence implements Checker {
       return Verdict.of(List.of(anomaly.get())).withStats(stats);
     }
     String reason = "the replicas on %d nodes agree".formatted(last.size());
-    if (!isWhole) {
-      return Verdict.unknown(
-              Gap.Cause.FINAL_STATE_UNKNOWN, reason + ", but not all members responded")
-          .withStats(stats);
-    }
-    return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), stats, Map.of());
+    var evidence =
+        isWhole
+            ? Evidence.none()
+            : Evidence.missing(
+                Gap.Cause.NODE_UNUSED,
+                "",
+                "Not all members of the ring reported their replicas: give each member a client.");
+    return new Verdict(Validity.VALID, List.of(), reason, evidence, stats, Map.of());
   }
 
   /** Returns the ring members in the last response to {@code placement}; empty if there is none. */

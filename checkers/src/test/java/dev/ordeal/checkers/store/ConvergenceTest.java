@@ -3,6 +3,7 @@ package dev.ordeal.checkers.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
@@ -81,9 +82,8 @@ class ConvergenceTest {
                 + " owned {n1 1.0} owners [n1]\n",
             holds(1, "entries {a \"2:x\" b \"1:y\"}"),
             holds(2, "entries {a \"2:x\"}"));
-    assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-    assertThat(verdict.reason())
-        .isEqualTo("the replicas on 2 nodes agree, but not all members responded");
+    assertThat(verdict.validity()).isEqualTo(Validity.VALID);
+    assertThat(verdict.evidence().causes()).extracting(Gap::code).containsExactly("node-unused");
   }
 
   @Test
