@@ -2,7 +2,7 @@ package dev.ordeal.libraries;
 
 import static dev.ordeal.libraries.CheckoutTrials.DOUBLE_CHARGE;
 import static java.time.Duration.ofMinutes;
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.services.Service;
@@ -65,7 +65,7 @@ class CheckoutSweepTrial {
     try (var trials = new CheckoutTrials()) {
       var buggy = trials.of(trial, CheckoutTrials.plain(), Transport.SOCKET, true);
       var run = buggy.faults(Plan.sweep().in("dev.ordael")).time(ofMinutes(1)).run();
-      assertThat(run.text()).contains("INCONCLUSIVE", "sweep-blind:dev.ordael");
+      assertThatThrownBy(run::assertValid).hasMessageContainingAll("INCONCLUSIVE", "sweep-blind:dev.ordael");
     }
   }
 }
