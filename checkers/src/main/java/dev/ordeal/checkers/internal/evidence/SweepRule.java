@@ -48,6 +48,11 @@ public final class SweepRule {
           POINTS,
           "The sweep ended with %s, because these nodes stayed down: %s."
               .formatted(table.summary(), String.join(", ", table.down())));
+    } else if (table.isAborted()) {
+      return incomplete(
+          POINTS,
+          "The sweep ended early with %s, because a restart or another heal failed."
+              .formatted(table.summary()));
     } else if (table.unexercised().size() == table.rows().size()) {
       return incomplete(
           POINTS,

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param brokenHooks the hooks of the agent that did not work, whose points are missing
  * @param io the latest comparison of the I/O that the agent saw with independent measures
  * @param hit the points at which a thread was held for a fault
+ * @param isAborted whether a heal or a listing failed, which ends a sweep without its last wait
  */
 public record PointTable(
     List<Row> rows,
@@ -27,7 +28,8 @@ public record PointTable(
     List<String> down,
     List<String> brokenHooks,
     List<IoMeasure> io,
-    Set<String> hit) {
+    Set<String> hit,
+    boolean isAborted) {
 
   /** The nemesis operation that records points, and the fields of its value. */
   public static final String MARK = "points";
@@ -107,6 +109,7 @@ public record PointTable(
     History history = timeline.history();
     var found = new LinkedHashMap<String, Found>();
     var hit = new HashSet<String>();
+    boolean isAborted = false;
     Object io = null;
     Map<?, ?> last = null;
     for (int at = history.nextOfNemesis(0);
@@ -123,6 +126,10 @@ public record PointTable(
           && history.value(at) instanceof Map<?, ?> value
           && value.containsKey(FAULT)) {
         hit.add(String.valueOf(value.get("saw")));
+      } else if (history.value(at) instanceof Map<?, ?> value && value.containsKey("failed")) {
+        boolean isRunning = last == null || !last.containsKey(ENDED);
+        String f = history.f(at);
+        isAborted |= isRunning && (f.equals(MARK) || timeline.kinds().containsValue(f));
       }
     }
     if (last == null) {
@@ -152,7 +159,8 @@ public record PointTable(
             texts(last.get(DOWN)),
             texts(last.get(BROKEN)),
             IoMeasure.in(io),
-            hit));
+            hit,
+            isAborted));
   }
 
   private static List<String> texts(@Nullable Object value) {

@@ -172,6 +172,16 @@ class PointTableTest {
   }
 
   @Test
+  void a_sweep_that_a_slow_restart_ended_has_not_waited_for_its_other_points() {
+    String slow =
+        kill(5, "before a", true).replace("restart {nodes [n1]}", "restart {failed late}");
+
+    assertThat(evidence(slow + last("{ended true, found []}")).causes())
+        .extracting(Gap::code)
+        .contains("sweep-incomplete:points");
+  }
+
+  @Test
   void broken_hooks_are_a_gap() {
     assertThat(gaps("{ended true, found [], broken [\"file sync\"]}"))
         .singleElement()
