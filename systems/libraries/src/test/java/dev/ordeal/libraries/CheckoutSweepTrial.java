@@ -65,7 +65,8 @@ class CheckoutSweepTrial {
     try (var trials = new CheckoutTrials()) {
       var buggy = trials.of(trial, CheckoutTrials.plain(), Transport.SOCKET, true);
       var run = buggy.faults(Plan.sweep().in("dev.ordael")).time(ofMinutes(1)).run();
-      assertThatThrownBy(run::assertValid).hasMessageContainingAll("INCONCLUSIVE", "sweep-blind:dev.ordael");
+      assertThatThrownBy(run::assertValid)
+          .hasMessageContainingAll("INCONCLUSIVE", "sweep-blind:dev.ordael");
     }
   }
 }

@@ -92,15 +92,7 @@ final class NodeIo {
                     Kind.LINK,
                     peer.isEmpty() ? "any->" + node : node + "->" + peer,
                     periods >= BLIND_PERIODS ? Result.UNSEEN : result(Part.ofPeer(peer)))));
-    // Without its numbers, the name of a segment is the same in each run, as a waiver needs.
-    var files =
-        unseenFiles.values().stream()
-            .flatMap(Set::stream)
-            .map(file -> file.replaceAll("\\d+", "N"))
-            .distinct()
-            .sorted()
-            .limit(MOST_FILES)
-            .toList();
+    var files = unseenNames();
     files.forEach(file -> all.add(new IoMeasure(Kind.FILE, node + "/" + file, Result.UNSEEN)));
     if (unseenFiles.isEmpty()) {
       all.add(new IoMeasure(Kind.FILE, node + "/", Result.UNMEASURED));
@@ -108,6 +100,21 @@ final class NodeIo {
       all.add(new IoMeasure(Kind.FILE, node + "/", result(new Part(Scope.FILES, ""))));
     }
     return all;
+  }
+
+  /**
+   * Returns names that are the same in each run, as a waiver needs: without numbers, and without
+   * short-lived companions such as {@code orders.db-journal}.
+   */
+  private List<String> unseenNames() {
+    var names = new TreeSet<String>();
+    unseenFiles
+        .values()
+        .forEach(some -> some.forEach(one -> names.add(one.replaceAll("\\d+", "N"))));
+    return names.stream()
+        .filter(name -> !names.contains(name.substring(0, Math.max(0, name.lastIndexOf('-')))))
+        .limit(MOST_FILES)
+        .toList();
   }
 
   private Result result(Part part) {

@@ -4,6 +4,7 @@ import static dev.ordeal.harness.internal.agent.AgentCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.Protocol.Ending;
+import dev.ordeal.checkers.timeline.internal.shared.IoMeasure;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.containers.ContainerBackend;
 import dev.ordeal.harness.cluster.containers.TestNodes;
@@ -35,8 +36,13 @@ class AgentContainerIT {
       assertThat(on.points.obstacle(on.node)).isEmpty();
       assertThat(on.brokenHooks()).isEmpty();
       var found = on.discover(List.of());
+      on.points.audit(List.of(on.node), List.of());
       String point = "before file write at BufferedOutputStream.java";
       assertThat(on.send("buffered")).isEqualTo("done");
+      assertThat(on.points.audit(List.of(on.node), List.of()))
+          .containsExactly(
+              new IoMeasure(IoMeasure.Kind.LINK, "any->n1", IoMeasure.Result.SEEN),
+              new IoMeasure(IoMeasure.Kind.FILE, "n1/", IoMeasure.Result.SEEN));
       var hit = on.arm(point, true, Ending.THROW);
       assertThat(found).anyMatch(one -> one.name().equals(point));
       on.clocks.bump(on.node, Duration.ofDays(1));

@@ -98,7 +98,9 @@ public final class IoNode {
   }
 
   private static void hideWrites() throws IOException, InterruptedException {
-    new ProcessBuilder("/bin/sh", "-c", "echo more >> segment-17").start().waitFor();
+    new ProcessBuilder("/bin/sh", "-c", "echo more | tee -a segment-17 segment-17-wal")
+        .start()
+        .waitFor();
     try (var file = FileChannel.open(Path.of("mapped"), CREATE, READ, WRITE)) {
       file.write(ByteBuffer.allocate(1));
       file.map(FileChannel.MapMode.READ_WRITE, 0, 1).put((byte) 1);
