@@ -54,23 +54,25 @@ final class CallStack {
         continue;
       }
       frames.add(frame);
-      if (frame.getLineNumber() <= 0 || NativeSocket.makesSystemCall(frame)) {
-        continue;
-      }
+      boolean isSite = frame.getLineNumber() > 0 && !NativeSocket.makesSystemCall(frame);
       if (own == null) {
         isBackground |= Application.startsWithAny(type, BACKGROUND);
         if (type.equals("java.io.BufferedOutputStream") && frame.getMethodName().equals("write")) {
           isOfFullBuffer = true;
-        } else if (application.has(type)) {
+        } else if (isSite && application.has(type)) {
           own = place(frame);
-        } else if (library == null && !Application.isOfJdk(frame)) {
+        } else if (library == null && isSite && !Application.isOfJdk(frame)) {
           library = place(frame);
-        } else if (module == null && !"java.base".equals(frame.getModuleName())) {
-          module = place(frame);
+        } else if (module == null
+            && Application.isOfJdk(frame)
+            && !"java.base".equals(frame.getModuleName())) {
+          // A linked runtime may have neither lines nor file names.
+          module = isSite ? place(frame) : type.substring(type.lastIndexOf('.') + 1);
         }
       } else if (callers.size() < MOST_CALLERS
           && !isOfFullBuffer
           && !isOfMethod
+          && isSite
           && application.has(type)) {
         callers.add(place(frame));
       }
