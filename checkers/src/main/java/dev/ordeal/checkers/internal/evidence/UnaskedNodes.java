@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.NodeFault.How;
+import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
 import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -14,12 +15,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Detects clients that do not use the nodes of the trial: all their operations succeed even while
- * no node is running. Such a run cannot show that the system tolerates any fault.
+ * no node is running, or without any traffic to a node. Such a run cannot show that the system
+ * tolerates any fault.
  *
- * <p>A client that uses only one function may be reading from a cache, and is not reported.
+ * <p>If only one of several functions succeeds, it may be reading from a cache, and is not
+ * reported.
  */
 public final class UnaskedNodes {
   /** Fewer operations may have been served before the crash, and recorded after it. */
@@ -45,8 +49,62 @@ public final class UnaskedNodes {
   /** Returns a finding if clients do not use the nodes. */
   public static Evidence check(RunFacts facts) {
     return gap(facts.history(), facts.nodes())
+        .or(() -> withoutTraffic(facts))
         .map(text -> Evidence.missing(Gap.Cause.NODES_BYPASSED, "", text))
         .orElse(Evidence.none());
+  }
+
+  /**
+   * Compares the successes with the traffic from the test's JVM. Probes cause some too, so a little
+   * traffic is suspect only if no client noticed that its node was down.
+   */
+  private static Optional<String> withoutTraffic(RunFacts facts) {
+    LinkFacts links = LinkFacts.in(facts.recorded()).orElse(LinkFacts.NONE);
+    var uses =
+        links.uses().stream()
+            .filter(use -> use.from().equals(LinkFacts.CLIENTS) && facts.nodes().contains(use.to()))
+            .toList();
+    // Outside a stack, a client library may use addresses that the nodes advertise.
+    if (links.services().isEmpty()
+        || uses.isEmpty()
+        || uses.stream().anyMatch(use -> use.isHeldDirectly() || use.isHidden())) {
+      return Optional.empty();
+    }
+    long requests = uses.stream().mapToLong(use -> use.requests() + use.strays()).sum();
+    long successes = LinkWiring.of(links, facts.history()).successes();
+    String text =
+        "%d operations succeeded, but only %d requests reached %s, so the clients do not use the"
+            + " nodes: connect them to node.address().";
+    return 2 * requests < successes && (requests == 0 || ignoresOutages(facts))
+        ? Optional.of(text.formatted(successes, requests, String.join(", ", facts.nodes())))
+        : Optional.empty();
+  }
+
+  private static boolean ignoresOutages(RunFacts facts) {
+    History history = facts.history();
+    List<String> nodes = facts.nodes();
+    var outcomes = new HashSet<Op.Type>();
+    for (String node : nodes) {
+      within(history, silences(history, List.of(node)))
+          .filter(at -> nodes.get(history.process(at) % nodes.size()).equals(node))
+          .forEach(at -> outcomes.add(history.outcome(at)));
+    }
+    return outcomes.equals(Set.of(Op.Type.OK));
+  }
+
+  /** Returns the invocations of the load that began and ended within one of the periods. */
+  private static IntStream within(History history, List<Span> periods) {
+    return (periods.isEmpty() ? IntStream.empty() : load(history))
+        .filter(at -> history.partner(at) >= 0)
+        .filter(
+            at ->
+                periods.stream()
+                    .anyMatch(
+                        one -> one.contains(history.time(at), history.time(history.partner(at)))));
+  }
+
+  private static IntStream load(History history) {
+    return history.invocations().filter(at -> Observers.isLoad(history, at));
   }
 
   /**
@@ -55,29 +113,15 @@ public final class UnaskedNodes {
    * @param nodes the names of the nodes that clients connect to
    */
   public static Optional<String> gap(History history, List<String> nodes) {
-    var silences = silences(history, nodes);
-    var functions = new HashSet<String>();
-    int number = 0;
-    long first = 0;
-    for (int at = 0; at < history.size() && !silences.isEmpty(); at++) {
-      int end = history.partner(at);
-      if (history.type(at) != Op.Type.INVOKE || !Observers.isLoad(history, at) || end < 0) {
-        continue;
-      }
-      long from = history.time(at);
-      long to = history.time(end);
-      if (silences.stream().anyMatch(silence -> silence.contains(from, to))) {
-        if (history.type(end) != Op.Type.OK) {
-          return Optional.empty();
-        }
-        first = number == 0 ? from : first;
-        number++;
-        functions.add(history.f(at));
-      }
+    int[] unserved = within(history, silences(history, nodes)).toArray();
+    if (unserved.length < ENOUGH
+        || IntStream.of(unserved).anyMatch(at -> history.outcome(at) != Op.Type.OK)) {
+      return Optional.empty();
     }
-    return number < ENOUGH || functions.size() < FUNCTIONS
+    long functions = IntStream.of(unserved).mapToObj(history::f).distinct().count();
+    return functions < load(history).mapToObj(history::f).distinct().limit(FUNCTIONS).count()
         ? Optional.empty()
-        : Optional.of(words(number, first));
+        : Optional.of(words(unserved.length, history.time(unserved[0])));
   }
 
   private static String words(int number, long first) {

@@ -2,12 +2,22 @@ package dev.ordeal.checkers.internal.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Expectations;
+import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
+import dev.ordeal.checkers.facts.internal.shared.LinkUse;
+import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
+import dev.ordeal.checkers.facts.internal.shared.RunFacts;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the evidence gap that is reported when operations succeed while every node is down, which
@@ -45,6 +55,39 @@ class UnaskedNodesTest {
         .containsExactly(
             "All 12 operations that ran while every node was down succeeded, the first at 1.100s,"
                 + " so the clients do not use the nodes: connect them to node.address().");
+  }
+
+  private static History orders() {
+    String order = "1.%1$d0s p0 invoke order\n1.%1$d5s p0 ok order\n";
+    return History.parse(
+        KILL
+            + IntStream.range(10, 22).mapToObj(order::formatted).collect(Collectors.joining())
+            + RESTART);
+  }
+
+  @Test
+  void the_only_function_of_a_workload_cannot_be_excused_as_a_cached_read() {
+    assertThat(UnaskedNodes.gap(orders(), List.of("n1"))).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "2, 1", "12, 0"})
+  void with_another_replica_running_the_traffic_decides(long requests, int findings) {
+    var nodes = List.of("n1", "n2");
+    var links =
+        new LinkFacts(
+            List.of(new LinkFacts.Service("app", nodes, List.of())),
+            List.of(new LinkUse("clients", "n2", requests, List.of(), 0, false, false)),
+            List.of(),
+            false);
+    var facts =
+        new RunFacts(
+            FaultTimeline.of(orders(), Map.of("kill", "restart")),
+            Expectations.standard(),
+            nodes,
+            Duration.ZERO,
+            links.addedTo(RecordedFacts.NONE));
+    assertThat(UnaskedNodes.check(facts).causes()).hasSize(findings);
   }
 
   @Test
