@@ -102,7 +102,7 @@ class ScriptTest {
       var run = rehearsal.run(Plan.parse("kill one"));
       assertThat(Rehearsal.times(run))
           .containsExactly("2.000 pause", "3.000 resume", "10.000 heal");
-      assertThat(run.text()).contains("-Dordeal.plan='pause n1, once for 1 s after 2 s'");
+      assertThat(run.details()).contains("-Dordeal.plan='pause n1, once for 1 s after 2 s'");
       var file = Files.writeString(folder.resolve("plan.txt"), wanted.text() + "\n");
       System.setProperty(PlanReader.PROPERTY, "@" + file);
       var fromFile = rehearsal.run(Plan.calm());

@@ -309,7 +309,7 @@ class ExplorationTest {
         new Runner(
             new Variants(trial, List.of()), one -> same -> same.again(any -> one.text()), false);
     var coverage = new Coverage();
-    coverage.add(scenario, runner.stored(scenario), Map.of());
+    coverage.add(scenario, runner.stored(scenario), Map.of(), List.of());
     var shrinker = new Shrinker(runner, new Budget(UNLIMITED, System::nanoTime));
 
     var result = new Report(runner, true).passed(coverage, Duration.ZERO, shrinker);
