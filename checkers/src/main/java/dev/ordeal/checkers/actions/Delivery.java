@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.actions.ActionHistory.Action;
+import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
@@ -77,6 +78,40 @@ final class Delivery {
         && acknowledged.stream().skip(finals.isEmpty() ? load - 2 : load).allMatch(this::isMissing);
   }
 
+  /**
+   * Returns why an optional effect was not observed to the end: the actions that have it are too
+   * early to be a random sample.
+   */
+  Optional<String> frozen() {
+    int shown = 0;
+    int newest = 0;
+    for (int i = 0; i < acknowledged.size(); i++) {
+      if (!isMissing(acknowledged.get(i))) {
+        shown++;
+        newest = i + 1;
+      }
+    }
+    if (observer.declared().rule() != Rule.AT_MOST_ONCE
+        || shown == 0
+        || !isOfLoad(acknowledged.get(newest - 1))
+        || Math.pow((double) newest / acknowledged.size(), shown) >= CHANCE * CHANCE) {
+      return Optional.empty();
+    }
+    String text =
+        "the observer %s shows none of the last %d acknowledged actions, so their duplicates would"
+            + " be missed. Check that it returns all current rows, and that the consumer runs; if"
+            + " that is slow, raise the quietPeriod";
+    return Optional.of(text.formatted(observer.declared().name(), acknowledged.size() - newest));
+  }
+
+  /** Returns whether the run had faults, but the effect first occurred after all of them. */
+  boolean beganAfterFaults() {
+    return observer.declared().rule() != Rule.COMPENSATION
+        && run.faults().isActive(0, end.start())
+        && backlog(observer.after(end.heal()).get(0)) == 0
+        && backlog(observer.last()) < 0;
+  }
+
   /** Returns the description of the stall, if the effect has stalled. */
   Optional<String> stall() {
     var waiting = acknowledged.stream().dropWhile(one -> !isMissing(one)).toList();
@@ -96,8 +131,8 @@ final class Delivery {
     var arrivals = Trend.improvements(observer, end, this::backlog);
     return Optional.of(
         ("The effect has stalled%s: %d of the %d actions acknowledged since %s wait for it, and the"
-                + " backlog has not shrunk since %s. The first of them ran %s. A consumer is hung,"
-                + " waits for a long timeout, or the recovery time is too short for it%s")
+             + " backlog has not shrunk since %s. The first of them ran %s. A consumer has ended or"
+             + " hangs, waits for a long timeout, or the recovery time is too short for it%s")
             .formatted(
                 isTotal ? "" : " in part, as on one partition",
                 missing,

@@ -47,6 +47,7 @@ final class EffectCheck {
   private final ActionHistory run;
   private final Findings findings = new Findings();
   private final Doubts doubts = new Doubts();
+  private final List<Gap> untested = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final Set<Object> preexisting = new HashSet<>();
   private final Set<Declaration> unusable = new HashSet<>();
@@ -85,7 +86,7 @@ final class EffectCheck {
                     action,
                     rules.computeIfAbsent(action.kind(), kind -> new EffectRules(kind, usable)),
                     end));
-    Verdict verdict = doubts.verdict(findings);
+    Verdict verdict = doubts.verdict(findings).withEvidence(Evidence.missing(untested));
     return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
   }
 
@@ -142,6 +143,16 @@ final class EffectCheck {
     secondHalf.put(declared, observer.lasting(end, end.halfway()));
     var delivery = new Delivery(run, observer, end);
     delivery.stall().ifPresent(text -> stalls.put(declared, text));
+    delivery
+        .frozen()
+        .ifPresent(text -> doubts.add(Gap.Cause.OBSERVER_FAILED, declared.name(), text));
+    if (delivery.beganAfterFaults()) {
+      String text =
+          "No action reached %s before the final heal, so no fault met that work: run for longer"
+              + " than its consumer's period.";
+      untested.add(
+          Gap.of(Gap.Cause.FAULT_TOO_WEAK, declared.name(), text.formatted(declared.name())));
+    }
     if (delivery.isCatchingUp()) {
       catchingUp.add(declared);
     }

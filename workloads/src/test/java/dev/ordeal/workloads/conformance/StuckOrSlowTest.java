@@ -146,6 +146,25 @@ class StuckOrSlowTest {
     assertThat(withOutage(id -> id % 10 == 0).verdict().counts()).containsOnlyKeys("lost-effect");
   }
 
+  @Test
+  void a_consumer_that_first_runs_after_the_faults_was_not_tested() {
+    relay(500, 10, 10);
+    assertFinding(withOutage(id -> true), "fault-too-weak:rows");
+  }
+
+  @Test
+  void an_observer_of_an_optional_effect_must_show_more_than_its_first_rows() {
+    var page = Effect.atMostOnce("page", () -> rows.stream().limit(3).toList());
+    assertFinding(
+        trial(orders(rows::add).eventually(page).workload()).run(), "observer-failed:page");
+  }
+
+  @Test
+  void an_optional_effect_may_be_rare() {
+    var rare = Effect.atMostOnce("rare", () -> rows.stream().filter(id -> id % 40 == 0).toList());
+    trial(orders(rows::add).eventually(rare).workload()).run().assertValid();
+  }
+
   private Observer failing(double from, double to, List<Long> result) {
     return node -> {
       if (seconds() > from && seconds() < to) {
