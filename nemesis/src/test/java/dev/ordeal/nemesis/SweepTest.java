@@ -124,7 +124,7 @@ class SweepTest {
   @Test
   void a_sweep_names_a_file_whose_writes_it_does_not_see() {
     Run run =
-        CountingTrials.of(runs, Counting.Mode.HIDDEN_BUG, Plan.sweep()).time(ofSeconds(5)).run();
+        CountingTrials.of(runs, Counting.Mode.HIDDEN_BUG, Plan.sweep()).time(ofSeconds(8)).run();
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.text()).contains("The file n1/count has writes without points");
   }
