@@ -86,6 +86,16 @@ class ObligationsTest {
             "checked:     total\n", "waived:      check-gave-up:order, check-undecided:custom\n");
   }
 
+  @Test
+  void a_waiver_for_an_observer_names_the_check_that_it_leaves_undecided() {
+    Checker blind = history -> Verdict.unknown(Cause.OBSERVER_FAILED, "rows", "it failed");
+    Run run = checkedBy(Checker.compose(Map.of("effects", blind))).waive("observer-failed").run();
+    assertThat(run.assertValid().text())
+        .contains(
+            "checked:     nothing\n",
+            "waived:      check-undecided:effects, observer-failed:rows\n");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "stale-read", "interrupted", "unreadable-history:order"})
   void an_anomaly_or_an_unchecked_run_cannot_be_waived(String code) {

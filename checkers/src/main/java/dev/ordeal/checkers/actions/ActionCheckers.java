@@ -40,7 +40,7 @@ public final class ActionCheckers {
         .isPresent()) {
       parts.put("quiet", QuietCheck.verdict(run, run.end().orElseThrow()));
     }
-    return Verdict.compose(parts).withStats(stats(run));
+    return Verdict.compose(parts).withEvidence(ReachCheck.evidence(run)).withStats(stats(run));
   }
 
   private static Map<String, Long> stats(ActionHistory run) {

@@ -28,6 +28,18 @@ final class FaultContext {
     return faults.stream().anyMatch(fault -> fault.overlaps(from, to));
   }
 
+  /** Returns the partitions that took effect while no node had a fault of its own. */
+  List<AppliedFault> outages() {
+    return faults.stream()
+        .filter(one -> one.kind().equals("partition") && one.isConfirmed())
+        .filter(
+            one ->
+                faults.stream()
+                    .filter(other -> !other.targets().nodes().isEmpty())
+                    .noneMatch(other -> other.overlaps(one.began().time(), one.healed().time())))
+        .toList();
+  }
+
   /** Returns a phrase such as {@code during kill db}, or names the nearest fault. */
   String during(long from, long to) {
     var active =

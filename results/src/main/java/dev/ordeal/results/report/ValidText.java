@@ -26,8 +26,10 @@ final class ValidText {
     Evidence evidence = conclusion.verdict().orElseThrow().evidence();
     List<Limit> limits = limits(evidence, conclusion.suppressed());
     String checks = subjects(evidence, Kind.CHECK);
+    boolean isWaived = with(evidence, Status.WAIVED).anyMatch(one -> one.kind() == Kind.CHECK);
     var screen = new Screen().line(headline);
-    screen.paragraph("checked:     ", checks.isEmpty() ? checker : checks, 1);
+    screen.paragraph(
+        "checked:     ", !checks.isEmpty() ? checks : isWaived ? "nothing" : checker, 1);
     screen.paragraph("tested:      ", tested(evidence, summary), limits.isEmpty() ? 3 : 2);
     int shown = Math.min(limits.size(), LINES - 1 - screen.height());
     for (int i = 0; i < shown; i++) {

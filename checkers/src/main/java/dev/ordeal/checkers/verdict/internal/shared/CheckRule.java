@@ -20,11 +20,15 @@ final class CheckRule {
   private final Set<Gap> attributed = new HashSet<>();
   private final Set<Gap> findings = new LinkedHashSet<>();
 
-  private CheckRule() {}
+  private final Waivers waivers;
+
+  private CheckRule(Waivers waivers) {
+    this.waivers = waivers;
+  }
 
   /** Returns the verdict with these obligations, and with findings that name their check. */
-  static Verdict addedTo(Verdict verdict) {
-    var rule = new CheckRule();
+  static Verdict addedTo(Verdict verdict, Waivers waivers) {
+    var rule = new CheckRule(waivers);
     rule.visit("", verdict);
     return Obligations.with(
             verdict,
@@ -43,6 +47,12 @@ final class CheckRule {
     } else if (verdict.validity() != Validity.UNKNOWN) {
       String result = verdict.anomalies().isEmpty() ? "no violation" : "found a violation";
       obligations.add(Obligation.open(Kind.CHECK, name).met(result));
+    } else if (own.stream()
+        .allMatch(gap -> gap.cause().obligation() != Kind.CHECK && waivers.cover(gap))) {
+      // A waiver for an observer or a node must not hide that this check has no result.
+      var code = List.of(Gap.of(Gap.Cause.CHECK_UNDECIDED, name, "").code());
+      obligations.add(
+          new Obligation(Kind.CHECK, name, Obligation.Status.WAIVED, verdict.reason(), code));
     }
     attributed.addAll(own);
     for (Gap gap : own) {

@@ -40,17 +40,17 @@ public final class Judge {
 
   /** Returns the verdict, with its findings, its obligations and the recovery metrics. */
   public static Verdict verdict(Verdict checked, RunFacts facts) {
-    Verdict verdict = CheckRule.addedTo(checked).withEvidence(coverage(facts));
+    var interruption = facts.recorded().interruption();
+    var waivers = new Waivers(interruption.isPresent() ? List.of() : facts.recorded().waivers());
+    Verdict verdict = CheckRule.addedTo(checked, waivers).withEvidence(coverage(facts));
     for (var rule : NODES) {
       Verdict found = rule.apply(facts);
       verdict = NodeAnomalies.addedTo(verdict, found.anomalies()).withEvidence(found.evidence());
     }
-    var interruption = facts.recorded().interruption();
-    verdict =
-        interruption.isPresent()
-            ? Obligations.settled(interrupted(verdict, interruption.get()), new Waivers(List.of()))
-            : Obligations.settled(verdict, new Waivers(facts.recorded().waivers()));
-    return RecoveryOf.addedTo(verdict, facts);
+    if (interruption.isPresent()) {
+      verdict = interrupted(verdict, interruption.get());
+    }
+    return RecoveryOf.addedTo(Obligations.settled(verdict, waivers), facts);
   }
 
   /** Returns what the run exercised, and what it should have. */

@@ -1,0 +1,58 @@
+package dev.ordeal.checkers.actions;
+
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
+import dev.ordeal.history.History;
+import dev.ordeal.history.Op;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks that the actions of a workload without effects do any work. Invariants also hold in an
+ * idle system, and background traffic confirms the faults of its links.
+ */
+final class ReachCheck {
+  private ReachCheck() {}
+
+  /** Returns a finding if a plan cut every dependency in turn, and no action noticed. */
+  static Evidence evidence(ActionHistory run) {
+    List<AppliedFault> outages = run.faults().outages();
+    if (outages.isEmpty()
+        || !cutsEveryDependency(run.history())
+        || run.observers().stream().anyMatch(one -> !one.declared().rule().isInvariant())
+        || !outages.stream().allMatch(outage -> isUnnoticed(outage, run))) {
+      return Evidence.none();
+    }
+    return Evidence.missing(
+        Gap.Cause.NOTHING_TO_CHECK,
+        "invariants",
+        "No action failed or waited while its dependencies were cut off, so nothing shows that the"
+            + " actions reach them: check the request, or declare an Effect.");
+  }
+
+  private static boolean cutsEveryDependency(History history) {
+    return history.stream()
+        .anyMatch(
+            op ->
+                op.isNemesis()
+                    && op.f().equals(PlanMarks.AGENDA)
+                    && op.value() instanceof Map<?, ?> agenda
+                    && List.of().equals(agenda.get("exempt")));
+  }
+
+  /** Returns whether actions began in the first half of an outage, and all succeeded during it. */
+  private static boolean isUnnoticed(AppliedFault outage, ActionHistory run) {
+    long from = outage.applied().time();
+    long to = outage.healing().time();
+    var early =
+        run.actions().stream()
+            .filter(
+                one ->
+                    one.invocation().time() >= from && one.invocation().time() < from / 2 + to / 2)
+            .toList();
+    return !early.isEmpty()
+        && early.stream().allMatch(one -> one.outcome() == Op.Type.OK && one.last().time() < to);
+  }
+}
