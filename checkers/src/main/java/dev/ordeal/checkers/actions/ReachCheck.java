@@ -42,17 +42,17 @@ final class ReachCheck {
                     && List.of().equals(agenda.get("exempt")));
   }
 
-  /** Returns whether actions began in the first half of an outage, and all succeeded during it. */
+  /**
+   * Returns whether the actions that began during an outage all succeeded, most of them within it.
+   */
   private static boolean isUnnoticed(AppliedFault outage, ActionHistory run) {
-    long from = outage.applied().time();
+    long from = outage.began().time();
     long to = outage.healing().time();
-    var early =
+    var begun =
         run.actions().stream()
-            .filter(
-                one ->
-                    one.invocation().time() >= from && one.invocation().time() < from / 2 + to / 2)
+            .filter(one -> one.invocation().time() >= from && one.invocation().time() < to)
             .toList();
-    return !early.isEmpty()
-        && early.stream().allMatch(one -> one.outcome() == Op.Type.OK && one.last().time() < to);
+    return begun.stream().allMatch(one -> one.outcome() == Op.Type.OK)
+        && 2 * begun.stream().filter(one -> one.last().time() < to).count() > begun.size();
   }
 }

@@ -78,7 +78,7 @@ abstract class Matrix {
     // The verdict text truncates long lines.
     var beside =
         String.join(" ", StoredRun.open(run.directory()).conclusion().orElseThrow().suppressed());
-    assertThat(flat(run.text() + beside)).contains(failure.told());
+    assertThat(flat(run.details() + beside)).contains(failure.told());
     if (failure.ending().name().endsWith("TOLD")) {
       assertThat(run.text()).containsAnyOf("problem:", "crashed by itself");
     }
