@@ -121,7 +121,13 @@ class NodeFaultsTest extends SimulatedFaults {
     assertThat(nodes(World.inject(nemesis, fault, 0, world.cluster()))).containsExactly("n2");
     assertThat(World.inject(nemesis, fault, 0, world.cluster()))
         .isEqualTo(
-            Map.of("nodes", List.of(), "failed", "no node matches 'n1,n2': n1, n2 are down"));
+            Map.of(
+                "nodes",
+                List.of(),
+                "failed",
+                "no node matches 'n1,n2': n1, n2 are down",
+                "down",
+                List.of("n1", "n2")));
   }
 
   @Test

@@ -107,7 +107,7 @@ class ScriptTest {
       System.setProperty(PlanReader.PROPERTY, "@" + file);
       var fromFile = rehearsal.run(Plan.calm());
       assertThat(Rehearsal.times(fromFile)).contains("2.000 pause");
-      assertThat(fromFile.text()).contains("-Dordeal.plan='@" + file + "'");
+      assertThat(fromFile.details()).contains("-Dordeal.plan='@" + file + "'");
       System.setProperty(PlanReader.PROPERTY, "pause n1, sometimes");
       assertThatThrownBy(() -> rehearsal.trial(Plan.calm()))
           .hasMessageContaining("-Dordeal.plan: cannot parse the plan at character 11");
