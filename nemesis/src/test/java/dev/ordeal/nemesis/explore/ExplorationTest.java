@@ -58,7 +58,13 @@ class ExplorationTest {
     var client = RpcClient.connector(Duration.ofSeconds(1));
     return Tally.trial(false, runs)
         .workload(
-            new Workload("ids", client, generate.repeat().rate(100), generate, "own", checker));
+            new Workload(
+                "ids",
+                client,
+                generate.repeat().rate(100),
+                Generators.eachProcess(generate),
+                "own",
+                checker));
   }
 
   /** Returns the histories of an exploration of the correct system. */
