@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
@@ -122,7 +123,9 @@ class RunningSystemsTest {
     var trial = trial(node -> op -> op.ok(), Fault.kill(Targets.all()));
 
     assertThat(trial.on(library).run().text()).contains("is INCONCLUSIVE", ".readyWhen(...)");
-    trial.on(library.readyWhen(node -> isOpen.get())).run().assertValid();
+    var confirmed = trial.on(library.readyWhen(node -> isOpen.get())).run().verdict().evidence();
+    assertThat(confirmed.faults().get("kill").bit()).isPositive();
+    assertThat(confirmed.causes()).extracting(Gap::code).isSubsetOf("nodes-bypassed");
   }
 
   @ParameterizedTest

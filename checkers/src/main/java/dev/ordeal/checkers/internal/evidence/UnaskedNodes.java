@@ -6,6 +6,8 @@ import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.NodeFault.How;
 import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
 import dev.ordeal.checkers.facts.internal.shared.RunFacts;
+import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.Observers;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -138,7 +141,13 @@ public final class UnaskedNodes {
     if (nodes.isEmpty()) {
       return List.of();
     }
-    var faults = NodeFault.of(history, Set.copyOf(nodes));
+    var ineffective =
+        FaultTimeline.inferred(history).faults().stream()
+            .filter(AppliedFault::isIneffective)
+            .map(AppliedFault::injection)
+            .collect(Collectors.toSet());
+    var faults = new ArrayList<>(NodeFault.of(history, Set.copyOf(nodes)));
+    faults.removeIf(fault -> ineffective.contains(fault.injection()));
     var silences = List.of(new Span(0, Long.MAX_VALUE));
     for (String node : nodes) {
       var both = new ArrayList<Span>();
