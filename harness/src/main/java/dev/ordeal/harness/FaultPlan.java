@@ -1,5 +1,6 @@
 package dev.ordeal.harness;
 
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.generator.Generator;
@@ -78,6 +79,15 @@ public interface FaultPlan {
    */
   default Set<Class<?>> wanted() {
     return Set.of();
+  }
+
+  /**
+   * Returns what a run of this plan must show, besides that each kind of fault took effect. The run
+   * is inconclusive unless a measurement or the workload's checker meets each of them. The default
+   * is none.
+   */
+  default List<Obligation> obligations() {
+    return List.of();
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
@@ -273,5 +275,12 @@ public sealed interface Plan extends FaultPlan
   @Override
   default Set<Class<?>> wanted() {
     return PlanParts.wanted(this);
+  }
+
+  @Override
+  default List<Obligation> obligations() {
+    return PlanParts.all(this).anyMatch(Sweep.class::isInstance)
+        ? List.of(Obligation.open(Obligation.Kind.SWEEP, PointTable.MARK))
+        : List.of();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.Protocol.Failure;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.harness.Run;
@@ -119,6 +120,17 @@ class SweepTest {
     Run run = trial(false, Plan.sweep()).time(ofSeconds(1)).run();
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.text()).contains("The time ended before the sweep did");
+  }
+
+  @Test
+  void a_sweep_that_never_begins_is_inconclusive() {
+    Plan plan = Plan.parse("when n1 logs \"never\": kill it").then(Plan.sweep());
+
+    Run run = trial(false, plan).time(ofSeconds(1)).run();
+
+    assertThat(run.verdict().evidence().causes())
+        .extracting(Gap::code)
+        .contains("not-measured:sweep points");
   }
 
   @Test

@@ -123,8 +123,8 @@ public final class RecoveryRule {
       return obligation.notApplicable("no function of the run has to succeed");
     }
     String text =
-        "No client used %s after its last fault, so its recovery was not checked: raise the"
-            + " concurrency, or poll every node in the final phase.";
+        "No client used %s after its last fault, so its recovery was not checked: use at least one"
+            + " client per node, and a final generator that polls each, such as FinalPolls.of(op).";
     gaps.add(
         Gap.of(Gap.Cause.NODE_UNUSED, obligation.subject(), text.formatted(obligation.subject())));
     return obligation;

@@ -49,6 +49,9 @@ public record RunFacts(
     expected.phases().keySet().stream()
         .filter(f -> !expected.exempt().contains(f))
         .forEach(f -> all.add(Obligation.open(Kind.OPERATION, f)));
+    if (!recovery.isZero()) {
+      nodes.forEach(node -> all.add(Obligation.open(Kind.RECOVERY, node)));
+    }
     return all;
   }
 }

@@ -11,6 +11,7 @@ import dev.ordeal.harness.internal.run.store.RunOutput;
 import dev.ordeal.harness.internal.shared.CannotDecide;
 import dev.ordeal.history.History;
 import dev.ordeal.results.run.JudgedPart;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,9 +43,10 @@ public final class Executor {
     var facts = RecordedFacts.NONE;
     Throwable failure = null;
     try (var links = new LinkAudit(settings, cluster)) {
+      var declared = new ArrayList<>(links.obligations());
+      declared.addAll(settings.faults().obligations());
       facts =
-          new RecordedFacts(
-              links.obligations(), settings.waivers(), omissions, Map.of(), Optional.empty());
+          new RecordedFacts(declared, settings.waivers(), omissions, Map.of(), Optional.empty());
       if (cluster.capability(VirtualTime.class).isEmpty()) {
         output.markStart();
       }
