@@ -7,6 +7,8 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * How the acknowledged actions reached one effect, which distinguishes a stall from a loss.
@@ -79,37 +81,54 @@ final class Delivery {
   }
 
   /**
-   * Returns why an optional effect was not observed to the end: the actions that have it are too
-   * early to be a random sample.
+   * Returns whether the run had faults, but the consumer was seen to run at most once before the
+   * final heal, and left work for later.
    */
-  Optional<String> frozen() {
-    int shown = 0;
-    int newest = 0;
-    for (int i = 0; i < acknowledged.size(); i++) {
-      if (!isMissing(acknowledged.get(i))) {
-        shown++;
-        newest = i + 1;
-      }
-    }
-    if (observer.declared().rule() != Rule.AT_MOST_ONCE
-        || shown == 0
-        || !isOfLoad(acknowledged.get(newest - 1))
-        || Math.pow((double) newest / acknowledged.size(), shown) >= CHANCE * CHANCE) {
-      return Optional.empty();
-    }
-    String text =
-        "the observer %s shows none of the last %d acknowledged actions, so their duplicates would"
-            + " be missed. Check that it returns all current rows, and that the consumer runs; if"
-            + " that is slow, raise the quietPeriod";
-    return Optional.of(text.formatted(observer.declared().name(), acknowledged.size() - newest));
-  }
-
-  /** Returns whether the run had faults, but the effect first occurred after all of them. */
-  boolean beganAfterFaults() {
+  boolean hasHardlyRunUnderFaults() {
+    long atHeal = backlog(observer.after(end.heal()).get(0));
+    var samples = observer.before(end.heal());
+    long batches =
+        LongStream.concat(samples.stream().mapToLong(this::backlog), LongStream.of(atHeal))
+            .filter(size -> size < 0)
+            .distinct()
+            .count();
+    boolean isSampled =
+        samples.stream().anyMatch(sample -> run.faults().isActive(0, sample.time()));
     return observer.declared().rule() != Rule.COMPENSATION
         && run.faults().isActive(0, end.start())
-        && backlog(observer.after(end.heal()).get(0)) == 0
-        && backlog(observer.last()) < 0;
+        && (batches == 0 || (batches == 1 && isSampled))
+        && backlog(observer.last()) < atHeal;
+  }
+
+  /**
+   * If the observer of an optional effect seems to omit rows, returns which actions it shows, such
+   * as "none of the last 80".
+   */
+  Optional<String> truncation() {
+    int all = acknowledged.size();
+    int[] shown = IntStream.range(0, all).filter(i -> !isMissing(acknowledged.get(i))).toArray();
+    if (observer.declared().rule() != Rule.AT_MOST_ONCE || shown.length == all) {
+      return Optional.empty();
+    } else if (shown.length < 2) {
+      return Optional.of("only " + shown.length + " of the " + all);
+    }
+    int oldest = shown[0];
+    int newest = shown[shown.length - 1];
+    if (isOfLoad(acknowledged.get(newest)) && isCrowded(shown.length, newest + 1)) {
+      return Optional.of("none of the last " + (all - newest - 1));
+    }
+    // A subscriber that starts late may miss the first actions.
+    boolean isLate =
+        2 * oldest > all || run.faults().isActive(0, acknowledged.get(oldest).invocation().time());
+    return isLate && isCrowded(shown.length, all - oldest)
+        ? Optional.of("none of the first " + oldest)
+        : Optional.empty();
+  }
+
+  /** Returns whether a random sample would hardly lie within so few of the actions. */
+  private boolean isCrowded(int shown, int span) {
+    return (shown == span && 2 * span < acknowledged.size())
+        || Math.pow((double) span / acknowledged.size(), shown) < CHANCE * CHANCE;
   }
 
   /** Returns the description of the stall, if the effect has stalled. */

@@ -143,13 +143,19 @@ final class EffectCheck {
     secondHalf.put(declared, observer.lasting(end, end.halfway()));
     var delivery = new Delivery(run, observer, end);
     delivery.stall().ifPresent(text -> stalls.put(declared, text));
+    String truncated =
+        "the observer %s shows %s acknowledged actions, so duplicates would be missed. Check that"
+            + " it returns all current rows, and that the consumer runs; if that is slow, raise the"
+            + " quietPeriod";
     delivery
-        .frozen()
+        .truncation()
+        .filter(any -> !unusable.contains(declared))
+        .map(shown -> truncated.formatted(declared.name(), shown))
         .ifPresent(text -> doubts.add(Gap.Cause.OBSERVER_FAILED, declared.name(), text));
-    if (delivery.beganAfterFaults()) {
+    if (delivery.hasHardlyRunUnderFaults()) {
       String text =
-          "No action reached %s before the final heal, so no fault met that work: run for longer"
-              + " than its consumer's period.";
+          "At most one batch of actions reached %s before the final heal, so the faults hardly met"
+              + " that work: run for several periods of its consumer.";
       untested.add(
           Gap.of(Gap.Cause.FAULT_TOO_WEAK, declared.name(), text.formatted(declared.name())));
     }

@@ -1,6 +1,8 @@
 package dev.ordeal.checkers.actions;
 
+import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
@@ -15,6 +17,7 @@ import java.util.Map;
 /**
  * Checks that the quiet period that the user set was observed in full. It begins with the last
  * change of any result or the last acknowledgement, and every observer must have read after it.
+ * Without such a period, the verdict states for how long nothing changed.
  */
 final class QuietCheck {
   private QuietCheck() {}
@@ -37,7 +40,13 @@ final class QuietCheck {
       }
     }
     long observed = Math.max(0, until - since);
-    if (observed >= quiet) {
+    if (quiet == 0) {
+      String limit = "the run ended after %s s without a change (quietPeriod)";
+      var late = Obligation.open(Obligation.Kind.CHECK, "for later changes");
+      return Verdict.valid()
+          .withEvidence(
+              Evidence.of(List.of(late.notApplicable(limit.formatted(seconds(observed))))));
+    } else if (observed >= quiet) {
       return Verdict.valid();
     }
     return Verdict.unknown(

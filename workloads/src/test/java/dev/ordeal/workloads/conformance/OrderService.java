@@ -128,7 +128,8 @@ final class OrderService {
   }
 
   private Actions checked(Actions orders) {
-    return orders
+    // A duplicate is guaranteed to be found only within the quiet period.
+    return (world.has(OrderBug.SHIPS_AGAIN_AFTER_HEAL) ? orders.quietPeriod(ofSeconds(7)) : orders)
         .rate(60)
         .always("stock", observer(() -> world.now() < oversoldUntil ? List.of("sku-1") : List.of()))
         .eventually("cache", observer(() -> stale))

@@ -18,6 +18,7 @@ import dev.ordeal.workloads.Sets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -146,17 +147,51 @@ class StuckOrSlowTest {
     assertThat(withOutage(id -> id % 10 == 0).verdict().counts()).containsOnlyKeys("lost-effect");
   }
 
-  @Test
-  void a_consumer_that_first_runs_after_the_faults_was_not_tested() {
-    relay(500, 10, 10);
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 10})
+  void a_consumer_that_runs_at_most_once_before_the_final_heal_was_not_tested(int firstSecond) {
+    relay(500, firstSecond, 10);
+
     assertFinding(withOutage(id -> true), "fault-too-weak:rows");
   }
 
   @Test
-  void an_observer_of_an_optional_effect_must_show_more_than_its_first_rows() {
-    var page = Effect.atMostOnce("page", () -> rows.stream().limit(3).toList());
+  void a_consumer_that_runs_before_and_after_a_fault_was_tested() {
+    relay(500, 1, 2);
+
+    withOutage(id -> true).assertValid();
+  }
+
+  /** A negative size selects the last rows. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 100, -1, -2, -50})
+  void an_observer_of_an_optional_effect_must_show_more_than_one_page(int size) {
+    var page =
+        Effect.atMostOnce(
+            "page",
+            () ->
+                rows.stream()
+                    .skip(size < 0 ? Math.max(0, rows.size() + size) : 0)
+                    .limit(Math.abs(size))
+                    .toList());
+
     assertFinding(
         trial(orders(rows::add).eventually(page).workload()).run(), "observer-failed:page");
+  }
+
+  @Test
+  void an_observer_of_an_optional_effect_must_not_consume_its_rows() {
+    var seen = new HashSet<Long>();
+    var news = Effect.atMostOnce("news", () -> rows.stream().filter(seen::add).toList());
+
+    assertFinding(
+        trial(orders(rows::add).eventually(news).workload()).run(), "observer-failed:news");
+  }
+
+  @Test
+  void a_valid_verdict_states_how_long_it_waited_for_late_duplicates() {
+    assertThat(trial(orders(rows::add).workload()).run().assertValid().text())
+        .containsPattern("not tested: .* after 5.\\d+ s without a change");
   }
 
   @Test
