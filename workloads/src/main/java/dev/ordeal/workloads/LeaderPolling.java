@@ -63,7 +63,7 @@ record LeaderPolling(
 
   @Override
   public boolean isReached(Context context, Schedule schedule) {
-    return context.free().size() == context.processes().size() && isComplete(context, schedule);
+    return Goal.isIdle(context) && isComplete(context, schedule);
   }
 
   @Override

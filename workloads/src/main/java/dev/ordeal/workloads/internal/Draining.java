@@ -51,7 +51,7 @@ public record Draining(
 
   @Override
   public boolean isReached(Context context, Schedule schedule) {
-    return FinalPoller.isIdle(context)
+    return Goal.isIdle(context)
         && context.free().stream().allMatch(p -> isDone(workers.get(schedule.client(p))));
   }
 

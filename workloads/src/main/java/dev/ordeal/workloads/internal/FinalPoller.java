@@ -76,9 +76,4 @@ record FinalPoller(Goal goal, Schedule schedule, Map<Integer, Op> inFlight) impl
   public long stuckAt() {
     return goal.stuckAt(schedule.window());
   }
-
-  /** Returns whether no operation is in flight. */
-  static boolean isIdle(Context context) {
-    return context.free().size() == context.processes().size();
-  }
 }

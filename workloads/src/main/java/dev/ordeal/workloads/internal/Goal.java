@@ -49,6 +49,11 @@ public interface Goal {
     return window.start();
   }
 
+  /** Returns whether no operation is in flight. */
+  static boolean isIdle(Context context) {
+    return context.free().size() == context.processes().size();
+  }
+
   /** Returns when to give up. */
   default long end(FinalWindow window) {
     return window.deadline();

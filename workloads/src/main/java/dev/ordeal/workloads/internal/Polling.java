@@ -123,7 +123,7 @@ public final class Polling implements Goal {
   @Override
   public boolean isReached(Context context, Schedule schedule) {
     return received == null
-        && FinalPoller.isIdle(context)
+        && Goal.isIdle(context)
         && context.processes().stream().allMatch(p -> pollers.get(slot(p)).owed().isEmpty())
         && context.processes().stream()
             .map(schedule::node)

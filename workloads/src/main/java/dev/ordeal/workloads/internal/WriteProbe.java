@@ -81,7 +81,7 @@ public record WriteProbe(LongFunction<Op> write, long number, Probes probes, lon
       // The reads in flight should not see the probe, but one that hangs must not prevent it.
       boolean isOver =
           isLate
-              ? FinalPoller.isIdle(context) || now >= end(schedule.window())
+              ? Goal.isIdle(context) || now >= end(schedule.window())
               : planned.isReached(context, schedule);
       if (!isOver) {
         return new Reading(planned, serving, write, probes);
