@@ -221,6 +221,19 @@ class ArchitectureTest {
     slices().assignedFrom(new HarnessPackages()).should().beFreeOfCycles().check(harness);
   }
 
+  /** The backends use the internal packages, which know only the interfaces in {@code cluster}. */
+  @Test
+  void the_internals_of_the_harness_depend_on_no_backend() {
+    ArchRuleDefinition.noClasses()
+        .that()
+        .resideInAPackage("dev.ordeal.harness.internal..")
+        .should()
+        .dependOnClassesThat(
+            JavaClass.Predicates.resideInAPackage("dev.ordeal.harness.cluster.*..")
+                .and(JavaClass.Predicates.resideOutsideOfPackage("..cluster.internal.shared")))
+        .check(CLASSES);
+  }
+
   @Test
   void every_undecided_check_has_a_code() {
     ArchRuleDefinition.noClasses()

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.harness.cluster.Backend;
-import dev.ordeal.harness.cluster.disks.FuseSupport;
+import dev.ordeal.harness.internal.disks.FuseSupport;
 import dev.ordeal.harness.trials.Registers;
 import dev.ordeal.results.RunStore;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.trials;
 
-import dev.ordeal.harness.cluster.disks.Fuse;
 import dev.ordeal.harness.internal.Alone;
+import dev.ordeal.harness.internal.disks.Fuse;
 import dev.ordeal.harness.junit.RequiresFaketime;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;

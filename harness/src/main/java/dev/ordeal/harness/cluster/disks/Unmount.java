@@ -1,77 +1,19 @@
 package dev.ordeal.harness.cluster.disks;
 
-import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.Cleanup;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apiguardian.api.API;
 
 /**
- * A cleanup task that unmounts one of Ordeal's FUSE file systems, whether or not the process that
- * serves it is still running. The argument of {@code clean} is the mount point.
+ * Forwards to the internal type of the same name, for programs that used it in earlier releases.
  *
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
 public final class Unmount implements Cleanup {
-  static final String TYPE = "fuse.ordeal";
-  private static final Path MOUNTS = Proc.LOCAL.path("self/mounts");
-  private static final int SECONDS = 10;
-
-  /**
-   * Creates the cleanup task. The reaper, the companion process that cleans up after a killed test
-   * JVM, calls this constructor.
-   */
-  public Unmount() {}
 
   @Override
   public void clean(String mountPoint) throws IOException, InterruptedException {
-    // Several mounts may be stacked on the same mount point.
-    for (int i = 0; i < 3 && mounted(mountPoint); i++) {
-      // Unmount lazily, because a node that is exiting may still have a file open.
-      var said = run(List.of("umount", "-l", mountPoint));
-      if (!said.isEmpty() && mounted(mountPoint)) {
-        throw new IOException(
-            "cannot unmount " + mountPoint + ": " + said + "; run umount -l " + mountPoint);
-      }
-    }
-  }
-
-  /** Returns whether one of Ordeal's file systems is mounted at the given path. */
-  static boolean mounted(String mountPoint) throws IOException {
-    if (!Files.exists(MOUNTS)) {
-      return false;
-    }
-    var mounts = Files.readAllLines(MOUNTS, StandardCharsets.ISO_8859_1);
-    var escaped = escape(mountPoint);
-    return mounts.stream()
-        .map(line -> line.split(" "))
-        .anyMatch(mount -> mount[1].equals(escaped) && mount[2].equals(TYPE));
-  }
-
-  /** Escapes a path as the kernel does in the mount table; see getmntent(3). */
-  private static String escape(String path) {
-    var bytes = new String(path.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-    return bytes
-        .replace("\\", "\\134")
-        .replace(" ", "\\040")
-        .replace("\t", "\\011")
-        .replace("\n", "\\012");
-  }
-
-  /** Runs a command. Returns an empty string on success, and otherwise the error output. */
-  private static String run(List<String> command) throws IOException, InterruptedException {
-    var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    process.getOutputStream().close();
-    if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-      process.destroyForcibly();
-      return command + " did not finish within " + SECONDS + " s";
-    }
-    var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return process.exitValue() == 0 ? "" : said.strip() + " (exit " + process.exitValue() + ")";
+    new dev.ordeal.harness.internal.disks.Unmount().clean(mountPoint);
   }
 }

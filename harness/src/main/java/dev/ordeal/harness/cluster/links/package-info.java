@@ -1,7 +1,4 @@
-/**
- * The network between real nodes. Each one-way link is a Toxiproxy proxy, and network faults are
- * injected through the Toxiproxy API.
- */
+/** Types that earlier releases exposed. They forward to {@code internal.links}. */
 @NullMarked
 package dev.ordeal.harness.cluster.links;
 

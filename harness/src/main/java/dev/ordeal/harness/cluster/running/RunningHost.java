@@ -5,7 +5,7 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Processes.Ending;
-import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.services.ClusterParts;

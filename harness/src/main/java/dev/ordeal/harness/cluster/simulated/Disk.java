@@ -1,7 +1,7 @@
 package dev.ordeal.harness.cluster.simulated;
 
 import dev.ordeal.harness.cluster.DiskEvidence;
-import dev.ordeal.harness.internal.disks.DiskCounts;
+import dev.ordeal.harness.internal.disks.counts.DiskCounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

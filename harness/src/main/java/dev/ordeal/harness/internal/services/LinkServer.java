@@ -2,7 +2,7 @@ package dev.ordeal.harness.internal.services;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.HostPort;
-import dev.ordeal.harness.cluster.links.LinkMesh;
+import dev.ordeal.harness.internal.links.LinkMesh;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

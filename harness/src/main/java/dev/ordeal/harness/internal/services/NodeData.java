@@ -2,8 +2,8 @@ package dev.ordeal.harness.internal.services;
 
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Site;
-import dev.ordeal.harness.cluster.disks.FuseDisks;
 import dev.ordeal.harness.internal.Folders;
+import dev.ordeal.harness.internal.disks.FuseDisks;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import dev.ordeal.harness.client.TcpRpc;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.internal.links.LinkLayout;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.internal.services;
 
 import dev.ordeal.harness.cluster.NodePlace;
-import dev.ordeal.harness.cluster.links.LinkLayout;
+import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Disturbance;
-import dev.ordeal.harness.cluster.links.LinkMeshes;
+import dev.ordeal.harness.internal.links.LinkMeshes;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

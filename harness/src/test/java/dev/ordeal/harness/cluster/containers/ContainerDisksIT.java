@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.containers;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.DisksConformance;
 import dev.ordeal.harness.cluster.StandingCluster;
-import dev.ordeal.harness.cluster.disks.Fuse;
+import dev.ordeal.harness.internal.disks.Fuse;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;

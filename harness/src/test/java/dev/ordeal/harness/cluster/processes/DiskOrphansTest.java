@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Site;
-import dev.ordeal.harness.cluster.disks.Fuse;
 import dev.ordeal.harness.internal.Alone;
 import dev.ordeal.harness.internal.OwnerJvm;
+import dev.ordeal.harness.internal.disks.Fuse;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
 import java.io.IOException;

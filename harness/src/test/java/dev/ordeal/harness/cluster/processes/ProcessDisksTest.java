@@ -2,7 +2,7 @@ package dev.ordeal.harness.cluster.processes;
 
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.DisksConformance;
-import dev.ordeal.harness.cluster.disks.Fuse;
+import dev.ordeal.harness.internal.disks.Fuse;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;

@@ -1,10 +1,10 @@
 package dev.ordeal.harness.internal.containers.compose;
 
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.cluster.links.LinkLayout;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
 import dev.ordeal.harness.internal.containers.nodes.ImageSource;
+import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package dev.ordeal.harness.internal.containers.links;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.cluster.links.LinkLayout;
-import dev.ordeal.harness.cluster.links.LinkMesh;
 import dev.ordeal.harness.internal.containers.swarm.Fleet;
 import dev.ordeal.harness.internal.containers.swarm.Machine;
+import dev.ordeal.harness.internal.links.LinkLayout;
+import dev.ordeal.harness.internal.links.LinkMesh;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.Runner;
 import dev.ordeal.harness.internal.services.Topology;

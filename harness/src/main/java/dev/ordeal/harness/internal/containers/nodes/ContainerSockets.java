@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * machine's {@code /proc} if the container runs here, and otherwise from {@code cat} in the
  * container.
  */
-final class ContainerSockets {
+public final class ContainerSockets {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private ContainerSockets() {}
@@ -68,7 +68,7 @@ final class ContainerSockets {
   /**
    * Returns a container's own IP addresses, and the ports that its engine's host publishes for it.
    */
-  static List<InetSocketAddress> addresses(InspectContainerResponse container, String host) {
+  public static List<InetSocketAddress> addresses(InspectContainerResponse container, String host) {
     var addresses = new ArrayList<InetSocketAddress>();
     var settings = container.getNetworkSettings();
     settings.getNetworks().values().stream()

@@ -2,9 +2,9 @@ package dev.ordeal.harness.internal.containers.nodes;
 
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.cluster.links.LinkLayout;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Images;
+import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.util.List;
 import java.util.function.Consumer;

@@ -3,7 +3,9 @@ package dev.ordeal.harness.internal.containers.nodes;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.services.ServiceSpec;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.testcontainers.containers.GenericContainer;
@@ -11,6 +13,17 @@ import org.testcontainers.containers.GenericContainer;
 /** Takes each container of a service from a supplier of the user's. */
 public record SuppliedSource(Supplier<? extends GenericContainer<?>> containers)
     implements ContainerRunner.Source {
+  /** Adds the ports and network aliases that a Testcontainers object declares to a service. */
+  public static ServiceSpec described(ServiceSpec spec, GenericContainer<?> container) {
+    var exposed = spec.ports().isEmpty() ? List.<Integer>of() : container.getExposedPorts();
+    var aliases = container.getNetworkAliases().stream().filter(one -> !one.startsWith("tc-"));
+    var all = spec.withAliases(aliases.toList());
+    if (spec.number(LinkLayout.FIRST) == ServiceSpec.UNNUMBERED) {
+      all = exposed.isEmpty() ? all.withoutPorts() : all.withPort(LinkLayout.FIRST, exposed.get(0));
+    }
+    return all.withPortNumbers(exposed);
+  }
+
   @Override
   public ServiceSpec resolve(ServiceSpec spec) {
     var example = containers.get();
@@ -20,7 +33,7 @@ public record SuppliedSource(Supplier<? extends GenericContainer<?>> containers)
                   + " it to Service.container itself")
               .formatted(spec.name()));
     }
-    return ObjectSource.described(spec, example);
+    return described(spec, example);
   }
 
   @Override

@@ -1,0 +1,180 @@
+package dev.ordeal.harness.internal.disks.fuse;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request loop of the FUSE server, which handles the kernel's requests one at a time. Replies
+ * are sent immediately, except for reads and syncs that a disk fault slows down; a timer thread
+ * sends those replies later.
+ */
+final class Server {
+  private static final int O_DSYNC = 010000;
+  private static final int NOTIFY_INVAL_INODE = 2;
+
+  private final FuseDevice device;
+  private final Volumes volumes;
+  private final Operations operations;
+  private final Syncs syncs;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            var thread = new Thread(task, "delayed replies");
+            thread.setDaemon(true);
+            return thread;
+          });
+  private final Consumer<Boolean> mounted;
+  private final ByteBuffer buffer = ByteBuffer.allocateDirect(FuseDevice.WRITE_MAX + Content.PAGE);
+
+  /**
+   * Creates a server that is not serving yet.
+   *
+   * @param mounted is called after the kernel's INIT request, with whether files can be
+   *     memory-mapped
+   */
+  Server(FuseDevice device, Volumes volumes, Consumer<Boolean> mounted) {
+    this.device = device;
+    this.volumes = volumes;
+    this.operations = new Operations(volumes);
+    this.syncs = new Syncs(volumes, timer, this::answerSync);
+    this.mounted = mounted;
+  }
+
+  Syncs syncs() {
+    return syncs;
+  }
+
+  private void answerSync(long unique, Reply reply, @Nullable Errno error) {
+    device.answer(error == null ? reply.finished(unique) : reply.failed(error, unique));
+  }
+
+  /** Serves until the file system is unmounted. */
+  void serve() {
+    for (var next = device.next(); next.isPresent(); next = device.next()) {
+      serve(next.get());
+    }
+  }
+
+  private void serve(Request request) {
+    synchronized (volumes) {
+      switch (request.opcode()) {
+        case Opcode.FORGET -> operations.forget(request);
+        case Opcode.BATCH_FORGET -> operations.forgetAll(request);
+        case Opcode.INTERRUPT -> syncs.interrupt(request.int64(0));
+        case Opcode.FSYNC, Opcode.FSYNCDIR -> guarded(request, this::sync);
+        case Opcode.WRITE -> guarded(request, this::write);
+        case Opcode.READ -> guarded(request, this::read);
+        default -> guarded(request, this::answer);
+      }
+    }
+    if (request.opcode() == Opcode.INIT) {
+      mounted.accept(FuseStructs.mapsFiles(request));
+    }
+  }
+
+  /** A handler that replies to a request, immediately or later. */
+  private interface Answering {
+    void answer(Request request, Reply reply) throws FileSystemException;
+  }
+
+  private void guarded(Request request, Answering answering) {
+    var reply = new Reply(buffer);
+    try {
+      answering.answer(request, reply);
+    } catch (FileSystemException failure) {
+      device.answer(reply.failed(failure.errno(), request.unique()));
+    } catch (RuntimeException bug) {
+      bug.printStackTrace();
+      device.answer(reply.failed(Errno.EIO, request.unique()));
+    }
+  }
+
+  private void answer(Request request, Reply reply) throws FileSystemException {
+    if (!onNames(request, reply) && !onFiles(request, reply)) {
+      // After ENOSYS, the kernel stops sending this kind of request.
+      throw new FileSystemException(Errno.ENOSYS);
+    }
+    device.answer(reply.finished(request.unique()));
+  }
+
+  private boolean onNames(Request request, Reply reply) throws FileSystemException {
+    switch (request.opcode()) {
+      case Opcode.LOOKUP -> operations.lookup(request, reply);
+      case Opcode.READLINK -> operations.readlink(request, reply);
+      case Opcode.SYMLINK -> operations.symlink(request, reply);
+      case Opcode.MKNOD -> operations.mknod(request, reply);
+      case Opcode.MKDIR -> operations.mkdir(request, reply);
+      case Opcode.CREATE -> operations.create(request, reply);
+      case Opcode.UNLINK -> operations.unlink(request);
+      case Opcode.RMDIR -> operations.rmdir(request);
+      case Opcode.RENAME -> operations.rename(request, 8);
+      case Opcode.RENAME2 -> operations.rename(request, 16);
+      case Opcode.LINK -> operations.link(request, reply);
+      case Opcode.OPENDIR -> operations.opendir(request, reply);
+      case Opcode.READDIR -> operations.readdir(request, reply);
+      case Opcode.RELEASEDIR -> operations.releasedir(request);
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean onFiles(Request request, Reply reply) throws FileSystemException {
+    switch (request.opcode()) {
+      case Opcode.INIT -> FuseStructs.init(reply, request.int32(12), request.int32(8));
+      case Opcode.DESTROY -> reply.skip(0);
+      case Opcode.GETATTR -> operations.getattr(request, reply);
+      case Opcode.SETATTR -> operations.setattr(request, reply);
+      case Opcode.STATFS -> operations.statfs(request, reply);
+      case Opcode.OPEN -> operations.open(request, reply);
+      case Opcode.RELEASE -> operations.release(request);
+      case Opcode.FALLOCATE -> operations.fallocate(request);
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void read(Request request, Reply reply) throws FileSystemException {
+    var file = volumes.inodes().file(request.node());
+    int length = Math.min(request.int32(16), FuseDevice.WRITE_MAX);
+    file.volume().read(file, request.int64(8), length, reply.payload());
+    var answer = reply.finished(request.unique());
+    long delay = file.volume().faults().nanosToRead(answer.remaining());
+    if (delay == 0) {
+      device.answer(answer);
+    } else {
+      var kept = ByteBuffer.allocate(answer.remaining()).put(answer).flip();
+      timer.schedule(() -> device.answer(kept), delay, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void write(Request request, Reply reply) throws FileSystemException {
+    var file = volumes.inodes().file(request.node());
+    int length = request.int32(16);
+    file.volume().write(file, request.int64(8), request.bytes(40, length));
+    if ((request.int32(32) & O_DSYNC) != 0) {
+      syncs.begin(request, file, Reply.ofBytes(8).int32(length).int32(0));
+    } else {
+      device.answer(reply.int32(length).int32(0).finished(request.unique()));
+    }
+  }
+
+  private void sync(Request request, Reply unused) throws FileSystemException {
+    syncs.begin(request, volumes.inodes().get(request.node()), Reply.ofBytes(0));
+  }
+
+  /** Returns an action that invalidates a file's mapped pages. Call it without holding the lock. */
+  LongConsumer dropCached() {
+    return id ->
+        device.answer(
+            Reply.ofBytes(24).int64(id).int64(0).int64(0).notification(NOTIFY_INVAL_INODE));
+  }
+}

@@ -1,0 +1,112 @@
+package dev.ordeal.harness.internal.links;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Network.Disturbance;
+import dev.ordeal.harness.cluster.Network.Imposed;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The active {@linkplain Disturbance.OfConnections connection faults} on one proxy server. Unlike
+ * toxics, they do not depend on each other, so the server keeps each under its own name.
+ */
+final class ProxyFaults {
+  private final ControlApi control;
+  private final OrdealApi api;
+  private final LinkProxies proxies;
+  private final List<Active> active = new ArrayList<>();
+  private long added;
+
+  ProxyFaults(ControlApi control, OrdealApi api, LinkProxies proxies) {
+    this.control = control;
+    this.api = api;
+    this.proxies = proxies;
+  }
+
+  /** Injects the fault into those of the links that have proxies on this server. */
+  synchronized Imposed impose(Set<Link> links, Disturbance.OfConnections fault) {
+    var byProxy = new LinkedHashMap<>(proxies.byName());
+    byProxy.values().retainAll(links);
+    if (byProxy.isEmpty()) {
+      return () -> {};
+    }
+    var body = encode(fault);
+    var names = new JsonArray();
+    byProxy.keySet().forEach(names::add);
+    body.add("proxies", names);
+    var one = new Active("/ordeal/faults/ordeal_" + ++added, byProxy);
+    active.add(one);
+    control.one("injecting a connection fault", () -> api.post(one.path, body));
+    return one;
+  }
+
+  private static JsonObject encode(Disturbance.OfConnections fault) {
+    var body = new JsonObject();
+    if (fault instanceof Disturbance.LosingResponses losing) {
+      body.addProperty("type", losing.silences() ? "lose_and_silence" : "lose_and_reset");
+      body.addProperty("probability", losing.probability());
+    } else if (fault instanceof Disturbance.FailingHttp failing) {
+      body.addProperty("type", failing.isProcessed() ? "http_after" : "http_before");
+      body.addProperty("probability", failing.probability());
+      body.addProperty("status", failing.status());
+    } else {
+      body.addProperty("type", "silence");
+    }
+    return body;
+  }
+
+  synchronized void heal() {
+    List.copyOf(active).forEach(Active::lift);
+  }
+
+  /** Forgets all faults, because their proxies are about to be deleted. */
+  synchronized void close() {
+    active.clear();
+  }
+
+  private final class Active implements Imposed {
+    private final String path;
+    private final Map<String, Link> byProxy;
+    private Map<Link, Long> affected = Map.of();
+
+    Active(String path, Map<String, Link> byProxy) {
+      this.path = path;
+      this.byProxy = byProxy;
+    }
+
+    @Override
+    public void lift() {
+      synchronized (ProxyFaults.this) {
+        if (active.contains(this)) {
+          affected = byLink(control.one("healing a connection fault", () -> api.delete(path)));
+          active.remove(this);
+        }
+      }
+    }
+
+    @Override
+    public Map<Link, Long> affected() {
+      synchronized (ProxyFaults.this) {
+        return active.contains(this)
+            ? byLink(control.one("querying a connection fault", () -> api.get(path)))
+            : affected;
+      }
+    }
+
+    private Map<Link, Long> byLink(JsonElement counts) {
+      var byLink = new LinkedHashMap<Link, Long>();
+      for (var count : counts.getAsJsonObject().entrySet()) {
+        var link = Objects.requireNonNull(byProxy.get(count.getKey()));
+        byLink.merge(link, count.getValue().getAsLong(), Long::sum);
+      }
+      return byLink;
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package dev.ordeal.harness.internal.links;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import dev.ordeal.harness.cluster.Traffic;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The traffic over the links' proxies, as reported by Ordeal's Toxiproxy server. Data from one node
+ * to another flows upstream on connections that the sender opened, and downstream on connections
+ * that the receiver opened.
+ */
+final class ProxyTraffic implements Traffic {
+  private static final String WHAT = "querying the traffic on the links";
+
+  private final ControlApi control;
+  private final OrdealApi api;
+  private final Map<String, Link> links;
+  private final Supplier<Set<Link>> direct;
+
+  /**
+   * Creates a view of the traffic over the given links.
+   *
+   * @param links the links, by the names of their proxies
+   * @param direct finds the pairs of nodes whose connections bypass the proxies
+   */
+  ProxyTraffic(
+      ControlApi control, OrdealApi api, Map<String, Link> links, Supplier<Set<Link>> direct) {
+    this.control = control;
+    this.api = api;
+    this.links = Map.copyOf(links);
+    this.direct = direct;
+  }
+
+  @Override
+  public Ear since(Duration ago) {
+    var from = time(ask(), "now").minus(ago);
+    return () -> heardSince(from);
+  }
+
+  @Override
+  public Set<Link> ever() {
+    return heardSince(Instant.MIN);
+  }
+
+  @Override
+  public boolean isAvoidable() {
+    return true;
+  }
+
+  @Override
+  public Set<Link> pastTheNetwork() {
+    return direct.get();
+  }
+
+  @Override
+  public Map<Link, List<Duration>> unanswered() {
+    var answer = ask();
+    var ages = new HashMap<Link, List<Duration>>();
+    for (JsonElement one : answer.getAsJsonArray("proxies")) {
+      var use = one.getAsJsonObject();
+      var link = links.get(use.get("proxy").getAsString());
+      if (link != null && use.has("unanswered")) {
+        for (JsonElement since : use.getAsJsonArray("unanswered")) {
+          ages.computeIfAbsent(link, any -> new ArrayList<>())
+              .add(Duration.between(Instant.parse(since.getAsString()), time(answer, "now")));
+        }
+      }
+    }
+    return ages;
+  }
+
+  @Override
+  public Map<Link, Long> requests() {
+    var counts = new LinkedHashMap<Link, Long>();
+    for (JsonElement one : ask().getAsJsonArray("proxies")) {
+      var use = one.getAsJsonObject();
+      var link = links.get(use.get("proxy").getAsString());
+      if (link != null) {
+        counts.merge(link, use.get("requests").getAsLong(), Long::sum);
+      }
+    }
+    return counts;
+  }
+
+  private JsonObject ask() {
+    return control.one(WHAT, () -> api.get("/ordeal/traffic")).getAsJsonObject();
+  }
+
+  private Set<Link> heardSince(Instant from) {
+    var heard = new LinkedHashSet<Link>();
+    for (JsonElement one : ask().getAsJsonArray("proxies")) {
+      var use = one.getAsJsonObject();
+      var link = links.get(use.get("proxy").getAsString());
+      if (link != null) {
+        addIf(heard, link, time(use, "upstream").isAfter(from));
+        addIf(heard, new Link(link.to(), link.from()), time(use, "downstream").isAfter(from));
+      }
+    }
+    return heard;
+  }
+
+  private static void addIf(Set<Link> heard, Link link, boolean isHeard) {
+    if (isHeard) {
+      heard.add(link);
+    }
+  }
+
+  private static Instant time(JsonObject use, String key) {
+    return use.has(key) && !use.get(key).isJsonNull()
+        ? Instant.parse(use.get(key).getAsString())
+        : Instant.MIN;
+  }
+
+  Map<Link, Instant> lastData(boolean isOfOpener) {
+    String stream = isOfOpener ? "upstream" : "downstream";
+    var times = new HashMap<Link, Instant>();
+    for (JsonElement one : ask().getAsJsonArray("proxies")) {
+      var link = links.get(one.getAsJsonObject().get("proxy").getAsString());
+      var time = time(one.getAsJsonObject(), stream);
+      if (link != null && time.isAfter(times.getOrDefault(link, Instant.MIN))) {
+        times.put(link, time);
+      }
+    }
+    return times;
+  }
+
+  /** Tells the server that connections from exactly these source ports are probes. */
+  void probesComeFrom(Collection<Integer> ports) {
+    var array = new JsonArray();
+    ports.forEach(array::add);
+    control.one("announcing probes", () -> api.post("/ordeal/probes", array));
+  }
+}
