@@ -58,6 +58,7 @@ final class Tally {
     return updates.stream()
         .filter(update -> !update.operation.isFailed())
         .filter(update -> !update.operation.isBefore(read) || !update.operation.isBefore(other))
+        .filter(update -> !read.isBefore(update.operation) || !other.isBefore(update.operation))
         .mapToLong(update -> Math.abs(update.amount))
         .sum();
   }

@@ -66,6 +66,23 @@ class CountingTest {
   }
 
   @Test
+  void an_update_after_two_reads_does_not_explain_their_difference() {
+    var history =
+        counted(
+            "nemesis invoke heal {clients [n1 n2] recovery-ms 9000}",
+            "nemesis info heal",
+            "p1 invoke read",
+            "p1 ok read 0",
+            "p2 invoke read",
+            "p2 ok read 1",
+            "p1 invoke increment",
+            "p1 ok increment");
+
+    assertThat(exact.check(history).counts())
+        .containsOnlyKeys("lost-increment", "divergent-replicas");
+  }
+
+  @Test
   void copies_that_differ_in_the_end_disagree() {
     var history =
         counted(
