@@ -1,8 +1,10 @@
 package dev.ordeal.checkers.verdict.internal.shared;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Gap.Category;
+import dev.ordeal.checkers.Gap.Cause;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
@@ -35,6 +37,15 @@ public final class VerdictPolicy {
       InExploration exploration) {}
 
   private static final Set<String> LIVENESS = Set.of("no-progress", "stalled-effect", "no-leader");
+
+  private static final Set<Cause> LACK_OF_TIME =
+      Set.of(
+          Cause.NO_SUCCESS,
+          Cause.HARDLY_EXERCISED,
+          Cause.FAULT_NOT_APPLIED,
+          Cause.FAULT_UNCONFIRMED,
+          Cause.NO_TARGET,
+          Cause.TARGET_DOWN);
 
   private VerdictPolicy() {}
 
@@ -85,6 +96,16 @@ public final class VerdictPolicy {
             && !FinalHeal.isFollowedByOutage(timeline.history());
     return outcome(verdict) == Validity.VALID
         || (hasBegun && hasServed && allows(verdict, Row::showsNoViolation));
+  }
+
+  /**
+   * Returns whether a longer main phase may supply the evidence that a run lacks so far. A trigger
+   * may never fire, and so is not awaited.
+   */
+  public static boolean needsMoreLoad(Evidence soFar) {
+    var causes = soFar.causes().stream().map(Gap::cause).toList();
+    return causes.stream().anyMatch(LACK_OF_TIME::contains)
+        && !causes.contains(Cause.TRIGGER_NOT_FIRED);
   }
 
   /** Returns how an exploration treats a run whose most serious finding is this one. */

@@ -12,6 +12,11 @@ final class CpuShare {
 
   private CpuShare() {}
 
+  /** Returns whether the machine is busy now. */
+  static boolean isBusy() {
+    return slowdown() >= BUSY;
+  }
+
   /** Returns a timeout, multiplied by the slowdown if the machine is busy now. */
   static Duration stretched(Duration timeout) {
     double factor = slowdown();

@@ -142,7 +142,8 @@ final class Driver {
         nemesis.connect(interpreter.signals());
         // Heal before waiting for operations in flight: no fault may outlast the trial's time.
         FinalHeal heal = finalHeal();
-        interpreter.run(Generators.sequence(main(), Healing.whole(heal.input())));
+        Generator main = new MainPhase(settings, cluster, history).generator();
+        interpreter.run(Generators.sequence(main, Healing.whole(heal.input())));
         requireHealed();
         runFinalPhase(heal, interpreter);
       } catch (InterruptedException interrupt) {
@@ -225,21 +226,6 @@ final class Driver {
   private Client.Connector connector() {
     var connector = settings.workload().connector();
     return connector instanceof RunConnector shared ? shared.forRun() : connector;
-  }
-
-  private Generator main() {
-    var load = settings.load().applyTo(settings.workload().generator()).onClients();
-    var faults =
-        new IgnoringObservers(settings.faults().schedule(cluster, settings.time()))
-            .onNemesisHearingAll();
-    var work =
-        settings.faults().endsTrial()
-            ? new UntilFaultsEnd(faults, load, false)
-            : Generators.any(load, faults);
-    boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
-    return isReal && !settings.faults().kinds().isEmpty()
-        ? new TimeFromFirstSuccess(work, settings.time())
-        : work.timeLimit(settings.time());
   }
 
   private FinalHeal finalHeal() {

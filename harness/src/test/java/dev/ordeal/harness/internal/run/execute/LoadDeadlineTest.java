@@ -9,13 +9,17 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class TimeFromFirstSuccessTest {
+class LoadDeadlineTest {
   private static final Op READ = Op.invoke("read").withProcess(0);
 
-  private final Generator work =
-      new TimeFromFirstSuccess(Generators.invoke("read").repeat(), ofSeconds(10));
+  private boolean isBehind;
+  private final LoadDeadline deadline =
+      new LoadDeadline(ofSeconds(10), () -> CompletableFuture.completedFuture(isBehind));
+  private final Generator work = deadline.limit(Generators.invoke("read").repeat());
 
   @Test
   void failures_do_not_extend_the_time() {
@@ -47,6 +51,35 @@ class TimeFromFirstSuccessTest {
     assertThat(open.next(at(20))).isInstanceOf(Generator.Exhausted.class);
     assertThat(open.update(at(12), agenda(false)).next(at(12)))
         .isInstanceOf(Generator.Exhausted.class);
+  }
+
+  @Test
+  void a_run_that_is_behind_continues_until_it_has_caught_up() {
+    isBehind = true;
+    assertThat(work.next(at(10))).isInstanceOf(Generator.Emit.class);
+
+    isBehind = false;
+    assertThat(work.next(at(14))).isInstanceOf(Generator.Emit.class);
+    assertThat(work.next(at(15))).isInstanceOf(Generator.Exhausted.class);
+  }
+
+  @Test
+  void a_run_that_stays_behind_ends_after_four_times_its_time() {
+    isBehind = true;
+
+    assertThat(
+            IntStream.range(0, 99)
+                .filter(second -> work.next(at(second)) instanceof Generator.Exhausted)
+                .findFirst())
+        .hasValue(40);
+  }
+
+  @Test
+  void a_run_whose_plan_has_ended_is_not_extended() {
+    isBehind = true;
+    var unused = deadline.watch(Generators.nothing()).next(at(5));
+
+    assertThat(work.next(at(10))).isInstanceOf(Generator.Exhausted.class);
   }
 
   private static Op agenda(boolean isOpen) {

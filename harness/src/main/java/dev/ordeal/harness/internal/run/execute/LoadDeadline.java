@@ -1,0 +1,143 @@
+package dev.ordeal.harness.internal.run.execute;
+
+import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
+import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends the main phase of a trial on real nodes. Its time counts from the first successful
+ * operation, so that a slow start does not use it up. The phase lasts longer for two reasons:
+ *
+ * <ul>
+ *   <li>A plan has not finished the faults that it announced: up to twice the time.
+ *   <li>The plan still runs, and a review finds that the run is behind: up to four times the time.
+ * </ul>
+ */
+final class LoadDeadline {
+  private static final int CAP = 4;
+
+  /** How long before the deadline the review begins, so that it delays no operation or heal. */
+  private static final long LEAD = Duration.ofSeconds(1).toNanos();
+
+  private final long time;
+  private final Supplier<CompletableFuture<Boolean>> isBehind;
+  private @Nullable CompletableFuture<Boolean> review;
+  private long start;
+  private long granted;
+  private int openAgendas;
+  private boolean hasSucceeded;
+  private boolean hasPlanEnded;
+
+  /**
+   * Prepares one main phase.
+   *
+   * @param isBehind begins a review of the run so far
+   */
+  LoadDeadline(Duration time, Supplier<CompletableFuture<Boolean>> isBehind) {
+    this.time = time.toNanos();
+    this.granted = this.time;
+    this.isBehind = isBehind;
+  }
+
+  /** Returns the same schedule of faults, whose end this deadline notices. */
+  Generator watch(Generator faults) {
+    return new Watched(faults);
+  }
+
+  /** Returns a generator that runs the given one until the deadline. */
+  Generator limit(Generator work) {
+    return new Limited(work);
+  }
+
+  private long end() {
+    return start + (hasSucceeded && openAgendas > 0 ? Math.max(granted, 2 * time) : granted);
+  }
+
+  private long reviewAt() {
+    return end() - Math.min(LEAD, time / 10);
+  }
+
+  /** Returns whether an instant is before the deadline, which is first moved if need be. */
+  private boolean admits(long now) {
+    if (now < reviewAt()) {
+      review = null;
+    } else if (!hasPlanEnded && (now - start) / CAP < time) {
+      review = review == null ? isBehind.get() : review;
+      if (now >= end() && review.join()) {
+        granted = Math.min(now - start + time / 2, CAP * time);
+        review = null;
+      }
+    }
+    return now < end();
+  }
+
+  private void record(Op event, long now) {
+    if (!hasSucceeded && event.type() == Op.Type.OK && !Observers.isObservation(event.f())) {
+      hasSucceeded = true;
+      start = now;
+      granted = time;
+    } else if (event.isNemesis()
+        && event.type().completes()
+        && event.f().equals(PlanMarks.AGENDA)
+        && event.value() instanceof Map<?, ?> mark
+        && mark.get(PlanMarks.OPEN) instanceof Boolean isOpen) {
+      openAgendas += isOpen ? 1 : -1;
+    }
+  }
+
+  private final class Watched implements Generator {
+    private final Generator faults;
+
+    Watched(Generator faults) {
+      this.faults = faults;
+    }
+
+    @Override
+    public Next next(Context context) {
+      Next next = faults.next(context);
+      hasPlanEnded = next instanceof Exhausted;
+      return next.withRest(Watched::new);
+    }
+
+    @Override
+    public Generator update(Context context, Op event) {
+      return new Watched(faults.update(context, event));
+    }
+  }
+
+  private final class Limited implements Generator {
+    private final Generator work;
+
+    Limited(Generator work) {
+      this.work = work;
+    }
+
+    @Override
+    public Next next(Context context) {
+      if (!admits(context.time())) {
+        return new Exhausted();
+      }
+      long wake = context.time() < reviewAt() ? reviewAt() : end();
+      Next next = work.next(context).withRest(Limited::new);
+      if (next instanceof Pending pending) {
+        return new Pending(Math.min(pending.wake(), wake), pending.rest());
+      }
+      return next instanceof Emit emit && emit.op().time() >= end()
+          ? new Pending(wake, this)
+          : next;
+    }
+
+    @Override
+    public Generator update(Context context, Op event) {
+      record(event, context.time());
+      return new Limited(work.update(context, event));
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dev.ordeal.harness.internal.run.execute;
+
+import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
+import dev.ordeal.harness.cluster.Cluster;
+import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
+import dev.ordeal.history.History;
+import dev.ordeal.history.HistoryBuilder;
+import java.util.concurrent.CompletableFuture;
+
+/** The phase in which the load and the faults run together. */
+record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history) {
+  Generator generator() {
+    var load = settings.load().applyTo(settings.workload().generator()).onClients();
+    var deadline = new LoadDeadline(settings.time(), this::isBehind);
+    var faults =
+        new IgnoringObservers(deadline.watch(settings.faults().schedule(cluster, settings.time())))
+            .onNemesisHearingAll();
+    var work =
+        settings.faults().endsTrial()
+            ? new UntilFaultsEnd(faults, load, false)
+            : Generators.any(load, faults);
+    boolean isReal = cluster.capability(VirtualTime.class).isEmpty();
+    return isReal && !settings.faults().kinds().isEmpty()
+        ? deadline.limit(work)
+        : work.timeLimit(settings.time());
+  }
+
+  /** Finds out in the background whether a busy machine has left the run short of evidence. */
+  private CompletableFuture<Boolean> isBehind() {
+    History soFar = history.build();
+    return CompletableFuture.supplyAsync(
+        () ->
+            VerdictPolicy.needsMoreLoad(
+                    EvidenceOf.history(
+                        soFar, settings.faults().kinds(), settings.workload().expected()))
+                && CpuShare.isBusy(),
+        task -> new Thread(task, "ordeal-review").start());
+  }
+}
