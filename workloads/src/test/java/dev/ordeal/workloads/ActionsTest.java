@@ -183,6 +183,7 @@ class ActionsTest {
   void a_broken_observer_ends_the_run_before_the_first_action() {
     assertEndsAtOnce(sql.ids("select id from shipmnts"), "shipmnts never succeeded", "not found");
     assertEndsAtOnce(sql.ids("select * from stock"), "must return one column");
+    assertEndsAtOnce(sql.ids("select distinct 1"), "cannot show duplicates", "DISTINCT");
     assertEndsAtOnce(node -> null, "effect never succeeded", "returned null");
   }
 

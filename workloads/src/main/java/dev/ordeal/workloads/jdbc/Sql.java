@@ -9,6 +9,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +28,8 @@ public final class Sql {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^}]*)}");
   private static final Pattern ADDRESS =
       Pattern.compile("([^.]+)(?:\\.([^.]+))?\\.(address|host|port)");
+  private static final Pattern DISTINCT =
+      Pattern.compile("(?i)\\s*select\\s+distinct\\b(?!\\s+on\\b)");
   private static final Pattern TABLE = Pattern.compile("(?i)\\bfrom\\s+[\"`]?([\\w.]+)");
 
   /** Frees the connection of an observation that was abandoned, as when a lock blocks it. */
@@ -128,7 +131,10 @@ public final class Sql {
           Statement statement = connection.createStatement()) {
         statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
         try (ResultSet rows = statement.executeQuery(text)) {
-          return read(rows);
+          // An effect that must show duplicates rejects a set.
+          return isOfIds && DISTINCT.matcher(text).lookingAt()
+              ? new LinkedHashSet<>(read(rows))
+              : read(rows);
         }
       }
     }

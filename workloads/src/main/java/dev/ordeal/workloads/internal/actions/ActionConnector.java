@@ -94,7 +94,7 @@ public record ActionConnector(
         && declared.rule() != Rule.AT_LEAST_ONCE) {
       throw new IllegalStateException(
           "the observer returned a Set, which cannot show duplicates. Return a List with the id"
-              + " once for each occurrence");
+              + " once for each occurrence, and use no DISTINCT");
     }
     // Unlike iteration, toArray is atomic for synchronized collections.
     Stream<@Nullable Object> items = Arrays.stream(result.toArray());
