@@ -1,7 +1,6 @@
 package dev.ordeal.nemesis;
 
 import dev.ordeal.checkers.Obligation;
-import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.cluster.Cluster;
@@ -279,8 +278,6 @@ public sealed interface Plan extends FaultPlan
 
   @Override
   default List<Obligation> obligations() {
-    return PlanParts.all(this).anyMatch(Sweep.class::isInstance)
-        ? List.of(Obligation.open(Obligation.Kind.SWEEP, PointTable.MARK))
-        : List.of();
+    return PlanParts.obligations(this);
   }
 }

@@ -12,6 +12,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.harness.Run;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -104,6 +106,19 @@ class SabotageTest {
             .filter(fault -> !names.contains(fault.inject()))
             .filter(fault -> !ELSEWHERE.containsKey(fault.inject()));
     return Stream.concat(TOGETHER.stream(), others).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      value = {
+        "kill n1, once for 1 s; and kill n2, once for 1 s after 900 s ! fault-not-applied:kill n2",
+        "timeline [at 0 s: kill n1, for 1 s at 900 s: kill n2, for 1 s] ! fault-not-applied:kill #2"
+      })
+  void one_fault_does_not_stand_in_for_another_of_its_kind(String plan, String code) {
+    Run run = run(healthy(), Plan.parse(plan), 1);
+
+    assertThat(run.verdict().evidence().causes()).extracting(Gap::code).containsExactly(code);
   }
 
   @ParameterizedTest

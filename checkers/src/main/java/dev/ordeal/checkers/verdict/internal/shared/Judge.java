@@ -10,6 +10,7 @@ import dev.ordeal.checkers.internal.NodeAnomalies;
 import dev.ordeal.checkers.internal.NodeAssertions;
 import dev.ordeal.checkers.internal.evidence.Holders;
 import dev.ordeal.checkers.internal.evidence.LinkRule;
+import dev.ordeal.checkers.internal.evidence.PlanRule;
 import dev.ordeal.checkers.internal.evidence.RunEvidence;
 import dev.ordeal.checkers.internal.evidence.SweepRule;
 import dev.ordeal.checkers.internal.evidence.UnaskedNodes;
@@ -27,6 +28,7 @@ public final class Judge {
   private static final List<Function<RunFacts, Evidence>> COVERAGE =
       List.of(
           RunEvidence::planned,
+          PlanRule::check,
           LinkRule::check,
           SweepRule::check,
           UnaskedNodes::check,

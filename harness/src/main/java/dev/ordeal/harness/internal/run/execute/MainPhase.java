@@ -1,6 +1,10 @@
 package dev.ordeal.harness.internal.run.execute;
 
-import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
+import dev.ordeal.checkers.facts.internal.shared.RunFacts;
+import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.verdict.internal.shared.Judge;
 import dev.ordeal.checkers.verdict.internal.shared.VerdictPolicy;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
@@ -9,6 +13,10 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The phase in which the load and the faults run together. */
@@ -33,11 +41,20 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
   private CompletableFuture<Boolean> isBehind() {
     History soFar = history.build();
     return CompletableFuture.supplyAsync(
-        () ->
-            VerdictPolicy.needsMoreLoad(
-                    EvidenceOf.history(
-                        soFar, settings.faults().kinds(), settings.workload().expected()))
-                && CpuShare.isBusy(),
+        () -> VerdictPolicy.needsMoreLoad(coverage(soFar)) && CpuShare.isBusy(),
         task -> new Thread(task, "ordeal-review").start());
+  }
+
+  private Evidence coverage(History soFar) {
+    var planned =
+        new RecordedFacts(
+            settings.faults().obligations(), List.of(), List.of(), Map.of(), Optional.empty());
+    return Judge.coverage(
+        new RunFacts(
+            FaultTimeline.of(soFar, settings.faults().kinds()),
+            settings.workload().expected(),
+            List.of(),
+            Duration.ZERO,
+            planned));
   }
 }
