@@ -28,6 +28,8 @@ public final class Forwarder {
     BYPASSES,
     /** Like {@link #BYPASSES}, but at the ledger's second port. */
     BYPASSES_TO_SECOND_PORT,
+    /** Bypasses the link only for one id in ten. */
+    RARELY,
     /** Looks the advertised port up only once a second, instead of for each id. */
     CACHES_PORT,
     /** Keeps ids in memory, and adds them in one request every 3 s. */
@@ -99,7 +101,7 @@ public final class Forwarder {
 
   private boolean send(String id) {
     try {
-      call(port(), "add " + id);
+      call(traits.contains(Trait.RARELY) && !id.endsWith("0") ? link : port(), "add " + id);
       return true;
     } catch (IOException failure) {
       return traits.contains(Trait.LOSSY);

@@ -53,6 +53,18 @@ class LinkObligationsTrial {
   }
 
   @Test
+  void a_small_share_of_the_traffic_may_not_bypass_the_link(Trial trial) {
+    Run run =
+        Forwarders.trial(trial, Trait.BYPASSES, Trait.RARELY, Trait.NO_POOL)
+            .faults(Plan.parse("lose-responses app->ledger 0.3, 2 s of every 5 s"))
+            .time(ofSeconds(15))
+            .run();
+
+    assertThat(codes(run))
+        .containsAnyOf("link-bypassed:app->ledger", "link-unverified:app->ledger");
+  }
+
+  @Test
   void a_connection_for_each_request_meets_every_fault_beside_a_direct_observer(Trial trial) {
     var orders =
         Forwarders.orders()

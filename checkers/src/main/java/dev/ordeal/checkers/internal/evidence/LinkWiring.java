@@ -17,17 +17,23 @@ import java.util.Optional;
  *
  * @param successes the successful operations of the load
  * @param observations the calls of observers, each of which may open a direct connection
+ * @param steps the operations of the nemesis, each of which may check a node directly
  */
-record LinkWiring(LinkFacts links, long successes, long observations) {
+record LinkWiring(LinkFacts links, long successes, long observations, long steps) {
+  /** So few direct connections may be those of a setup hook. */
+  private static final int FEW = 10;
+
   static LinkWiring of(LinkFacts links, History history) {
     long successes = 0;
     long observations = 0;
+    long steps = 0;
     for (int at = 0; at < history.size() && !links.uses().isEmpty(); at++) {
       successes += history.type(at) == Op.Type.OK && Observers.isLoad(history, at) ? 1 : 0;
       observations +=
           history.type(at) == Op.Type.INVOKE && Observers.isObservation(history.f(at)) ? 1 : 0;
+      steps += history.type(at) == Op.Type.INVOKE && history.process(at) == Op.NEMESIS ? 1 : 0;
     }
-    return new LinkWiring(links, successes, observations);
+    return new LinkWiring(links, successes, observations, steps);
   }
 
   /**
@@ -114,7 +120,8 @@ record LinkWiring(LinkFacts links, long successes, long observations) {
 
   /**
    * A direct connection of unknown owner may be an observer's. It is doubtful if there is one for
-   * most operations, or if it lasts while most operations send nothing through the proxies.
+   * most operations, if they recur while no observer runs, or if it lasts while most operations
+   * send nothing through the proxies.
    */
   private boolean isDoubtful(LinkUse use, long requests) {
     boolean isSparse = 2 * requests < successes;
@@ -125,13 +132,14 @@ record LinkWiring(LinkFacts links, long successes, long observations) {
   }
 
   private boolean hasStrays(LinkUse use) {
-    return successes > 0 && 2 * (use.strays() - observations) > successes;
+    return (successes > 0 && 2 * (use.strays() - observations) > successes)
+        || use.unexplained() > Math.max(FEW, steps);
   }
 
   private String doubt(LinkUse use, long requests) {
     String direct =
         hasStrays(use)
-            ? use.strays() + " short connections went"
+            ? Math.max(use.strays(), use.unexplained()) + " short connections went"
             : "the test's JVM stayed connected";
     return ("the proxies carried %d requests for %d operations, while %s directly to %s. Does it"
             + " advertise its own address? If only test code connects directly, waive this")

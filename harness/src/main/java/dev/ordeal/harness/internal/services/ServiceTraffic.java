@@ -7,9 +7,8 @@ import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.sockets.SocketSample;
-import java.net.InetSocketAddress;
+import dev.ordeal.toxiproxy.internal.shared.UpstreamPorts;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,21 +63,8 @@ record ServiceTraffic(ClusterParts parts, Traffic proxied) implements Traffic, P
   }
 
   @Override
-  public Map<InetSocketAddress, String> entrances() {
-    var entrances = new HashMap<InetSocketAddress, String>();
-    for (Link link : requests().keySet()) {
-      if (!isContainer(link.to()) && !isContainer(Topology.proxySide(link.from(), link.to()))) {
-        for (String port : parts.topology().of(link.to()).ports()) {
-          var proxy = parts.wiring().entrance(link.from(), link.to(), port);
-          entrances.put(new InetSocketAddress(proxy.host(), proxy.port()), link.to());
-        }
-      }
-    }
-    return entrances;
-  }
-
-  private boolean isContainer(String node) {
-    return parts.topology().of(node).kind() == Runner.Kind.CONTAINERS;
+  public boolean isOfProxy(int clientPort, int serverPort) {
+    return UpstreamPorts.contains(clientPort, serverPort);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.ordeal.harness.internal.sockets;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
-import java.net.InetSocketAddress;
 import java.util.Map;
 
 /** The capability of a cluster whose links are proxies, which its nodes could bypass. */
@@ -12,8 +11,8 @@ public interface ProxiedLinks {
   /** Returns how often the sender of each proxied link has connected or sent data so far. */
   Map<Link, Long> requests();
 
-  /** Returns the addresses of the proxies in this JVM that connect to a node directly. */
-  Map<InetSocketAddress, String> entrances();
+  /** Returns whether a proxy in this JVM opened the connection between two ports. */
+  boolean isOfProxy(int clientPort, int serverPort);
 
   /** Returns how often probes, tunnels and test code have requested a node's direct address. */
   long lookups(String node);

@@ -5,6 +5,8 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.sockets.NodeSockets.View;
 import dev.ordeal.harness.internal.sockets.SocketSample.Connection;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.Observers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Samples the sockets of a cluster throughout a run, to find connections that bypass its links. */
 public final class SocketWatch implements AutoCloseable {
@@ -32,6 +35,9 @@ public final class SocketWatch implements AutoCloseable {
   private final Set<Connection> closedBefore = new HashSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread = new Thread(this::watch, "ordeal-sockets");
+  private final AtomicLong observationsBegun = new AtomicLong();
+  private final AtomicLong observationsEnded = new AtomicLong();
+  private long endedBeforeLastSample;
   private Set<String> opening = Set.of();
   private Map<String, Long> lastStrays = Map.of();
   private int samples;
@@ -41,6 +47,7 @@ public final class SocketWatch implements AutoCloseable {
     private final SortedSet<Integer> directPorts = new TreeSet<>();
     private long earlierRequests;
     private long strays;
+    private long unexplained;
     private int readSamples;
     private int heldSamples;
   }
@@ -58,6 +65,13 @@ public final class SocketWatch implements AutoCloseable {
     watch.thread.setDaemon(true);
     watch.thread.start();
     return watch;
+  }
+
+  /** Takes note of an event of the run, because observers connect to nodes directly. */
+  public void record(Op event) {
+    if (Observers.isObservation(event.f())) {
+      (event.type().completes() ? observationsEnded : observationsBegun).incrementAndGet();
+    }
   }
 
   private Tally tally(Link link) {
@@ -87,8 +101,10 @@ public final class SocketWatch implements AutoCloseable {
   private Optional<SocketSample> sample() {
     samples++;
     try {
+      long ended = observationsEnded.get();
       var sample = links.sample();
-      add(sample);
+      add(sample, observationsBegun.get() - endedBeforeLastSample);
+      endedBeforeLastSample = ended;
       return Optional.of(sample);
     } catch (RuntimeException failure) {
       System.getLogger(SocketWatch.class.getName())
@@ -97,7 +113,7 @@ public final class SocketWatch implements AutoCloseable {
     }
   }
 
-  private void add(SocketSample sample) {
+  private void add(SocketSample sample, long observations) {
     boolean isFirst = lastStrays.isEmpty();
     if (isFirst) {
       closedBefore.addAll(sample.direct(socket -> socket.key() == 0).keySet());
@@ -116,7 +132,10 @@ public final class SocketWatch implements AutoCloseable {
           tally.heldSamples +=
               view == View.TEST_JVM && held.getOrDefault(link.to(), 0L) > 0 ? 1 : 0;
           if (!isFirst && (view == View.TEST_JVM || opening.contains(link.from()))) {
-            tally.strays += lastStrays.getOrDefault(link.to(), 0L);
+            long added = lastStrays.getOrDefault(link.to(), 0L);
+            tally.strays += added;
+            // An observer that looked up another node does not explain connections to this one.
+            tally.unexplained += observations <= strays.lookupsExcept(link.to()) ? added : 0;
           }
         });
   }
@@ -165,6 +184,7 @@ public final class SocketWatch implements AutoCloseable {
                       count - tally.earlierRequests,
                       List.copyOf(tally.directPorts),
                       Math.max(0, tally.strays),
+                      Math.max(0, tally.unexplained),
                       2 * tally.heldSamples >= samples,
                       2 * tally.readSamples < samples));
             });

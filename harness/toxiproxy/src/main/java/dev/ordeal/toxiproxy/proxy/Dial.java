@@ -1,5 +1,6 @@
 package dev.ordeal.toxiproxy.proxy;
 
+import dev.ordeal.toxiproxy.internal.shared.UpstreamPorts;
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import dev.ordeal.toxiproxy.loop.ReadyHandler;
 import dev.ordeal.toxiproxy.loop.Timer;
@@ -93,6 +94,7 @@ final class Dial implements ReadyHandler {
     channel = next;
     Peer.configure(next, address);
     boolean done = next.connect(new InetSocketAddress(address, port));
+    UpstreamPorts.add(next.socket().getLocalPort(), port);
     SelectionKey key = loop.register(next, done ? 0 : SelectionKey.OP_CONNECT, this);
     if (done) {
       succeed(next, key);

@@ -11,6 +11,7 @@ import java.util.TreeMap;
  * @param requests how often it connected to the proxy or sent data to it
  * @param directPorts the receiver's ports to which it connected past the proxy
  * @param strays the closed direct connections to the receiver that it may have owned
+ * @param unexplained those of them that were closed while no observer can have used the receiver
  * @param isHeldDirectly whether it runs in the test's JVM, and that JVM had a direct connection to
  *     the receiver for most of the run
  * @param isHidden whether its sockets were unreadable for most of the run
@@ -21,6 +22,7 @@ public record LinkUse(
     long requests,
     List<Integer> directPorts,
     long strays,
+    long unexplained,
     boolean isHeldDirectly,
     boolean isHidden) {
   /** Returns whether the sender called the receiver, through the proxy or past it. */
@@ -41,6 +43,8 @@ public record LinkUse(
             directPorts.stream().map(Long::valueOf).toList(),
             "strays",
             strays,
+            "unexplained",
+            unexplained,
             "held-directly",
             isHeldDirectly,
             "hidden",
@@ -54,6 +58,7 @@ public record LinkUse(
         fields.number("requests"),
         fields.texts("direct-ports").stream().map(Integer::valueOf).toList(),
         fields.number("strays"),
+        fields.number("unexplained"),
         fields.flag("held-directly"),
         fields.flag("hidden"));
   }

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,7 @@ final class Driver {
     this.nodes = new NodeWatch(settings, cluster);
   }
 
-  void drive() throws InterruptedException {
+  void drive(Consumer<Op> listener) throws InterruptedException {
     nemesis.requireSupport(cluster);
     nodes.requireKnown(cluster.nodes());
     nodes.begin();
@@ -83,7 +84,7 @@ final class Driver {
     try (nodes;
         injections;
         Journal opened = journal = output.journal().orElse(null);
-        Interpreter interpreter = used = interpreter(opened);
+        Interpreter interpreter = used = interpreter(opened, listener);
         var line = ProgressLine.of(settings, interpreter::progress)) {
       if (output.showsProgress()) {
         line.start();
@@ -202,7 +203,7 @@ final class Driver {
     return all;
   }
 
-  private Interpreter interpreter(@Nullable Journal journal) {
+  private Interpreter interpreter(@Nullable Journal journal, Consumer<Op> listener) {
     began = System.nanoTime();
     cluster.capability(Tracing.class).ifPresent(tracing -> tracing.begin(history::size));
     var setup =
@@ -214,7 +215,7 @@ final class Driver {
                 new Recorder(
                     journal,
                     history,
-                    this::checkProgress,
+                    listener.andThen(any -> checkProgress()),
                     settings.workload().checker().vocabulary().listen()))
             .withNemesis(new Injector());
     return cluster

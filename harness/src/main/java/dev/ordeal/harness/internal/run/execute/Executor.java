@@ -50,7 +50,7 @@ public final class Executor {
       if (cluster.capability(VirtualTime.class).isEmpty()) {
         output.markStart();
       }
-      driver.drive();
+      driver.drive(links::record);
       facts = measured(facts, links);
     } catch (Throwable thrown) {
       failure = driver.explained(thrown);

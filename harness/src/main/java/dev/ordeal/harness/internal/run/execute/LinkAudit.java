@@ -12,6 +12,7 @@ import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.sockets.SocketWatch;
+import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -71,6 +72,11 @@ final class LinkAudit implements AutoCloseable {
         : List.of();
   }
 
+  /** Takes note of an event of the run. */
+  void record(Op event) {
+    watch.ifPresent(sockets -> sockets.record(event));
+  }
+
   /** Returns how long a node may wait on a silenced connection, and so how long the audit waits. */
   Duration timeLimit() {
     return settings.hasDeadline() ? settings.recovery() : LONGEST_TIMEOUT;
@@ -99,7 +105,8 @@ final class LinkAudit implements AutoCloseable {
         .requests()
         .forEach(
             (link, count) ->
-                uses.add(new LinkUse(link.from(), link.to(), count, List.of(), 0, false, false)));
+                uses.add(
+                    new LinkUse(link.from(), link.to(), count, List.of(), 0, 0, false, false)));
     return uses;
   }
 

@@ -7,6 +7,7 @@ import dev.ordeal.harness.interpreter.OpLog;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.Journal;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Recorder implements OpLog {
   private final @Nullable Journal journal;
   private final HistoryBuilder history;
-  private final Runnable check;
+  private final Consumer<Op> check;
   private final LiveReader listener;
   private boolean isUnderstood = true;
 
@@ -27,7 +28,8 @@ final class Recorder implements OpLog {
    * @param journal null if the run is not stored
    * @param check runs before each op is recorded, and may abort the trial by throwing
    */
-  Recorder(@Nullable Journal journal, HistoryBuilder history, Runnable check, LiveReader listener) {
+  Recorder(
+      @Nullable Journal journal, HistoryBuilder history, Consumer<Op> check, LiveReader listener) {
     this.journal = journal;
     this.history = history;
     this.check = check;
@@ -36,7 +38,7 @@ final class Recorder implements OpLog {
 
   @Override
   public void add(Op op) {
-    check.run();
+    check.accept(op);
     if (journal != null) {
       journal.add(op);
     }

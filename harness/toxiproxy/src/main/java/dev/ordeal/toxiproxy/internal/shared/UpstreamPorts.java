@@ -1,0 +1,35 @@
+package dev.ordeal.toxiproxy.internal.shared;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Remembers the connections that the proxies of this JVM have opened, because the kernel does not
+ * record who owned a closed connection.
+ */
+public final class UpstreamPorts {
+  private static final int MOST = 1 << 15;
+
+  /** Both ports of each connection, the oldest first. */
+  private static final Set<Integer> RECENT = new LinkedHashSet<>();
+
+  private UpstreamPorts() {}
+
+  /** Records a connection of a proxy. */
+  public static synchronized void add(int local, int remote) {
+    RECENT.remove(key(local, remote));
+    RECENT.add(key(local, remote));
+    if (RECENT.size() > MOST) {
+      RECENT.remove(RECENT.iterator().next());
+    }
+  }
+
+  /** Returns whether a proxy has recently connected from a local port to a remote one. */
+  public static synchronized boolean contains(int local, int remote) {
+    return RECENT.contains(key(local, remote));
+  }
+
+  private static int key(int local, int remote) {
+    return local << Short.SIZE | remote;
+  }
+}
