@@ -82,7 +82,13 @@ final class DependencyFit {
     if (dependencies.isEmpty() || replicas.isEmpty()) {
       throw failure("has no link to test: declare the dependencies with dependsOn(...)");
     }
-    return new DependencyStages(app, replicas, dependencies, this::allows);
+    var stages = new DependencyStages(app, replicas, dependencies, this::allows);
+    if (dependencies.stream().noneMatch(Member::isHttp)) {
+      lacks.put(
+          "http-error",
+          "HTTP errors were left out: no tested dependency is declared with .http().");
+    }
+    return stages;
   }
 
   private boolean allows(Fault fault) {

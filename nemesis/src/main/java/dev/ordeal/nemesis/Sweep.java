@@ -3,6 +3,7 @@ package dev.ordeal.nemesis;
 import dev.ordeal.agent.PointName;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Disks;
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.nemesis.internal.text.Quotes;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -121,6 +122,14 @@ public record Sweep(Targets nodes, List<String> packages, List<String> methods, 
   /** Returns a copy without power losses if that is a default and no node has the disks for it. */
   @Override
   public Plan fittedTo(Cluster cluster, Consumer<String> leftOut) {
+    if (nodes instanceof Targets.Named named) {
+      var swept = ClusterNames.nodes(named.names(), cluster);
+      var others =
+          cluster.nodes().stream().map(Node::name).filter(name -> !swept.contains(name)).toList();
+      if (!others.isEmpty()) {
+        leftOut.accept("The sweep left out the I/O of " + String.join(", ", others) + ".");
+      }
+    }
     return actions.equals(USUAL) && cluster.capability(Disks.class).isEmpty()
         ? with(Action.CRASH, Action.NETWORK_ERROR)
         : this;
