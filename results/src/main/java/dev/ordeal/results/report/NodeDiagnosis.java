@@ -122,6 +122,10 @@ final class NodeDiagnosis {
     threads.stream()
         .filter(DumpedThread::isAtWork)
         .forEach(one -> byPlace.computeIfAbsent(one.place(), any -> new ArrayList<>()).add(one));
+    if (byPlace.isEmpty() && !threads.isEmpty()) {
+      String idle = " is idle; an executor silently stops repeating a task that has thrown";
+      waiting.add(new Clue(Long.MAX_VALUE, node + idle, List.of()));
+    }
     for (List<DumpedThread> alike : byPlace.values()) {
       DumpedThread first = alike.get(0);
       String more = alike.size() == 1 ? "" : " and " + (alike.size() - 1) + " more";

@@ -82,6 +82,14 @@ class NodeDiagnosisTest {
   }
 
   @Test
+  void a_node_without_a_working_thread_is_called_idle() throws IOException {
+    Files.writeString(run.resolve("threads.json"), "{\"n1\": {\"ended\": []}}");
+    Files.writeString(run.resolve("n1.threads.txt"), DUMP.substring(0, DUMP.indexOf("\"poller")));
+
+    assertThat(text()).contains("threads:     n1 is idle");
+  }
+
+  @Test
   void an_uncaught_exception_counts_only_until_the_next_start() throws IOException {
     Files.writeString(run.resolve("threads.json"), "damaged");
     Files.writeString(
