@@ -225,7 +225,7 @@ class ActionsTest {
   }
 
   private void assertEndsAtOnce(Observer observer, String... reason) {
-    Run run = trial(orders().eventually(atLeastOnce(observer))).time(ofSeconds(60)).run();
+    Run run = trial(orders().eventually(exactlyOnce(observer))).time(ofSeconds(60)).run();
 
     assertThat(run.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(run.verdict().reason()).contains(reason);

@@ -194,7 +194,7 @@ final class EffectCheck {
     }
     boolean isOfLoad = action.invocation().index() < end.heal();
     var proved = new ArrayList<>(violations(action, rules, closing::get));
-    proved.removeIf(one -> !isIrreparable(one));
+    proved.removeIf(one -> !one.isIrreparable());
     if (isOfLoad) {
       violations(action, rules, secondHalf::get).stream()
           .filter(one -> !mayBeBacklog(one))
@@ -205,7 +205,7 @@ final class EffectCheck {
       findings.add(action.id(), name, () -> anomaly(action, rules, violation));
     }
     boolean hadTime = isOfLoad || action.last().time() < end.halfway();
-    if (proved.isEmpty() && (hadTime || atEnd.stream().anyMatch(EffectCheck::isIrreparable))) {
+    if (proved.isEmpty() && (hadTime || atEnd.stream().anyMatch(Violation::isIrreparable))) {
       doubts.add(
           Gap.Cause.STILL_RECOVERING,
           "",
@@ -223,11 +223,6 @@ final class EffectCheck {
           !Collections.disjoint(catchingUp, violation.effect().compensations());
       case EXCESS_COMPENSATION -> catchingUp.contains(violation.effect().observer());
     };
-  }
-
-  private static boolean isIrreparable(Violation violation) {
-    return (violation.kind() == Kind.REPEATED || violation.kind() == Kind.ABORTED)
-        && violation.effect().compensations().isEmpty();
   }
 
   /**

@@ -120,13 +120,13 @@ class StuckOrSlowTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 12})
-  void a_stall_of_one_partition_is_no_loss_and_takes_no_extra_time(int partitions) {
+  void a_stall_of_one_partition_is_no_loss_and_outlasts_common_timeouts(int partitions) {
     Run run = withOutage(id -> seconds() > 2 && id % partitions == 0);
 
     assertThat(run.verdict().counts()).containsOnlyKeys("stalled-effect");
     assertThat(run.verdict().anomalies().get(0).because())
         .contains("The first of them ran during kill n2");
-    assertThat(seconds()).isLessThan(25);
+    assertThat(seconds()).isBetween(74.0, 75.0);
   }
 
   @Test
@@ -136,9 +136,39 @@ class StuckOrSlowTest {
   }
 
   @Test
-  void a_loss_during_a_fault_is_no_stall_and_takes_no_extra_time() {
+  void a_loss_during_a_fault_is_no_stall_and_outlasts_common_timeouts() {
     assertThat(withOutage(id -> seconds() > 2 && seconds() < 2.5).verdict().counts())
         .containsOnlyKeys("lost-effect");
+    assertThat(seconds()).isBetween(74.0, 75.0);
+  }
+
+  @Test
+  void a_redelivery_after_a_minute_is_no_loss() {
+    relay(500, 62, 60);
+
+    withOutage(id -> seconds() > 2 && seconds() < 2.5).assertValid();
+  }
+
+  @Test
+  void a_circuit_breaker_may_stay_open_for_a_minute() {
+    var orders =
+        orders(
+            id -> {
+              if (seconds() > 3 && seconds() < 63) {
+                throw new IllegalStateException("circuit open");
+              }
+              rows.add(id);
+            });
+
+    trial(orders.workload()).run().assertValid();
+  }
+
+  @Test
+  void a_duplicate_takes_no_extra_time() {
+    trial(orders(id -> rows.addAll(List.of(id, id))).workload())
+        .run()
+        .assertAnomaly("repeated-effect");
+
     assertThat(seconds()).isLessThan(25);
   }
 

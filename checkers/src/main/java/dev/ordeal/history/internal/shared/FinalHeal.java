@@ -28,6 +28,9 @@ public record FinalHeal(
   /** The cap of a trial whose user has set no recovery time. */
   public static final Duration DEFAULT_CAP = Duration.ofMinutes(5);
 
+  /** Outlasts the common defaults of timeouts, leases and circuit breakers: 30 s or a minute. */
+  public static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(70);
+
   /**
    * The function of the nemesis op that follows the final phase if a node crashed in it, or if it
    * was extended. It neither injects nor heals.

@@ -66,14 +66,24 @@ record Ledger(
         || observers.stream().anyMatch(one -> one.rule().isInvariant() && !counts(one).isEmpty())) {
       return false;
     }
+    return violations().findAny().isEmpty();
+  }
+
+  /** Returns whether the state is wrong in a way that no further work can repair. */
+  boolean isBeyondRepair() {
+    return violations().anyMatch(EffectRules.Violation::isIrreparable)
+        || observers.stream().anyMatch(one -> one.rule() == Rule.ALWAYS && !counts(one).isEmpty());
+  }
+
+  private Stream<EffectRules.Violation> violations() {
     var rules = new HashMap<String, EffectRules>();
     return Stream.concat(probes.entrySet().stream(), load.entrySet().stream())
-        .allMatch(
+        .flatMap(
             action ->
                 rules
                     .computeIfAbsent(action.getValue().f(), f -> new EffectRules(f, observers))
                     .violations(action.getValue().type(), one -> range(one, action.getKey()))
-                    .isEmpty());
+                    .stream());
   }
 
   /** Returns the acknowledged actions of one kind that an observer has not returned. */

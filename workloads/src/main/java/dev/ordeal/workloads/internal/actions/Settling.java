@@ -4,6 +4,7 @@ import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import dev.ordeal.history.internal.shared.FinalWindow;
 import dev.ordeal.history.internal.shared.Observers;
 import dev.ordeal.history.internal.shared.ProgressRate;
@@ -100,6 +101,7 @@ public record Settling(
 
   @Override
   public long stuckAt(FinalWindow window) {
+
     long half = window.recovery() / 2;
     long least = ledger.isConsistent() ? quiet + half : half;
     long stuck = ledger.acknowledged().mapToLong(Op::time).max().orElse(0) + least;
@@ -109,7 +111,10 @@ public record Settling(
       long idle = isAwaited ? poll.source.cadence.longestIdle(window) : 0;
       stuck = Math.max(stuck, poll.progress.stuckAt(Math.max(least, idle)));
     }
-    return stuck;
+    boolean isWorkLeft = (!actions.isDone() || !ledger.isConsistent()) && !ledger.isBeyondRepair();
+    return isWorkLeft
+        ? Math.max(stuck, window.start() + FinalHeal.LONGEST_TIMEOUT.toNanos())
+        : stuck;
   }
 
   @Override

@@ -34,7 +34,12 @@ public final class EffectRules {
   }
 
   /** A disagreement of one effect. */
-  public record Violation(Kind kind, Effect effect) {}
+  public record Violation(Kind kind, Effect effect) {
+    /** Returns whether this is a surplus that nothing can compensate. */
+    public boolean isIrreparable() {
+      return (kind == Kind.REPEATED || kind == Kind.ABORTED) && effect.compensations.isEmpty();
+    }
+  }
 
   private final List<Effect> effects;
 

@@ -13,6 +13,7 @@ import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.sockets.SocketWatch;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalHeal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,9 +28,6 @@ import java.util.concurrent.TimeUnit;
 final class LinkAudit implements AutoCloseable {
   private static final Set<String> LINK_FAULTS =
       Set.of("partition", "slow", "narrow", "reset", "lose-responses", "silence", "http-error");
-
-  /** Client libraries commonly default to a timeout of 30 s or a minute. */
-  private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(70);
 
   private static final Duration POLL = Duration.ofMillis(200);
 
@@ -79,7 +77,7 @@ final class LinkAudit implements AutoCloseable {
 
   /** Returns how long a node may wait on a silenced connection, and so how long the audit waits. */
   Duration timeLimit() {
-    return settings.hasDeadline() ? settings.recovery() : LONGEST_TIMEOUT;
+    return settings.hasDeadline() ? settings.recovery() : FinalHeal.LONGEST_TIMEOUT;
   }
 
   /** Returns the facts with the measurements of a run that has reached its end. */
