@@ -28,6 +28,11 @@ class LinkObligationsTest {
   }
 
   @Test
+  void the_connections_of_a_proxy_are_no_bypass(Trial trial) {
+    Forwarders.trial(trial, Trait.NO_POOL).run().assertNoViolation();
+  }
+
+  @Test
   void an_application_that_switches_to_an_advertised_port_bypasses_its_link(Trial trial) {
     Run run = Forwarders.trial(trial, Trait.BYPASSES_TO_SECOND_PORT).faults(LOSSES).run();
 

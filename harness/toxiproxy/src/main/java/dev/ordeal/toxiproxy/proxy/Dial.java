@@ -94,7 +94,6 @@ final class Dial implements ReadyHandler {
     channel = next;
     Peer.configure(next, address);
     boolean done = next.connect(new InetSocketAddress(address, port));
-    UpstreamPorts.add(next.socket().getLocalPort(), port);
     SelectionKey key = loop.register(next, done ? 0 : SelectionKey.OP_CONNECT, this);
     if (done) {
       succeed(next, key);
@@ -127,6 +126,7 @@ final class Dial implements ReadyHandler {
       // A connection to a free local port can connect to itself. Treat that as refused.
       throw new IOException("Connection refused");
     }
+    UpstreamPorts.add(open.socket().getLocalPort(), port);
     // A connected socket is always writable, so leaving this interest set would spin the loop.
     key.interestOps(0);
     over = true;
