@@ -1,5 +1,6 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.history.History;
 import dev.ordeal.results.internal.shared.DiagnosisFiles;
 import dev.ordeal.results.run.BoundedFiles;
@@ -61,6 +62,10 @@ final class NodeDiagnosis {
     }
     var anomaly = conclusion.verdict().flatMap(one -> one.anomalies().stream().findFirst());
     var success = new LastSuccess(history, info.cluster().clientsAt(), anomaly);
+    conclusion.verdict().stream()
+        .flatMap(verdict -> verdict.evidence().causes().stream())
+        .filter(gap -> anomaly.isPresent() && gap.cause() == Gap.Cause.CONNECTIONS_HUNG)
+        .forEach(gap -> diagnosis.waiting.add(new Clue(Long.MIN_VALUE, gap.text(), List.of())));
     Map<String, ?> jvms = jvms(dir);
     // Of equally ranked clues, those of the nodes that serve clients come first.
     var nodes = new LinkedHashSet<>(info.cluster().clientsAt());

@@ -3,6 +3,8 @@ package dev.ordeal.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -87,6 +89,16 @@ class NodeDiagnosisTest {
     Files.writeString(run.resolve("n1.threads.txt"), DUMP.substring(0, DUMP.indexOf("\"poller")));
 
     assertThat(text()).contains("threads:     n1 is idle");
+  }
+
+  @Test
+  void a_stall_leads_with_the_connections_that_hang() throws IOException {
+    Files.writeString(run.resolve("threads.json"), "{}");
+    var hung = Evidence.missing(Gap.Cause.CONNECTIONS_HUNG, "n1->db", "n1 still waited for db.");
+    var verdict = missingOrder3("stalled-effect").verdict().orElseThrow().withEvidence(hung);
+
+    assertThat(FailureText.render(INFO, orders(), Conclusion.of(verdict, Samples.END), run))
+        .contains("threads:     n1 still waited for db.");
   }
 
   @Test

@@ -38,7 +38,8 @@ public final class Diagnostics implements AutoCloseable {
 
   /** The threads that the JDK ends when they are idle, and those that have no name. */
   private static final Pattern TRANSIENT =
-      Pattern.compile("java$|C[12] Compiler|process reaper|Keep-Alive|ForkJoinPool|HttpClient-");
+      Pattern.compile(
+          "java$|C[12] Compiler|process reaper|Keep-Alive|ForkJoinPool|HttpClient-|pool-\\d");
 
   private final JvmThreads.Finder jvms;
   private final List<String> nodes;

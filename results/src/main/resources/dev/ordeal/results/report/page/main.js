@@ -35,6 +35,8 @@ function listObligations() {
       html('td', {}, row[0]), html('td', {}, html('span', {class: kind(row[1])}, row[1])),
       html('td', {}, row[2]), html('td', {}, row[3]))));
   byId('required').removeAttribute('hidden');
+  // A violation stands whatever the obligations show, so the timeline comes first.
+  if (run.anomalies.length) byId('timeline').parentElement.after(byId('required'));
 }
 
 function legend() {

@@ -29,7 +29,18 @@ function drawViolation(anomaly) {
   const picture = svg('svg', {width: width - NAMED, height, viewBox: `${NAMED} 0 ${width - NAMED} ${height}`});
   const named = Math.max(NAMED, ...lanes.map((process) => who(process).length * LETTER + 12));
   const names = svg('svg', {width: named, height, class: 'names'});
-  faults.forEach((fault) => picture.append(...band(fault, place, first, last, width, height)));
+  // When each row of labels is free again. A fault that finds no row has only its tooltip.
+  const rows = [-Infinity, -Infinity];
+  for (const fault of faults) {
+    const row = rows.findIndex((free) => free <= fault.from);
+    const [area, name] = band(fault, place, first, last, width, height);
+    picture.append(area);
+    if (row >= 0) {
+      rows[row] = fault.to ?? Infinity;
+      name.setAttribute('dy', row + 'em');
+      picture.append(name);
+    }
+  }
   if (all.length > faults.length) {
     names.append(svg('text', {x: 8, y: 13, class: 'soft'}, `+ ${all.length - faults.length} faults`,
       svg('title', {}, 'More faults occurred between these operations; see the timeline.')));
