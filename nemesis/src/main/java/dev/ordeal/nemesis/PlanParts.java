@@ -51,8 +51,8 @@ final class PlanParts {
   }
 
   /**
-   * Returns the obligations of a sweep, and of each fault that shares its kind with another. Their
-   * subjects are the ids of the injections, without the number if there can be several.
+   * Returns the obligations of a sweep, and of each fault that shares its kind with another. The
+   * subject is the text of the fault, or in a timeline its kind and the number of its step.
    */
   static List<Obligation> obligations(Plan plan) {
     var all = new LinkedHashSet<Obligation>();
@@ -60,12 +60,13 @@ final class PlanParts {
       all.add(Obligation.open(Kind.SWEEP, PointTable.MARK));
     }
     var faults = plan.faults();
-    for (int step = 0; plan instanceof Timeline && step < faults.size(); step++) {
-      if (sharesKind(faults.get(step), faults)) {
-        all.add(Obligation.open(Kind.FAULT, faults.get(step).inject() + " #" + (step + 1)));
-      }
-    }
     for (Plan part : all(plan).toList()) {
+      List<Fault> steps = part instanceof Timeline ? part.faults() : List.of();
+      for (int i = 0; i < steps.size(); i++) {
+        if (sharesKind(steps.get(i), faults)) {
+          all.add(Obligation.open(Kind.FAULT, steps.get(i).inject() + " #" + (i + 1)));
+        }
+      }
       if (part instanceof Cycle cycle
           && cycle.what() instanceof Fault fault
           && sharesKind(fault, faults)) {

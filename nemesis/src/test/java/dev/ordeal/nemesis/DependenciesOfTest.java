@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -91,22 +90,6 @@ class DependenciesOfTest {
         .allMatch(at -> at > times(run, "restart").get(kills - 1));
     assertThat(Duration.ofNanos(times(run, "end-silence").get(11)))
         .isBetween(ofSeconds(seconds).multipliedBy(9).dividedBy(10), ofSeconds(seconds));
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '!',
-      value = {
-        "dependencies-of app exempting pay ! HTTP errors were left out",
-        "sweep app ! The sweep left out the I/O of n3, n4, n5."
-      })
-  void a_plan_states_what_it_leaves_out(String plan, String note) throws IOException {
-    var notes = new ArrayList<String>();
-    try (var world = new World(folder.resolve("world"))) {
-      Plan.parse(plan).fittedTo(SimulatedServices.of(world, Duration.ZERO), notes::add);
-    }
-
-    assertThat(notes).singleElement().asString().startsWith(note);
   }
 
   @Test

@@ -113,7 +113,8 @@ class SabotageTest {
       delimiter = '!',
       value = {
         "kill n1, once for 1 s; and kill n2, once for 1 s after 900 s ! fault-not-applied:kill n2",
-        "timeline [at 0 s: kill n1, for 1 s at 900 s: kill n2, for 1 s] ! fault-not-applied:kill #2"
+        "pause n3; and timeline [at 0 s: kill n1, for 1 s at 900 s: kill n2, for 1 s] !"
+            + " fault-not-applied:kill #2"
       })
   void one_fault_does_not_stand_in_for_another_of_its_kind(String plan, String code) {
     Run run = run(healthy(), Plan.parse(plan), 1);

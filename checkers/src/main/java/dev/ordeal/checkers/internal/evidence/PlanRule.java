@@ -30,10 +30,7 @@ public final class PlanRule {
         && timeline.kinds().containsKey(kind)) {
       return Evidence.of(List.of(planned.notApplicable("no " + kind + " took effect at all")));
     }
-    var applied =
-        timeline.faults().stream()
-            .filter(one -> one.id().equals(name) || one.id().startsWith(name + " #"))
-            .toList();
+    var applied = timeline.faults().stream().filter(one -> isInjectionOf(name, one.id())).toList();
     if (applied.isEmpty()) {
       return Evidence.missing(
           Cause.FAULT_NOT_APPLIED, name, "The fault " + name + " was planned but never applied.");
@@ -43,5 +40,10 @@ public final class PlanRule {
           Cause.FAULT_UNCONFIRMED, name, "The fault " + name + " never took effect.");
     }
     return Evidence.of(List.of(planned.met(applied.size() + " applied")));
+  }
+
+  /** An id is a text and a number, which nested plans prefix, as in {@code kill n1 #2.3}. */
+  private static boolean isInjectionOf(String name, String id) {
+    return id.startsWith(name + " #") || id.replaceFirst("#.*\\.", "#").equals(name);
   }
 }

@@ -8,7 +8,8 @@ import java.util.Set;
  * record who owned a closed connection.
  */
 public final class UpstreamPorts {
-  private static final int MOST = 1 << 15;
+  /** Fewer than there are ephemeral ports, because other processes reuse those. */
+  private static final int MOST = 8_192;
 
   /** Both ports of each connection, the oldest first. */
   private static final Set<Integer> RECENT = new LinkedHashSet<>();
