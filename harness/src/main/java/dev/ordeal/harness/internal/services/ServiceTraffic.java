@@ -7,7 +7,7 @@ import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.sockets.SocketSample;
-import dev.ordeal.toxiproxy.internal.shared.UpstreamPorts;
+import dev.ordeal.toxiproxy.proxy.internal.shared.UpstreamPorts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.ordeal.toxiproxy.proxy;
 
-import dev.ordeal.toxiproxy.internal.shared.UpstreamPorts;
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import dev.ordeal.toxiproxy.loop.ReadyHandler;
 import dev.ordeal.toxiproxy.loop.Timer;
+import dev.ordeal.toxiproxy.proxy.internal.shared.UpstreamPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package dev.ordeal.toxiproxy.internal.shared;
+package dev.ordeal.toxiproxy.proxy.internal.shared;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
