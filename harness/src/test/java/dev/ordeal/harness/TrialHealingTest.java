@@ -167,7 +167,7 @@ class TrialHealingTest {
               }
             });
     var run = trial().faults(plan).run().assertValid();
-    assertThat(plan.healings()).isEqualTo(2);
+    assertThat(marks(run.history())).hasSize(4);
     assertThat(marks(run.history()).get(1).value())
         .isEqualTo(Map.of("failed", "IllegalStateException: the wrench slipped"));
   }

@@ -145,6 +145,10 @@ final class Driver {
         FinalHeal heal = finalHeal();
         Generator main = new MainPhase(settings, cluster, history).generator();
         interpreter.run(Generators.sequence(main, Healing.whole(heal.input())));
+        if (!isSettled && hang == null) {
+          // Recovery is measured from a recorded heal that succeeded.
+          interpreter.run(Healing.whole(heal.input()));
+        }
         requireHealed();
         runFinalPhase(heal, interpreter);
       } catch (InterruptedException interrupt) {
@@ -339,7 +343,7 @@ final class Driver {
   }
 
   /**
-   * Heals again, which has no effect unless the first heal failed.
+   * Heals again, which has no effect unless the recorded heals failed.
    *
    * @throws IllegalStateException if healing fails or the test infrastructure has failed; what
    *     clients observe under a fault that should be gone proves nothing about the system
