@@ -278,6 +278,6 @@ public sealed interface Plan extends FaultPlan
 
   @Override
   default List<Obligation> obligations() {
-    return PlanParts.obligations(this);
+    return PlanObligations.of(this);
   }
 }

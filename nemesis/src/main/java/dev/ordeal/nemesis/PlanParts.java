@@ -1,14 +1,10 @@
 package dev.ordeal.nemesis;
 
-import dev.ordeal.checkers.Obligation;
-import dev.ordeal.checkers.Obligation.Kind;
-import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.harness.cluster.Clocks;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.internal.shared.JvmPoints;
 import dev.ordeal.nemesis.internal.faults.ClockFaults;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,37 +44,6 @@ final class PlanParts {
       wanted.add(Clocks.class);
     }
     return wanted;
-  }
-
-  /**
-   * Returns the obligations of a sweep, and of each fault that shares its kind with another. The
-   * subject is the text of the fault, or in a timeline its kind and the number of its step.
-   */
-  static List<Obligation> obligations(Plan plan) {
-    var all = new LinkedHashSet<Obligation>();
-    if (all(plan).anyMatch(Sweep.class::isInstance)) {
-      all.add(Obligation.open(Kind.SWEEP, PointTable.MARK));
-    }
-    var faults = plan.faults();
-    for (Plan part : all(plan).toList()) {
-      List<Fault> steps = part instanceof Timeline ? part.faults() : List.of();
-      for (int i = 0; i < steps.size(); i++) {
-        if (sharesKind(steps.get(i), faults)) {
-          all.add(Obligation.open(Kind.FAULT, steps.get(i).inject() + " #" + (i + 1)));
-        }
-      }
-      if (part instanceof Cycle cycle
-          && cycle.what() instanceof Fault fault
-          && sharesKind(fault, faults)) {
-        all.add(Obligation.open(Kind.FAULT, fault.words()));
-      }
-    }
-    return List.copyOf(all);
-  }
-
-  private static boolean sharesKind(Fault fault, List<Fault> all) {
-    return all.stream()
-        .anyMatch(other -> other.inject().equals(fault.inject()) && !other.equals(fault));
   }
 
   /** Returns whether a trigger injects some fault without a delay. */

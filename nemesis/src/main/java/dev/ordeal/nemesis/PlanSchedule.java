@@ -161,7 +161,7 @@ record PlanSchedule(
       List<P> plans, Place place, BiFunction<P, Place, Generator> schedule) {
     var all = new ArrayList<Generator>();
     for (P plan : plans) {
-      all.add(schedule.apply(plan, place.at(String.valueOf(all.size() + 1))));
+      all.add(schedule.apply(plan, place.at(all.size())));
     }
     return all.toArray(Generator[]::new);
   }
@@ -194,7 +194,7 @@ record PlanSchedule(
   private Generator sequence(List<Plan> plans, Place place) {
     var all = all(plans, place.awaited(), this::of);
     int last = all.length - 1;
-    all[last] = of(plans.get(last), place.at(String.valueOf(last + 1)));
+    all[last] = of(plans.get(last), place.at(last));
     return Generators.sequence(all);
   }
 
@@ -208,7 +208,7 @@ record PlanSchedule(
       parts.add(Generators.invoke(ProgressMarks.PHASE, value));
       var inner =
           new PlanSchedule(nodes, cluster, time, phase.length())
-              .of(phase.plan(), place.at(phase.name() + ++number));
+              .of(phase.plan(), place.phase(phase.name(), number++));
       parts.add(TimeLimit.of(inner, phase.length(), heals(phase.plan())));
     }
     return Generators.sequence(parts.toArray(Generator[]::new));

@@ -112,14 +112,25 @@ class SabotageTest {
   @CsvSource(
       delimiter = '!',
       value = {
-        "kill n1, once for 1 s; and kill n2, once for 1 s after 900 s ! fault-not-applied:kill n2",
-        "pause n3; and timeline [at 0 s: kill n1, for 1 s at 900 s: kill n2, for 1 s] !"
-            + " fault-not-applied:kill #2"
+        "kill n2, once for 1 s after %s ! kill n2 #2",
+        "kill n1, once for 1 s after %s ! kill n1 #2",
+        "1 x kill n2 or 1 x kill n3, once for 1 s after %s ! 1 x kill n2 or 1 x kill n3 #2",
+        "rolling kill n2,n3, once for 1 s after %s ! rolling kill n2,n3 #2",
+        "swizzle kill n2,n3, a step of 200 ms every 900 s after %s ! kill n2,n3 #2",
+        "timeline [at %s: kill n2, for 1 s] ! kill n2 #2.1",
+        "(pause n3, once for 1 s; then timeline [at %s: kill n2, for 1 s]) ! kill n2 #2.2.1",
+        "phases [calm %s] [storm 3 s: kill n2, once for 1 s after 0 s] ! kill n2 #2.storm2",
+        "when 5 ok *, after %s: kill n2, once for 1 s after 0 s ! kill n2 #2.*"
       })
-  void one_fault_does_not_stand_in_for_another_of_its_kind(String plan, String code) {
-    Run run = run(healthy(), Plan.parse(plan), 1);
+  void one_part_of_a_plan_does_not_stand_in_for_another(String part, String name) {
+    String plan = "timeline [at 0 s: kill n1, for 1 s]; and " + part;
 
-    assertThat(run.verdict().evidence().causes()).extracting(Gap::code).containsExactly(code);
+    run(healthy(), Plan.parse(plan.formatted("2 s")), 1).assertValid();
+    Run cutShort = run(healthy(), Plan.parse(plan.formatted("900 s")), 1);
+
+    assertThat(cutShort.verdict().evidence().causes())
+        .extracting(Gap::code)
+        .containsExactly("fault-not-applied:" + name);
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Gap.Cause;
 import dev.ordeal.checkers.facts.internal.shared.PlainFields;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.timeline.internal.shared.InjectionId;
 import dev.ordeal.checkers.timeline.internal.shared.PlanMarks;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -49,9 +50,8 @@ record Agenda(String service, List<String> exempt, List<String> faults, List<Str
     return agendas.stream().anyMatch(agenda -> isAmong(fault, agenda.auxiliary));
   }
 
-  /** The id of an injection is the text of its fault, and a number. */
   private static boolean isAmong(AppliedFault fault, List<String> texts) {
-    return texts.stream().anyMatch(text -> fault.id().startsWith(text + " #"));
+    return texts.contains(InjectionId.parse(fault.id()).text());
   }
 
   /** Returns the findings that the tallies by kind cannot show, except those about links. */

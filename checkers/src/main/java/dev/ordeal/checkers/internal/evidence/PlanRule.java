@@ -6,32 +6,38 @@ import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Obligation.Kind;
 import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
+import dev.ordeal.checkers.timeline.internal.shared.InjectionId;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
- * Checks the faults that a plan declared one by one, so that a kill of one node does not stand in
- * for that of another. {@link LinkRule} checks whether faults took effect on each link.
+ * Checks the parts of a plan one by one, so that a kill of one node does not stand in for that of
+ * another. {@link LinkRule} checks whether faults took effect on each link.
  */
 public final class PlanRule {
   private PlanRule() {}
 
   /** Returns the obligations and findings about these faults. */
   public static Evidence check(RunFacts facts) {
+    var faults = facts.timeline().faults();
+    var ids = faults.stream().map(one -> InjectionId.parse(one.id())).toList();
     return facts.recorded().declared().stream()
         .filter(one -> one.kind() == Kind.FAULT)
-        .map(one -> check(one, facts.timeline()))
+        .map(one -> check(one, facts.timeline(), ids))
         .reduce(Evidence.none(), Evidence::and);
   }
 
-  private static Evidence check(Obligation planned, FaultTimeline timeline) {
+  private static Evidence check(Obligation planned, FaultTimeline timeline, List<InjectionId> ids) {
     String name = planned.subject();
-    String kind = name.split(" ", 2)[0];
-    if (timeline.faults().stream().noneMatch(one -> one.kind().equals(kind) && one.isConfirmed())
-        && timeline.kinds().containsKey(kind)) {
-      return Evidence.of(List.of(planned.notApplicable("no " + kind + " took effect at all")));
-    }
-    var applied = timeline.faults().stream().filter(one -> isInjectionOf(name, one.id())).toList();
-    if (applied.isEmpty()) {
+    var part = InjectionId.parse(name);
+    var applied =
+        IntStream.range(0, ids.size())
+            .filter(i -> ids.get(i).isIn(part))
+            .mapToObj(timeline.faults()::get)
+            .toList();
+    if (isReportedByKind(part, timeline)) {
+      return Evidence.of(List.of(planned.notApplicable("no fault of its kind took effect")));
+    } else if (applied.isEmpty()) {
       return Evidence.missing(
           Cause.FAULT_NOT_APPLIED, name, "The fault " + name + " was planned but never applied.");
     } else if (applied.stream()
@@ -42,8 +48,9 @@ public final class PlanRule {
     return Evidence.of(List.of(planned.met(applied.size() + " applied")));
   }
 
-  /** An id is a text and a number, which nested plans prefix, as in {@code kill n1 #2.3}. */
-  private static boolean isInjectionOf(String name, String id) {
-    return id.startsWith(name + " #") || id.replaceFirst("#.*\\.", "#").equals(name);
+  /** A second finding would add nothing to that about the kind of fault. */
+  private static boolean isReportedByKind(InjectionId part, FaultTimeline timeline) {
+    String kind = part.text().split(" ", 2)[0];
+    return timeline.kinds().containsKey(kind) && timeline.ofKind(kind).confirmed().isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.schedule;
 
+import dev.ordeal.checkers.timeline.internal.shared.InjectionId;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generator.Exhausted;
@@ -32,7 +33,7 @@ public record Confirmations(
     Set<String> all = confirmed;
     if (FaultOps.completes(event) && ProbeResult.reportedBy(event).orElse(false)) {
       all = new HashSet<>(confirmed);
-      all.add(String.valueOf(FaultOps.id(event)).replaceFirst(" #.*", ""));
+      all.add(InjectionId.parse(String.valueOf(FaultOps.id(event))).text());
     }
     return new Confirmations(part.update(context, event), all, sequel);
   }

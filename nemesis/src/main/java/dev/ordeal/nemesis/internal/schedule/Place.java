@@ -15,6 +15,21 @@ public record Place(String path, boolean isAwaited) {
     return new Place(path + part + ".", isAwaited);
   }
 
+  /** Returns the position of a plan in a list of plans, counted from 0. */
+  public Place at(int index) {
+    return at(String.valueOf(index + 1));
+  }
+
+  /** Returns the position of a phase, counted from 0. */
+  public Place phase(String name, int index) {
+    return at(name + (index + 1));
+  }
+
+  /** Returns the name of the part at this position, which all its injections match. */
+  public String name(String words) {
+    return path.isEmpty() ? words : words + " #" + path.substring(0, path.length() - 1);
+  }
+
   /** Returns this position, marked as a part whose end another part waits for. */
   public Place awaited() {
     return new Place(path, true);

@@ -1,0 +1,33 @@
+package dev.ordeal.checkers.timeline.internal.shared;
+
+import java.util.List;
+
+/**
+ * The id of an injection, such as {@code kill n1 #2.3, try 2}, or the name of a part of a plan,
+ * such as {@code kill n1 #2}.
+ *
+ * @param text the plan text of the fault, or the name of the part
+ * @param position the path through the nested plans; for an injection, it ends with its turn
+ */
+public record InjectionId(String text, List<String> position) {
+  /** Stands for every run of a triggered plan in the position of a part. */
+  public static final String ANY = "*";
+
+  /** Reads an id. One without a number has an empty position. */
+  public static InjectionId parse(String id) {
+    int mark = id.lastIndexOf(" #");
+    return mark < 0
+        ? new InjectionId(id, List.of())
+        : new InjectionId(id.substring(0, mark), List.of(id.substring(mark + 2).split("\\.")));
+  }
+
+  /** Returns whether this injection belongs to a part of the plan. */
+  public boolean isIn(InjectionId part) {
+    for (int i = 0; i < part.position.size(); i++) {
+      if (i >= position.size() || !List.of(ANY, position.get(i)).contains(part.position.get(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

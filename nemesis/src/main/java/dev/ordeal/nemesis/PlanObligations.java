@@ -1,0 +1,78 @@
+package dev.ordeal.nemesis;
+
+import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.Obligation.Kind;
+import dev.ordeal.checkers.timeline.internal.shared.InjectionId;
+import dev.ordeal.checkers.timeline.internal.shared.PointTable;
+import dev.ordeal.nemesis.internal.schedule.Place;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Lists what a run must show about a plan, beyond one confirmed fault of each kind. */
+final class PlanObligations {
+  /** A part of a plan that has a schedule of its own, with the kinds of its faults. */
+  private record Part(String name, Set<String> kinds) {}
+
+  private final List<Part> parts = new ArrayList<>();
+
+  private PlanObligations() {}
+
+  /** Returns the obligations of a sweep, and of each part for which others could stand in. */
+  static List<Obligation> of(Plan plan) {
+    var all = new ArrayList<Obligation>();
+    if (PlanParts.all(plan).anyMatch(Sweep.class::isInstance)) {
+      all.add(Obligation.open(Kind.SWEEP, PointTable.MARK));
+    }
+    var found = new PlanObligations();
+    found.add(plan, Place.WHOLE);
+    var seen = new HashSet<String>();
+    var shared =
+        found.parts.stream()
+            .flatMap(part -> part.kinds.stream())
+            .filter(kind -> !seen.add(kind))
+            .collect(Collectors.toSet());
+    found.parts.stream()
+        .filter(part -> !part.kinds.isEmpty() && shared.containsAll(part.kinds))
+        .filter(part -> !part.name.isEmpty())
+        .forEach(part -> all.add(Obligation.open(Kind.FAULT, part.name)));
+    return all;
+  }
+
+  /** The positions are those that {@link PlanSchedule} gives to the injections. */
+  private void add(Plan plan, Place place) {
+    if (plan instanceof Immediate immediate) {
+      add(immediate.plan(), place);
+    } else if (plan instanceof Triggered triggered) {
+      add(triggered.plan(), place.at(InjectionId.ANY));
+    } else if (plan instanceof Together || plan instanceof Sequence) {
+      IntStream.range(0, plan.plans().size()).forEach(i -> add(plan.plans().get(i), place.at(i)));
+    } else if (plan instanceof Phases phases) {
+      for (int i = 0; i < phases.phases().size(); i++) {
+        var phase = phases.phases().get(i);
+        add(phase.plan(), place.phase(phase.name(), i));
+      }
+    } else if (plan instanceof Timeline) {
+      List<Fault> steps = plan.faults();
+      for (int i = 0; i < steps.size(); i++) {
+        add(place.at(i).name(steps.get(i).words()), List.of(steps.get(i)));
+      }
+    } else if (plan instanceof Cycle cycle) {
+      add(place.name(cycle.what().words()), plan.faults());
+    } else if (plan instanceof Swizzle swizzle) {
+      add(place.name(swizzle.fault().words()), plan.faults());
+    } else if (plan instanceof NamedPlan named) {
+      add(place.name(named.name()), plan.faults());
+    } else {
+      // A sweep has its own obligation, and a script keeps the ids of the run that it replays.
+      add("", plan.faults());
+    }
+  }
+
+  private void add(String name, List<Fault> faults) {
+    parts.add(new Part(name, faults.stream().map(Fault::inject).collect(Collectors.toSet())));
+  }
+}
