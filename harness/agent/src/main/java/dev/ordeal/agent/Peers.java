@@ -65,8 +65,9 @@ final class Peers {
         return Target.INCOMING;
       }
     }
+    int port = local instanceof InetSocketAddress own ? own.getPort() : 0;
     return (wanted != null ? wanted : connected) instanceof InetSocketAddress remote
-        ? new Target(Scope.OUTGOING, name(remote), isMultiplexed)
+        ? new Target(Scope.OUTGOING, name(remote), isMultiplexed, port)
         : Target.NONE;
   }
 

@@ -178,6 +178,9 @@ final class Points
       }
       thread.usedSocket |= thread.isInJdbc;
       Target target = isIdle() ? null : peers.of(socket, address);
+      if (target != null && isDiscovering) {
+        sightings.addConnection(target);
+      }
       if (target != null && !thread.isInJdbc) {
         pass(thread, target, socket);
       } else if (target != null && isDiscovering && sightings.isNew(target)) {

@@ -78,7 +78,7 @@ public final class Protocol {
    */
   public static final String AUDITED = "audited";
 
-  /** From the agent: a {@link Scope}, its service or package if any, and a {@link Sight}. */
+  /** From the agent: a {@link Scope}, its name if any, and a {@link Sight}. */
   public static final String SAW = "saw";
 
   /** A part of a node's I/O. */
@@ -86,7 +86,9 @@ public final class Protocol {
     OUTGOING,
     INCOMING,
     FILES,
-    PACKAGE
+    PACKAGE,
+    /** An outgoing connection, named by its local port. */
+    CONNECTION
   }
 
   /** What discovery makes of a call, from the least to the most. */

@@ -36,6 +36,12 @@ final class Sightings {
     }
   }
 
+  void addConnection(Target target) {
+    if (target.port() > 0) {
+      add(Scope.CONNECTION, Integer.toString(target.port()), Sight.POINTS);
+    }
+  }
+
   private void add(Scope scope, String name, Sight sight) {
     Sight known = of(scope).get(name);
     if (known == null || sight.compareTo(known) > 0) {

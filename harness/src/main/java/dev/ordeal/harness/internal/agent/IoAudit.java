@@ -30,7 +30,15 @@ public final class IoAudit {
      * under the empty name, on those that it accepted. It is empty if the proxies do not know.
      */
     Optional<Map<String, Instant>> lastSent(String node);
+
+    /** Returns the recent connections of a node, if the proxies see their real source ports. */
+    default Set<Connection> connections(String node) {
+      return Set.of();
+    }
   }
+
+  /** A connection from a local port to a service, with the bytes that the node has sent on it. */
+  public record Connection(String peer, int port, long sent) {}
 
   private final Agents agents;
   private final Proxies proxies;
@@ -51,9 +59,11 @@ public final class IoAudit {
       if (begun.contains(node) || query(node)) {
         begun.add(node);
         var sent = proxies.lastSent(node);
+        var connections = proxies.connections(node);
         // The response follows the reports of all calls that caused this traffic.
         if (query(node)) {
           sent.ifPresent(of(node)::endPeriod);
+          of(node).compare(connections, agents.of(node).orElseThrow().starts());
         }
         if (sent.isEmpty()) {
           all.add(new IoMeasure(Kind.LINK, node + "->any", Result.UNMEASURED));

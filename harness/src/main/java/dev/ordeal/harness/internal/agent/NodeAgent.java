@@ -24,7 +24,7 @@ final class NodeAgent {
   private final BiConsumer<Link, String[]> receiver;
   private final List<Link> links = new ArrayList<>();
   private final Map<Object, List<Object[]>> settings = new LinkedHashMap<>();
-  private boolean hasConnected;
+  private int starts;
 
   /** Starts to listen in the folder, and passes all messages to the receiver. */
   NodeAgent(String name, Path folder, BiConsumer<Link, String[]> receiver) throws IOException {
@@ -61,7 +61,7 @@ final class NodeAgent {
   }
 
   private synchronized void welcome(Link link) {
-    hasConnected = true;
+    starts++;
     links.add(link);
     settings.values().forEach(messages -> messages.forEach(link::send));
     link.send(Protocol.GO);
@@ -87,7 +87,12 @@ final class NodeAgent {
   }
 
   synchronized boolean hasConnected() {
-    return hasConnected;
+    return starts > 0;
+  }
+
+  /** Returns how many JVMs have connected. */
+  synchronized int starts() {
+    return starts;
   }
 
   /** Sends a message to the running JVMs, and returns whether there is one. */

@@ -1,10 +1,15 @@
 package dev.ordeal.harness.internal.agent;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import dev.ordeal.agent.Protocol.Scope;
 import dev.ordeal.agent.Protocol.Sight;
 import dev.ordeal.checkers.timeline.internal.shared.IoMeasure;
 import dev.ordeal.checkers.timeline.internal.shared.IoMeasure.Kind;
 import dev.ordeal.checkers.timeline.internal.shared.IoMeasure.Result;
+import dev.ordeal.harness.internal.agent.IoAudit.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +47,14 @@ final class NodeIo {
   /** For each audit, the files whose change no JVM of the node saw. */
   private final Map<String, Set<String>> unseenFiles = new HashMap<>();
 
+  /**
+   * For each peer, the source ports with traffic in each period in which no agent reported them.
+   */
+  private final Map<String, List<List<Integer>>> unreported = new HashMap<>();
+
   private Map<String, Instant> sent = Map.of();
+  private Set<Connection> connections = Set.of();
+  private int starts;
   private int period;
   private boolean hasChangedFiles;
 
@@ -79,6 +91,37 @@ final class NodeIo {
     period++;
   }
 
+  /**
+   * Notes the connections that sent data unseen since the last call, which the calls seen on other
+   * connections of the same link do not explain. A period with a crash may have lost reports.
+   *
+   * @param newStarts the number of JVMs that the node has started
+   */
+  synchronized void compare(Set<Connection> recent, int newStarts) {
+    if (newStarts == starts) {
+      recent.stream()
+          .filter(one -> !connections.contains(one) && isUnseen(one.port()))
+          .collect(groupingBy(Connection::peer, mapping(Connection::port, toList())))
+          .forEach(
+              (peer, ports) ->
+                  unreported.computeIfAbsent(peer, any -> new ArrayList<>()).add(ports));
+    }
+    connections = recent;
+    starts = newStarts;
+  }
+
+  private boolean isUnseen(int port) {
+    return !sights.containsKey(new Part(Scope.CONNECTION, Integer.toString(port)));
+  }
+
+  /** The report of a port may follow the response of another JVM of the node. */
+  private boolean hasUnseenConnections(String peer) {
+    return unreported.getOrDefault(peer, List.of()).stream()
+            .filter(ports -> ports.stream().anyMatch(this::isUnseen))
+            .count()
+        >= BLIND_PERIODS;
+  }
+
   synchronized boolean hasPointsIn(String packageName) {
     return sights.containsKey(new Part(Scope.PACKAGE, packageName));
   }
@@ -91,7 +134,9 @@ final class NodeIo {
                 new IoMeasure(
                     Kind.LINK,
                     peer.isEmpty() ? "any->" + node : node + "->" + peer,
-                    periods >= BLIND_PERIODS ? Result.UNSEEN : result(Part.ofPeer(peer)))));
+                    periods >= BLIND_PERIODS || hasUnseenConnections(peer)
+                        ? Result.UNSEEN
+                        : result(Part.ofPeer(peer)))));
     var files = unseenNames();
     files.forEach(file -> all.add(new IoMeasure(Kind.FILE, node + "/" + file, Result.UNSEEN)));
     if (unseenFiles.isEmpty()) {

@@ -75,6 +75,13 @@ public final class LinkMeshes implements Network, AutoCloseable {
     return known.size() < meshes.size() ? Optional.empty() : Optional.of(times);
   }
 
+  /** Returns the bytes that each link's recent connections have sent, by their source ports. */
+  public Map<Link, Map<Integer, Long>> sentByPort() {
+    var sent = new LinkedHashMap<Link, Map<Integer, Long>>();
+    meshes.forEach(mesh -> mesh.known(Set::of).ifPresent(one -> sent.putAll(one.sentByPort())));
+    return sent;
+  }
+
   /** Closes the connections from all nodes to the given node; see {@link LinkMesh#drop}. */
   public void drop(String node) {
     each("closing connections", mesh -> mesh.drop(node));

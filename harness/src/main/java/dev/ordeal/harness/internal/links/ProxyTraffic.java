@@ -137,6 +137,21 @@ final class ProxyTraffic implements Traffic {
     return times;
   }
 
+  Map<Link, Map<Integer, Long>> sentByPort() {
+    var sent = new HashMap<Link, Map<Integer, Long>>();
+    for (JsonElement one : control.one(WHAT, () -> api.get("/ordeal/recent")).getAsJsonArray()) {
+      var connection = one.getAsJsonObject();
+      var link = links.get(connection.get("proxy").getAsString());
+      long bytes = connection.getAsJsonObject("upstream").get("received").getAsLong();
+      String client = connection.get("client").getAsString();
+      if (link != null && bytes > 0 && !client.isEmpty()) {
+        int port = Integer.parseInt(client.substring(client.lastIndexOf(':') + 1));
+        sent.computeIfAbsent(link, any -> new HashMap<>()).put(port, bytes);
+      }
+    }
+    return sent;
+  }
+
   /** Tells the server that connections from exactly these source ports are probes. */
   void probesComeFrom(Collection<Integer> ports) {
     var array = new JsonArray();

@@ -5,13 +5,16 @@ import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.internal.agent.Agents.Route;
 import dev.ordeal.harness.internal.agent.IoAudit;
+import dev.ordeal.harness.internal.agent.IoAudit.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /** Gives the addresses and the traffic of a node the same names: those of its peers' services. */
@@ -43,6 +46,21 @@ record AgentPeers(Topology topology, Wiring wiring) implements IoAudit.Proxies {
     var mesh = wiring.mesh();
     return mesh.lastData(true)
         .flatMap(requests -> mesh.lastData(false).map(back -> byPeer(node, requests, back)));
+  }
+
+  /** The connections of a container reach their proxy through the router. */
+  @Override
+  public Set<Connection> connections(String node) {
+    var all = new HashSet<Connection>();
+    if (topology.of(node).kind() == Runner.Kind.PROCESSES) {
+      for (var link : wiring.mesh().sentByPort().entrySet()) {
+        if (link.getKey().from().equals(node)) {
+          String peer = service(link.getKey().to());
+          link.getValue().forEach((port, sent) -> all.add(new Connection(peer, port, sent)));
+        }
+      }
+    }
+    return all;
   }
 
   private Map<String, Instant> byPeer(

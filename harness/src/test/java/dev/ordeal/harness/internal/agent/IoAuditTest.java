@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,21 +49,24 @@ class IoAuditTest {
           exchange.close();
         });
     server.start();
+    on = new AgentCluster(stack("${mail.port}"), folder);
+    found = on.discover(List.of());
+    audit(Kind.LINK);
+  }
+
+  /** Returns a node whose asynchronous channel connects to the given port. */
+  private static Stack stack(String port) {
     String address = "127.0.0.1:" + server.getAddress().getPort();
     var command =
         JavaCommand.of(IoNode.class)
             .classPath(AgentCluster.CLASSES.toString())
             .archived(false)
             .flags("-Xlog:gc:file=gc-%p.log")
-            .arguments("${port}", "${pay.port}", "${mail.port}");
-    var stack =
-        Stack.of(
-            Service.java("app", command),
-            Service.running("pay", () -> address),
-            Service.running("mail", () -> address));
-    on = new AgentCluster(stack, folder);
-    found = on.discover(List.of());
-    audit(Kind.LINK);
+            .arguments("${port}", "${pay.port}", port);
+    return Stack.of(
+        Service.java("app", command),
+        Service.running("pay", () -> address),
+        Service.running("mail", () -> address));
   }
 
   @AfterAll
@@ -117,6 +121,22 @@ class IoAuditTest {
 
     assertThat(audit(Kind.LINK))
         .containsExactly("any->app SEEN", "app->mail UNSEEN", "app->pay SEEN");
+  }
+
+  @Test
+  void a_hidden_connection_is_noticed_beside_the_seen_ones_of_its_link(@TempDir Path own)
+      throws IOException {
+    try (var mixed = new AgentCluster(stack("${pay.port}"), own)) {
+      mixed.discover(List.of());
+      var results = new ArrayList<Boolean>();
+      for (String second : List.of("send", "send", "send", "channel", "channel")) {
+        assertThat(List.of(mixed.send("send"), mixed.send(second))).containsOnly("ok");
+        var measures = mixed.points.audit(List.of(mixed.node), List.of());
+        results.add(texts(measures, Kind.LINK).contains("app->pay UNSEEN"));
+      }
+
+      assertThat(results).containsExactly(false, false, false, false, true);
+    }
   }
 
   @Test

@@ -33,6 +33,7 @@ import java.util.function.Supplier;
  *       name, listen, upstream, enabled, toxics (the complete list), connect, delay and keep_ends.
  *   <li>{@code GET /ordeal/connections} and {@code GET /ordeal/proxies/{p}/connections} list the
  *       open connections, with the bytes received, sent and buffered in each direction.
+ *   <li>{@code GET /ordeal/recent} also lists the last connections that ended, but no probes.
  *   <li>{@code POST /ordeal/proxies/{p}/reset} resets all connections of a proxy (RST).
  *   <li>{@code GET /ordeal/traffic} returns the current time, and when each proxy was last used in
  *       each direction.
@@ -55,6 +56,7 @@ final class BeyondApi {
     api.on("POST", "/ordeal/change", (request, names) -> change(request));
     api.on("GET", "/ordeal/connections", (request, names) -> connections());
     api.on("GET", "/ordeal/proxies/*/connections", (request, names) -> connections(names.get(0)));
+    api.on("GET", "/ordeal/recent", (request, names) -> recent());
     api.on("POST", "/ordeal/proxies/*/reset", (request, names) -> reset(names.get(0)));
     api.on("POST", "/ordeal/faults/*", (request, names) -> addFault(names.get(0), request));
     api.on(
@@ -135,6 +137,10 @@ final class BeyondApi {
     JsonObject object = new JsonObject();
     object.addProperty("reset", calls.call(() -> proxies.resetConnections(proxy)));
     return Response.json(200, object);
+  }
+
+  private Response recent() {
+    return array(calls.call(proxies::recentConnections), BeyondApi::encode);
   }
 
   private Response traffic() {

@@ -13,7 +13,10 @@ import java.lang.System.Logger.Level;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,6 +49,8 @@ final class Clients implements Connection.Owner {
     }
   }
 
+  private static final int MOST_ENDED = 256;
+
   private final Resources resources;
   private final String proxy;
   private final long seed;
@@ -54,6 +59,7 @@ final class Clients implements Connection.Owner {
   private final Map<SocketChannel, Dial> dials = new HashMap<>();
   private final Set<Connection> connections = new LinkedHashSet<>();
   private final Set<SilentConnection> silent = new LinkedHashSet<>();
+  private final Deque<ConnectionView> ended = new ArrayDeque<>();
   private final ConnectionFaults faults;
   private final Use ofAll;
   private long accepted;
@@ -196,10 +202,14 @@ final class Clients implements Connection.Owner {
   @Override
   public void ended(Connection connection) {
     connections.remove(connection);
+    ConnectionView view = connection.view();
     if (connection.isSubjectTo(faults)) {
       faults.connectionEnded();
+      ended.add(view);
+      if (ended.size() > MOST_ENDED) {
+        ended.remove();
+      }
     }
-    ConnectionView view = connection.view();
     resources
         .events()
         .add(
@@ -253,6 +263,13 @@ final class Clients implements Connection.Owner {
   /** Returns the established connections, oldest first. */
   List<ConnectionView> views() {
     return connections.stream().map(Connection::view).toList();
+  }
+
+  /** Returns the open connections and the last ones that ended, except those of probes. */
+  List<ConnectionView> recent() {
+    var all = new ArrayList<>(ended);
+    connections.stream().filter(one -> one.isSubjectTo(faults)).forEach(one -> all.add(one.view()));
+    return all;
   }
 
   /** Returns when a client other than a probe last used the proxy. */

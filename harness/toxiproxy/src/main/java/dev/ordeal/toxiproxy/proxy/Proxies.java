@@ -309,6 +309,11 @@ public final class Proxies {
     return proxies.values().stream().map(Proxy::lastUse).toList();
   }
 
+  /** Returns each proxy's open connections and the last ones that ended, except those of probes. */
+  public List<ConnectionView> recentConnections() {
+    return proxies.values().stream().flatMap(proxy -> proxy.recentConnections().stream()).toList();
+  }
+
   /**
    * Sets the source ports from which Ordeal's own probes connect, replacing the previous set.
    * Connections from these ports do not count as use of a proxy.

@@ -75,6 +75,10 @@ final class Proxy {
     return clients.views();
   }
 
+  List<ConnectionView> recentConnections() {
+    return clients.recent();
+  }
+
   LastUse lastUse() {
     return clients.lastUse();
   }
