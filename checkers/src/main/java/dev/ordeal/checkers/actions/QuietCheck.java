@@ -41,8 +41,8 @@ final class QuietCheck {
     }
     long observed = Math.max(0, until - since);
     if (quiet == 0) {
-      String limit = "the run ended after %s s without a change (quietPeriod)";
-      var late = Obligation.open(Obligation.Kind.CHECK, "for later changes");
+      String limit = "the run ended after %s s without a change; quietPeriod waits longer";
+      var late = Obligation.open(Obligation.Kind.CHECK, "for late duplicates");
       return Verdict.valid()
           .withEvidence(
               Evidence.of(List.of(late.notApplicable(limit.formatted(seconds(observed))))));
