@@ -37,7 +37,9 @@ public final class Forwarder {
     /** Opens a connection for each request. */
     NO_POOL,
     /** Waits for a response forever, while other threads open further connections. */
-    NO_TIMEOUT
+    NO_TIMEOUT,
+    /** Has a UDP socket, from which it could send to the ledger's. */
+    USES_UDP
   }
 
   private final int link;
@@ -71,6 +73,9 @@ public final class Forwarder {
   public static void main(String[] args) throws IOException {
     var traits = Stream.of(args).skip(2).map(Trait::valueOf).toList();
     var unused = new Forwarder(Integer.parseInt(args[0]), Integer.parseInt(args[1]), traits);
+    if (traits.contains(Trait.USES_UDP)) {
+      Ledger.awaitDatagram(0);
+    }
   }
 
   InetSocketAddress address() {

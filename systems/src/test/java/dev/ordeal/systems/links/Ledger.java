@@ -6,6 +6,8 @@ import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -29,7 +31,14 @@ public final class Ledger {
 
   /** Takes the main port. */
   public static void main(String[] args) throws IOException {
-    var unused = new Ledger(Integer.parseInt(args[0]));
+    awaitDatagram(new Ledger(Integer.parseInt(args[0])).port());
+  }
+
+  /** Keeps a UDP port open. */
+  static void awaitDatagram(int port) throws IOException {
+    try (var socket = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
+      socket.receive(new DatagramPacket(new byte[1], 1));
+    }
   }
 
   int port() {

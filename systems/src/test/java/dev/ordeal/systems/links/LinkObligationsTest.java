@@ -33,6 +33,14 @@ class LinkObligationsTest {
   }
 
   @Test
+  void a_link_is_unverified_if_both_ends_use_udp(Trial trial) {
+    Run run = Forwarders.trial(trial, Trait.USES_UDP).run();
+
+    assertThat(codes(run)).contains("link-unverified:app->ledger");
+    assertThat(run.verdict().evidence().gaps()).anyMatch(text -> text.contains("UDP port"));
+  }
+
+  @Test
   void an_application_that_switches_to_an_advertised_port_bypasses_its_link(Trial trial) {
     Run run = Forwarders.trial(trial, Trait.BYPASSES_TO_SECOND_PORT).faults(LOSSES).run();
 

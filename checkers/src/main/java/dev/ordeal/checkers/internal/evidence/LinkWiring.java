@@ -70,6 +70,7 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
             .toList();
     long requests = uses.stream().mapToLong(LinkUse::requests).sum();
     return blindness(subject, faults, targeted)
+        .or(() -> sideChannel(targeted))
         .or(
             () ->
                 targeted.stream()
@@ -104,6 +105,16 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
             ("the sockets of %s could not be read. A process must run as this user, and a container"
                     + " on a remote engine needs cat")
                 ::formatted);
+  }
+
+  private Optional<String> sideChannel(List<LinkUse> targeted) {
+    String text =
+        "%s may also reach %s at its %s, and the proxies carry only TCP. Use TCP or packets(), or"
+            + " waive this if it does not";
+    return targeted.stream()
+        .filter(use -> !use.sideChannel().isEmpty() && isCaller(use))
+        .findFirst()
+        .map(use -> text.formatted(use.from(), use.to(), use.sideChannel()));
   }
 
   /** A dependency has a proxy to its dependent as well, but is not expected to connect. */

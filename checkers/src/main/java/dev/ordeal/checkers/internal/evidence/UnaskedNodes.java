@@ -51,7 +51,7 @@ public final class UnaskedNodes {
 
   /** Returns a finding if clients do not use the nodes. */
   public static Evidence check(RunFacts facts) {
-    return gap(facts.history(), facts.nodes())
+    return gap(facts.timeline(), facts.nodes())
         .or(() -> withoutTraffic(facts))
         .map(text -> Evidence.missing(Gap.Cause.NODES_BYPASSED, "", text))
         .orElse(Evidence.none());
@@ -88,7 +88,7 @@ public final class UnaskedNodes {
     List<String> nodes = facts.nodes();
     var outcomes = new HashSet<Op.Type>();
     for (String node : nodes) {
-      within(history, silences(history, List.of(node)))
+      within(history, silences(facts.timeline(), List.of(node)))
           .filter(at -> nodes.get(history.process(at) % nodes.size()).equals(node))
           .forEach(at -> outcomes.add(history.outcome(at)));
     }
@@ -115,8 +115,9 @@ public final class UnaskedNodes {
    *
    * @param nodes the names of the nodes that clients connect to
    */
-  public static Optional<String> gap(History history, List<String> nodes) {
-    int[] unserved = within(history, silences(history, nodes)).toArray();
+  static Optional<String> gap(FaultTimeline timeline, List<String> nodes) {
+    History history = timeline.history();
+    int[] unserved = within(history, silences(timeline, nodes)).toArray();
     if (unserved.length < ENOUGH
         || IntStream.of(unserved).anyMatch(at -> history.outcome(at) != Op.Type.OK)) {
       return Optional.empty();
@@ -137,16 +138,16 @@ public final class UnaskedNodes {
   }
 
   /** Returns the periods in which all nodes were certainly down. */
-  private static List<Span> silences(History history, List<String> nodes) {
+  private static List<Span> silences(FaultTimeline timeline, List<String> nodes) {
     if (nodes.isEmpty()) {
       return List.of();
     }
     var ineffective =
-        FaultTimeline.inferred(history).faults().stream()
+        timeline.faults().stream()
             .filter(AppliedFault::isIneffective)
             .map(AppliedFault::injection)
             .collect(Collectors.toSet());
-    var faults = new ArrayList<>(NodeFault.of(history, Set.copyOf(nodes)));
+    var faults = new ArrayList<>(NodeFault.of(timeline.history(), Set.copyOf(nodes)));
     faults.removeIf(fault -> ineffective.contains(fault.injection()));
     var silences = List.of(new Span(0, Long.MAX_VALUE));
     for (String node : nodes) {

@@ -65,7 +65,8 @@ class LinkRuleTest {
         "\"app->queue\" {queue [app]}, traffic none ! ''"
       })
   void a_bypass_counts_if_the_plan_can_select_the_link(String partition, String expected) {
-    assertThat(codes(partition, new LinkUse("app", "queue", 5, List.of(9092), 0, 0, false, false)))
+    assertThat(
+            codes(partition, new LinkUse("app", "queue", 5, List.of(9092), 0, 0, false, false, "")))
         .isEqualTo(expected);
   }
 
@@ -80,7 +81,7 @@ class LinkRuleTest {
   })
   void observers_explain_only_some_direct_connections(
       long requests, long strays, boolean isHeld, boolean isHidden, String expected) {
-    var use = new LinkUse("app", "queue", requests, List.of(), strays, 0, isHeld, isHidden);
+    var use = new LinkUse("app", "queue", requests, List.of(), strays, 0, isHeld, isHidden, "");
 
     assertThat(codes("\"app->queue\" {queue [app]}", use)).isEqualTo(expected);
   }
@@ -88,7 +89,7 @@ class LinkRuleTest {
   @ParameterizedTest
   @CsvSource({"3, ''", "20, link-unverified:app->queue"})
   void direct_connections_may_not_recur_while_no_observer_runs(long count, String expected) {
-    var use = new LinkUse("app", "queue", 100, List.of(), count, count, false, false);
+    var use = new LinkUse("app", "queue", 100, List.of(), count, count, false, false, "");
 
     assertThat(codes("\"app->queue\" {queue [app]}", use)).isEqualTo(expected);
   }
@@ -109,7 +110,7 @@ class LinkRuleTest {
 
   @Test
   void a_missed_fault_leaves_no_obligation_open_on_an_undeclared_link() {
-    var use = new LinkUse("clients", "app", 100, List.of(), 0, 0, false, false);
+    var use = new LinkUse("clients", "app", 100, List.of(), 0, 0, false, false, "");
 
     assertThat(codes("\"clients->db\" {db [clients]}", false, use))
         .isEqualTo("fault-unconfirmed:partition");

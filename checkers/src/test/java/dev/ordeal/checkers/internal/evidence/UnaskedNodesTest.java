@@ -46,7 +46,7 @@ class UnaskedNodesTest {
                       .formatted(10 + i, f, 10 + i, endOf.apply(i), f);
                 })
             .collect(Collectors.joining("\n"));
-    return UnaskedNodes.gap(History.parse(KILL + ops + "\n" + RESTART), nodes).stream().toList();
+    return UnaskedNodes.gap(timeline(KILL + ops + "\n" + RESTART), nodes).stream().toList();
   }
 
   @Test
@@ -57,9 +57,13 @@ class UnaskedNodesTest {
                 + " so the clients do not use the nodes: connect them to node.address().");
   }
 
-  private static History orders() {
+  private static FaultTimeline timeline(String history) {
+    return FaultTimeline.of(History.parse(history), Map.of("kill", "restart"));
+  }
+
+  private static FaultTimeline orders() {
     String order = "1.%1$d0s p0 invoke order\n1.%1$d5s p0 ok order\n";
-    return History.parse(
+    return timeline(
         KILL
             + IntStream.range(10, 22).mapToObj(order::formatted).collect(Collectors.joining())
             + RESTART);
@@ -77,12 +81,12 @@ class UnaskedNodesTest {
     var links =
         new LinkFacts(
             List.of(new LinkFacts.Service("app", nodes, List.of())),
-            List.of(new LinkUse("clients", "n2", requests, List.of(), 0, 0, false, false)),
+            List.of(new LinkUse("clients", "n2", requests, List.of(), 0, 0, false, false, "")),
             List.of(),
             false);
     var facts =
         new RunFacts(
-            FaultTimeline.of(orders(), Map.of("kill", "restart")),
+            orders(),
             Expectations.standard(),
             nodes,
             Duration.ZERO,

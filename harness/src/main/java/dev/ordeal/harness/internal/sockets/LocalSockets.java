@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The TCP sockets in this JVM's network namespace at one moment, read without privileges. */
+/** The sockets in this JVM's network namespace at one moment, read without privileges. */
 public final class LocalSockets {
   static final long THIS_JVM = ProcessHandle.current().pid();
 
@@ -26,6 +26,8 @@ public final class LocalSockets {
   private final Proc proc;
   private final boolean hasProc;
   private final List<TcpSocket> all;
+  private final List<String> udp;
+  private final List<String> unix;
   private final Map<InetAddress, Boolean> isLocal = new HashMap<>();
 
   /** Reads the sockets. */
@@ -33,6 +35,8 @@ public final class LocalSockets {
     this.proc = proc;
     this.hasProc = proc.exists();
     this.all = hasProc ? TcpSocket.parse(TcpSocket.tables(proc, THIS_JVM)) : Lsof.sockets();
+    this.udp = SideChannels.udpTables(proc, THIS_JVM);
+    this.unix = proc.lines(THIS_JVM + "/net/unix");
   }
 
   List<TcpSocket> all() {
@@ -50,7 +54,11 @@ public final class LocalSockets {
     var own = all.stream().filter(socket -> keys.contains(socket.key())).toList();
     var ports = own.stream().filter(TcpSocket::isListening).map(TcpSocket::local).toList();
     return new NodeSockets(
-        isReadable ? NodeSockets.View.PROCESSES : NodeSockets.View.HIDDEN, pids, own, ports);
+        isReadable ? NodeSockets.View.PROCESSES : NodeSockets.View.HIDDEN,
+        pids,
+        own,
+        ports,
+        SideChannels.of(udp, unix, keys::contains));
   }
 
   /**

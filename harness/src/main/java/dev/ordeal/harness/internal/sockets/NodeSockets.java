@@ -5,13 +5,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The TCP sockets of a node at one moment.
+ * The sockets of a node at one moment.
  *
  * @param pids its processes, if they share this JVM's network namespace
+ * @param sockets its TCP sockets
  * @param addresses where it is reached without a proxy; port 0 stands for all ports of a host
  */
 public record NodeSockets(
-    View view, List<Long> pids, List<TcpSocket> sockets, List<InetSocketAddress> addresses) {
+    View view,
+    List<Long> pids,
+    List<TcpSocket> sockets,
+    List<InetSocketAddress> addresses,
+    SideChannels others) {
   /** How the sockets of a node are told from all others. */
   public enum View {
     /** By its network namespace, whose table also has its closed connections. */
@@ -26,22 +31,28 @@ public record NodeSockets(
 
   /** Returns a node of which no socket is known. */
   public static NodeSockets unread(View view) {
-    return new NodeSockets(view, List.of(), List.of(), List.of());
+    return new NodeSockets(view, List.of(), List.of(), List.of(), SideChannels.NONE);
   }
 
-  /** Returns a node with a table of its own. Its loopback interface leads to no other node. */
-  public static NodeSockets inNamespace(List<String> table) {
-    var outward =
-        TcpSocket.parse(table).stream()
-            .filter(socket -> !socket.local().getAddress().isLoopbackAddress())
-            .toList();
-    return new NodeSockets(View.NAMESPACE, List.of(), outward, List.of());
+  /** Returns a node with tables of its own: those of TCP, and then those of UDP. */
+  public static NodeSockets inNamespace(List<String> tables) {
+    var tcp = tables.stream().takeWhile(line -> !SideChannels.beginsUdp(line)).toList();
+    var udp = tables.subList(tcp.size(), tables.size());
+    var others = new SideChannels(outward(udp), List.of());
+    return new NodeSockets(View.NAMESPACE, List.of(), outward(tcp), List.of(), others);
+  }
+
+  /** The loopback interface of a namespace leads to no other node. */
+  private static List<TcpSocket> outward(List<String> table) {
+    return TcpSocket.parse(table).stream()
+        .filter(socket -> !socket.local().getAddress().isLoopbackAddress())
+        .toList();
   }
 
   /** Returns a copy that is also reached at the given addresses. */
   public NodeSockets at(List<InetSocketAddress> more) {
     var resolved = more.stream().filter(address -> !address.isUnresolved());
     return new NodeSockets(
-        view, pids, sockets, Stream.concat(resolved, addresses.stream()).toList());
+        view, pids, sockets, Stream.concat(resolved, addresses.stream()).toList(), others);
   }
 }

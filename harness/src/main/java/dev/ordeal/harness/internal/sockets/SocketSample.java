@@ -42,6 +42,13 @@ public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
     return Optional.ofNullable(best);
   }
 
+  /** Names a socket of a link's receiver that its sender may use, although no proxy carries it. */
+  Optional<String> sideChannel(Link link) {
+    NodeSockets from = nodes.get(link.from());
+    NodeSockets to = nodes.get(link.to());
+    return from == null || to == null ? Optional.empty() : from.others().to(to.others());
+  }
+
   /** Returns the links that an open connection bypasses. */
   public Set<Link> bypassed() {
     return Set.copyOf(direct(socket -> socket.key() != 0).values());

@@ -50,6 +50,13 @@ public final class SocketWatch implements AutoCloseable {
     private long unexplained;
     private int readSamples;
     private int heldSamples;
+    private int sideChannelSamples;
+    private String sideChannel = "";
+
+    void addSideChannel(String socket) {
+      sideChannel = socket;
+      sideChannelSamples++;
+    }
   }
 
   private SocketWatch(ProxiedLinks links) {
@@ -131,6 +138,7 @@ public final class SocketWatch implements AutoCloseable {
           tally.readSamples += view == View.HIDDEN ? 0 : 1;
           tally.heldSamples +=
               view == View.TEST_JVM && held.getOrDefault(link.to(), 0L) > 0 ? 1 : 0;
+          sample.sideChannel(link).ifPresent(tally::addSideChannel);
           if (!isFirst && (view == View.TEST_JVM || opening.contains(link.from()))) {
             long added = lastStrays.getOrDefault(link.to(), 0L);
             tally.strays += added;
@@ -186,7 +194,8 @@ public final class SocketWatch implements AutoCloseable {
                       Math.max(0, tally.strays),
                       Math.max(0, tally.unexplained),
                       2 * tally.heldSamples >= samples,
-                      2 * tally.readSamples < samples));
+                      2 * tally.readSamples < samples,
+                      2 * tally.sideChannelSamples >= samples ? tally.sideChannel : ""));
             });
     return uses;
   }

@@ -15,6 +15,8 @@ import java.util.TreeMap;
  * @param isHeldDirectly whether it runs in the test's JVM, and that JVM had a direct connection to
  *     the receiver for most of the run
  * @param isHidden whether its sockets were unreadable for most of the run
+ * @param sideChannel a UDP or Unix socket of the receiver that it may have used for most of the
+ *     run, or empty
  */
 public record LinkUse(
     String from,
@@ -24,7 +26,8 @@ public record LinkUse(
     long strays,
     long unexplained,
     boolean isHeldDirectly,
-    boolean isHidden) {
+    boolean isHidden,
+    String sideChannel) {
   /** Returns whether the sender called the receiver, through the proxy or past it. */
   public boolean isUsed() {
     return requests > 0 || !directPorts.isEmpty();
@@ -48,7 +51,9 @@ public record LinkUse(
             "held-directly",
             isHeldDirectly,
             "hidden",
-            isHidden));
+            isHidden,
+            "side-channel",
+            sideChannel));
   }
 
   static LinkUse of(PlainFields fields) {
@@ -60,6 +65,7 @@ public record LinkUse(
         fields.number("strays"),
         fields.number("unexplained"),
         fields.flag("held-directly"),
-        fields.flag("hidden"));
+        fields.flag("hidden"),
+        fields.text("side-channel"));
   }
 }

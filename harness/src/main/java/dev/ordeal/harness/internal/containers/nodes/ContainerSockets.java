@@ -7,6 +7,7 @@ import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
+import dev.ordeal.harness.internal.sockets.SideChannels;
 import dev.ordeal.harness.internal.sockets.TcpSocket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -22,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Reads the TCP socket tables of the nodes' containers, without privileges. Each container has its
- * own network namespace, so all sockets in its tables belong to the node. The tables come from this
+ * Reads the socket tables of the nodes' containers, without privileges. Each container has its own
+ * network namespace, so all sockets in its tables belong to the node. The tables come from this
  * machine's {@code /proc} if the container runs here, and otherwise from {@code cat} in the
  * container.
  */
@@ -91,9 +92,15 @@ public final class ContainerSockets {
     var id = container.id();
     // The process id of a remote engine would refer to an unrelated local process.
     boolean isHere = proc.lines(pid + "/cgroup").stream().anyMatch(line -> line.contains(id));
-    return Optional.of(isHere ? TcpSocket.tables(proc, pid) : List.<String>of())
+    return Optional.of(isHere ? tables(proc, pid) : List.<String>of())
         .filter(ContainerSockets::isTable)
         .or(() -> Optional.of(cat(container.engine(), id)).filter(ContainerSockets::isTable));
+  }
+
+  private static List<String> tables(Proc proc, long pid) {
+    return Stream.concat(
+            TcpSocket.tables(proc, pid).stream(), SideChannels.udpTables(proc, pid).stream())
+        .toList();
   }
 
   /** The exit code is not used, because {@code cat} also fails if the kernel has no IPv6. */
@@ -116,7 +123,12 @@ public final class ContainerSockets {
         engine
             .client()
             .execCreateCmd(container)
-            .withCmd("cat", Proc.inContainer("net/tcp"), Proc.inContainer("net/tcp6"))
+            .withCmd(
+                "cat",
+                Proc.inContainer("net/tcp"),
+                Proc.inContainer("net/tcp6"),
+                Proc.inContainer("net/udp"),
+                Proc.inContainer("net/udp6"))
             .withAttachStdout(true)
             .exec();
     var text = new StringBuilder();

@@ -1,0 +1,69 @@
+package dev.ordeal.harness.internal.sockets;
+
+import dev.ordeal.harness.internal.platform.Proc;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The sockets of a node that no TCP proxy can carry. The kernel does not list their peers.
+ *
+ * @param udp its UDP sockets, whose rows have the same columns as those of TCP
+ * @param unix the paths at which it has accepted a connection on a Unix domain socket
+ */
+public record SideChannels(List<TcpSocket> udp, List<String> unix) {
+  static final SideChannels NONE = new SideChannels(List.of(), List.of());
+
+  /** The first port that Linux assigns by default to a socket that names none. */
+  private static final int EPHEMERAL = 32_768;
+
+  /** A connected socket with a path. Only the server's end has one. */
+  private static final Pattern ACCEPTED = Pattern.compile("(?:\\S+ +){4}0001 03 +(\\d+) (.+)");
+
+  /** Returns the lines of the UDP tables of a process's network namespace. */
+  public static List<String> udpTables(Proc proc, long pid) {
+    return Stream.of("udp", "udp6")
+        .flatMap(one -> proc.lines(pid + "/net/" + one).stream())
+        .toList();
+  }
+
+  /** Returns whether a line is the header of a UDP table. */
+  static boolean beginsUdp(String line) {
+    return line.contains("drops");
+  }
+
+  /** Returns the sockets in lines of proc(5) whose keys pass a test. */
+  static SideChannels of(List<String> udp, List<String> unix, LongPredicate isOwn) {
+    return new SideChannels(
+        TcpSocket.parse(udp).stream()
+            .filter(socket -> isOwn.test(socket.key()) && !socket.local().equals(socket.remote()))
+            .toList(),
+        unix.stream()
+            .map(ACCEPTED::matcher)
+            .filter(Matcher::matches)
+            .filter(row -> isOwn.test(Long.parseLong(row.group(1))))
+            .map(row -> row.group(2))
+            .toList());
+  }
+
+  /** Names a socket of the receiver to which this node may be sending. */
+  Optional<String> to(SideChannels receiver) {
+    return receiver.udp.stream()
+        .filter(TcpSocket::isListening)
+        .map(socket -> socket.local().getPort())
+        .filter(port -> udp.stream().anyMatch(own -> mayReach(own, port)))
+        .min(Integer::compare)
+        .map(port -> "UDP port " + port)
+        .or(() -> receiver.unix.stream().sorted().findFirst().map(path -> "Unix socket " + path));
+  }
+
+  /** An ephemeral port is that of a client, such as a DNS resolver, unless both nodes share it. */
+  private static boolean mayReach(TcpSocket own, int port) {
+    return own.isListening()
+        ? port < EPHEMERAL || own.local().getPort() == port
+        : own.remote().getPort() == port;
+  }
+}

@@ -1,0 +1,65 @@
+package dev.ordeal.harness.internal.sockets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.internal.platform.Proc;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SideChannelsTest {
+  private static SideChannels udp(int local, int remote) {
+    String row = "1: 00000000:%04X 00000000:%04X 07 0:0 0:0 0 0 0 7 2 0 0".formatted(local, remote);
+    return NodeSockets.inNamespace(List.of("sl local_address inode ref pointer drops", row))
+        .others();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "gossip, 7946, 0, 7946, 0, UDP port 7946",
+    "an unconnected client, 40000, 0, 7946, 0, UDP port 7946",
+    "a connected client, 40000, 45588, 45588, 0, UDP port 45588",
+    "multicast, 45588, 0, 45588, 0, UDP port 45588",
+    "two DNS resolvers, 40000, 0, 40001, 0, ",
+    "a client of another server, 40000, 8125, 7946, 0, ",
+    "two clients, 7000, 0, 7001, 53, "
+  })
+  void udp_is_doubtful_if_the_sender_can_reach_a_server_of_the_receiver(
+      String name, int from, int fromPeer, int to, int toPeer, String expected) {
+    assertThat(udp(from, fromPeer).to(udp(to, toPeer)).orElse(null)).as(name).isEqualTo(expected);
+  }
+
+  @Test
+  void a_sender_without_udp_sockets_uses_none() {
+    assertThat(SideChannels.NONE.to(udp(7946, 0))).isEmpty();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_unix_socket_counts_only_while_it_has_a_client(@TempDir Path folder) throws IOException {
+    var address = UnixDomainSocketAddress.of(folder.resolve("db"));
+    try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address)) {
+      assertThat(ownPaths()).doesNotContain(address.toString());
+
+      try (var client = SocketChannel.open(address);
+          var accepted = server.accept()) {
+        assertThat(client.isConnected() && accepted.isConnected()).isTrue();
+        assertThat(ownPaths()).containsOnlyOnce(address.toString());
+      }
+    }
+  }
+
+  private static List<String> ownPaths() {
+    return new LocalSockets(Proc.LOCAL).of(List.of(LocalSockets.THIS_JVM)).others().unix();
+  }
+}
