@@ -74,7 +74,7 @@ class SweepTest {
     var points = new ArrayList<String>();
     boolean isPaused = false;
     for (Op op : run.history()) {
-      if (op.isNemesis() && op.type().completes() && !op.f().equals("watch")) {
+      if (op.isNemesis() && op.type().completes() && !Set.of("watch", "restart").contains(op.f())) {
         if (isPaused) {
           assertThat(op.f()).isEqualTo("kill");
           points.add(String.valueOf(((Map<?, ?>) op.value()).get("at")));

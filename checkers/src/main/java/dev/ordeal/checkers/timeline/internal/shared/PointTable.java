@@ -100,8 +100,11 @@ public record PointTable(
 
   /** Returns whether the event can begin or end the clients' pause before an isolated crash. */
   public static boolean affectsIsolation(Op event) {
-    // A point may be hit before the op that armed it has completed.
-    return event.isNemesis() && event.type().completes() && !event.f().equals(PlanMarks.WATCH);
+    // A point may be hit before the op that armed it, or that restarted its node, has completed.
+    boolean isStep = PlanMarks.isMark(event.f()) && !event.f().equals(PlanMarks.WATCH);
+    return event.isNemesis()
+        && event.type().completes()
+        && (isStep || NemesisValue.of(event.value()).point().isPresent());
   }
 
   /** Returns the table, unless the run had no sweep. */

@@ -8,7 +8,8 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.history.Op;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UntilFaultsEndTest {
 
@@ -18,13 +19,15 @@ class UntilFaultsEndTest {
     return (UntilFaultsEnd) generator.update(new Context(0, processes, processes, 1), completion);
   }
 
-  @Test
-  void the_clients_wait_for_the_crash_even_if_the_hit_overtakes_the_end_of_the_watch() {
+  @ParameterizedTest
+  @ValueSource(strings = {"watch", "restart", "kill"})
+  void the_clients_wait_for_the_crash_even_if_the_hit_overtakes_an_earlier_step(String step) {
     var running = new UntilFaultsEnd(Generators.nothing(), Generators.nothing(), false);
     var hit = after(running, "hit", Map.of("timing", "isolated"));
-    var watched = after(hit, "watch", Map.of());
+    var watched = after(hit, step, Map.of());
 
     assertThat(watched.isPaused()).isTrue();
-    assertThat(after(watched, "kill", Map.of()).isPaused()).isFalse();
+    assertThat(after(watched, "kill", Map.of("at", "a point")).isPaused()).isFalse();
+    assertThat(after(watched, "points", Map.of()).isPaused()).as("no crash came").isFalse();
   }
 }
