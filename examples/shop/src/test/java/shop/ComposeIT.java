@@ -9,6 +9,7 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -26,7 +27,9 @@ class ComposeIT {
   @Test
   void a_dual_write_loses_shipments(Trial trial) throws IOException {
     try (var stub = new PaymentStub()) {
-      ShopTrial.of(trial, stack(stub, Bug.DUAL_WRITE), stub).run().assertAnomaly("lost-effect");
+      ShopTrial.of(trial, stack(stub, Bug.DUAL_WRITE), stub)
+          .run()
+          .assertAnomaly(Set.of("lost-effect", "partial-effect"));
     }
   }
 

@@ -6,6 +6,7 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import java.io.IOException;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,7 +22,8 @@ class ShopTest {
 
   @Test
   void a_dual_write_loses_shipments(Trial trial) throws IOException {
-    run(trial, Bug.DUAL_WRITE).assertAnomaly("lost-effect");
+    // The anomaly depends on whether the order was acknowledged before the crash.
+    run(trial, Bug.DUAL_WRITE).assertAnomaly(Set.of("lost-effect", "partial-effect"));
   }
 
   static Run run(Trial trial, Bug bug) throws IOException {
