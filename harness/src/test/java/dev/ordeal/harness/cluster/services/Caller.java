@@ -82,6 +82,7 @@ public final class Caller implements AutoCloseable {
             case "exit" -> exit();
             case "env" -> variable(words[1]);
             case "read" -> Files.readString(Path.of(words[1]));
+            case "write" -> Files.writeString(Path.of(words[1]), name).toString();
             default -> name;
           };
       socket.getOutputStream().write((response + "\n").getBytes(StandardCharsets.UTF_8));

@@ -7,11 +7,16 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.containers.engine.Engine;
+import dev.ordeal.harness.internal.containers.engine.Labels;
+import dev.ordeal.harness.internal.reaper.Ownership;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +101,63 @@ class ComposeIT {
       Callers.assertProxied(cluster, "app-2", "database:5432", "db");
       Callers.assertProxied(cluster, "app-2", "pay:8080", "pay");
     }
+  }
+
+  @Test
+  void a_trial_changes_only_its_own_copy_of_a_bind_mount() throws IOException {
+    Path data = Files.createDirectories(folder.resolve("files/inner")).getParent();
+    Files.writeString(data.resolve("inner/kept.txt"), "original");
+    Files.createSymbolicLink(data.resolve("link"), Path.of("inner/kept.txt"));
+    Files.writeString(folder.resolve("single.txt"), "original");
+    var stack =
+        compose(
+                """
+                services:
+                  app:
+                    image: ${IMAGE}
+                    command: ["${MAIN}", app, 0.0.0.0, "8080"]
+                    expose: ["8080"]
+                    volumes: ["./files:/data", "./single.txt:/single.txt", "./absent:/absent"]
+                  reader:
+                    image: ${IMAGE}
+                    command: ["${MAIN}", reader, 0.0.0.0, "8080"]
+                    expose: ["8080"]
+                    volumes: ["./files/inner:/inner:ro"]
+                """)
+            .environment("IMAGE", Callers.IMAGE.build())
+            .environment("MAIN", Caller.class.getName())
+            .stack("app");
+    var volumes = Engine.find().client().listVolumesCmd();
+    String copy;
+
+    try (var cluster = Callers.open(stack, folder)) {
+      assertThat(Callers.ask(cluster, "app", "read /data/link")).isEqualTo("original");
+      for (String file : List.of("/data/inner/kept.txt", "/single.txt", "/absent/new.txt")) {
+        Callers.ask(cluster, "app", "write " + file);
+        assertThat(Callers.ask(cluster, "app", "read " + file)).isEqualTo("app");
+      }
+      assertThat(Callers.ask(cluster, "reader", "read /inner/kept.txt")).isEqualTo("app");
+      var own = List.of(Labels.OWNER + "=" + Ownership.ofThisJvm());
+      copy = volumes.withFilter("label", own).exec().getVolumes().get(0).getName();
+    }
+
+    assertThat(data.resolve("inner/kept.txt")).hasContent("original");
+    assertThat(folder.resolve("single.txt")).hasContent("original");
+    assertThat(folder.resolve("absent")).doesNotExist();
+    assertThat(volumes.exec().getVolumes()).noneMatch(one -> one.getName().equals(copy));
+  }
+
+  @Test
+  void a_bind_mount_that_is_too_large_to_copy_is_rejected() throws IOException {
+    try (var sparse = new RandomAccessFile(folder.resolve("large").toFile(), "rw")) {
+      sparse.setLength(2L << 30);
+    }
+    String service = "{image: '%s', expose: [80], volumes: ['./large:/large']}";
+    var stack = compose("services: {app: " + service.formatted(Callers.IMAGE.build()) + "}");
+
+    assertThatThrownBy(() -> Callers.open(stack.stack("app"), folder))
+        .isInstanceOf(SetupFailure.class)
+        .hasMessageContainingAll("large cannot be copied", "1 GiB", ":ro");
   }
 
   @Test

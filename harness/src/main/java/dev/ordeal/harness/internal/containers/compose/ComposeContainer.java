@@ -5,23 +5,28 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.Ulimit;
+import dev.ordeal.harness.internal.containers.engine.Labels;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.testcontainers.containers.GenericContainer;
 
 /** Applies the settings of a Compose service to a container. */
-record ComposeContainer(Setting service) implements Consumer<GenericContainer<?>> {
+record ComposeContainer(Setting service, BindCopies binds)
+    implements Consumer<GenericContainer<?>> {
   @Override
   public void accept(GenericContainer<?> container) {
     container.withLabels(mapping(service.get("labels")));
     service.get("working_dir").text().ifPresent(container::setWorkingDirectory);
     number(service.get("shm_size")).ifPresent(container::setShmSize);
-    container.withCreateContainerCmdModifier(this::configure);
+    container.withCreateContainerCmdModifier(
+        command ->
+            configure(command, Objects.requireNonNull(container.getLabels().get(Labels.CLUSTER))));
   }
 
   /** Returns the entries of a mapping that have a value. */
@@ -35,7 +40,9 @@ record ComposeContainer(Setting service) implements Consumer<GenericContainer<?>
     return setting.text().map(Long::parseLong);
   }
 
-  private void configure(CreateContainerCmd command) {
+  private void configure(CreateContainerCmd command, String cluster) {
+    String image = Objects.requireNonNull(command.getImage());
+    UnaryOperator<String> copy = source -> binds.replacing(source, cluster, image);
     if (service.get("entrypoint").isPresent()) {
       command.withEntrypoint(service.get("entrypoint").texts());
     }
@@ -49,7 +56,7 @@ record ComposeContainer(Setting service) implements Consumer<GenericContainer<?>
         .withCapAdd(capabilities("cap_add"))
         .withCapDrop(capabilities("cap_drop"))
         .withUlimits(service.get("ulimits").keys().stream().map(this::limit).toList())
-        .withMounts(service.get("volumes").items().stream().map(ComposeContainer::mount).toList())
+        .withMounts(service.get("volumes").items().stream().map(one -> mount(one, copy)).toList())
         .withTmpFs(
             service.get("tmpfs").texts().stream()
                 .map(entry -> (entry + ":").split(":", -1))
@@ -70,7 +77,7 @@ record ComposeContainer(Setting service) implements Consumer<GenericContainer<?>
   }
 
   /** A named volume becomes an anonymous one, so that a trial neither sees nor changes its data. */
-  private static Mount mount(Setting volume) {
+  private static Mount mount(Setting volume, UnaryOperator<String> copy) {
     var type = MountType.valueOf(volume.get("type").text().orElseThrow().toUpperCase(Locale.ROOT));
     var mount =
         new Mount()
@@ -78,7 +85,7 @@ record ComposeContainer(Setting service) implements Consumer<GenericContainer<?>
             .withTarget(volume.get("target").text().orElseThrow())
             .withReadOnly(type != MountType.VOLUME && volume.get("read_only").is("true"));
     return type == MountType.BIND
-        ? mount.withSource(volume.get("source").text().orElseThrow())
+        ? mount.withSource(copy.apply(volume.get("source").text().orElseThrow()))
         : mount;
   }
 }

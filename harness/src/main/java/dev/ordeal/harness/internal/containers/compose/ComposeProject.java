@@ -47,8 +47,9 @@ public final class ComposeProject {
       throw new SetupFailure(cli + " has no services");
     }
     var prefix = project.get("name").text().orElse("") + "-";
+    var binds = new BindCopies(services);
     return names.stream()
-        .map(name -> service(cli, name, services.get(name), prefix, names))
+        .map(name -> service(cli, name, services.get(name), prefix, names, binds))
         .map(spec -> isJob(spec.name(), services) ? spec.asJob() : spec)
         .map(spec -> spec.possiblyJob(!isServer(spec.name(), services)))
         .toList();
@@ -87,13 +88,18 @@ public final class ComposeProject {
   }
 
   private static ServiceSpec service(
-      ComposeCli cli, String name, Setting service, String prefix, List<String> names) {
+      ComposeCli cli,
+      String name,
+      Setting service,
+      String prefix,
+      List<String> names,
+      BindCopies binds) {
     var image = service.get("image").text().orElse(prefix + name);
     Function<Engine, String> obtain =
         service.get("build").isPresent()
             ? built(cli, name, image)
             : ImageSource.named(image).image();
-    var source = new ImageSource(obtain, new ComposeContainer(service));
+    var source = new ImageSource(obtain, new ComposeContainer(service, binds));
     var spec = ContainerRunner.service(ComposeKeys.replicas(service), image, source);
     var command = service.get("command").texts();
     var environment = ComposeContainer.mapping(service.get("environment"));

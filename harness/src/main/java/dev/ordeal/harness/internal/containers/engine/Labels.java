@@ -3,12 +3,12 @@ package dev.ordeal.harness.internal.containers.engine;
 import dev.ordeal.harness.internal.reaper.Ownership;
 import java.util.Map;
 
-/** The Docker labels on the containers, networks and images that Ordeal creates. */
+/** The Docker labels on the containers, networks, volumes and images that Ordeal creates. */
 public final class Labels {
-  /** On containers and networks: the cluster they belong to. */
+  /** On all but images: the cluster they belong to. */
   public static final String CLUSTER = "dev.ordeal.cluster";
 
-  /** On containers and networks: the JVM that started them, see {@link Ownership}. */
+  /** On all but images: the JVM that started them, see {@link Ownership}. */
   public static final String OWNER = "dev.ordeal.owner";
 
   /**

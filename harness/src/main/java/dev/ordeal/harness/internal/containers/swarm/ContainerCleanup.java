@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.containers.swarm;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -19,17 +20,19 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Removes the containers and networks that a test JVM left behind when it exited, and finds them by
- * their Docker labels. This cleanup runs when the next cluster starts. If the test JVM is killed,
- * it also runs in the reaper, a companion process that outlives that JVM.
+ * Removes the containers, networks and volumes that a test JVM left behind when it exited, and
+ * finds them by their Docker labels. This cleanup runs when the next cluster starts. If the test
+ * JVM is killed, it also runs in the reaper, a companion process that outlives that JVM.
  */
 public final class ContainerCleanup implements Cleanup {
   private static final System.Logger LOG = System.getLogger(ContainerCleanup.class.getName());
@@ -106,11 +109,13 @@ public final class ContainerCleanup implements Cleanup {
   private static Set<String> orphans(DockerClient client) {
     var owned = List.of(Labels.OWNER, Labels.CLUSTER);
     var labels =
-        Stream.concat(
-            client.listContainersCmd().withShowAll(true).withLabelFilter(owned).exec().stream()
-                .map(Container::getLabels),
-            client.listNetworksCmd().withFilter("label", owned).exec().stream()
-                .map(Network::getLabels));
+        Stream.of(
+                client.listContainersCmd().withShowAll(true).withLabelFilter(owned).exec().stream()
+                    .map(Container::getLabels),
+                client.listNetworksCmd().withFilter("label", owned).exec().stream()
+                    .map(Network::getLabels),
+                volumes(client, owned).stream().map(InspectVolumeResponse::getLabels))
+            .flatMap(Function.identity());
     var orphans = new TreeSet<String>();
     labels
         .filter(
@@ -120,6 +125,11 @@ public final class ContainerCleanup implements Cleanup {
         .forEach(label -> orphans.add(label.getOrDefault(Labels.CLUSTER, "")));
     orphans.remove("");
     return orphans;
+  }
+
+  private static List<InspectVolumeResponse> volumes(DockerClient client, List<String> labels) {
+    var found = client.listVolumesCmd().withFilter("label", labels).exec().getVolumes();
+    return Objects.requireNonNullElse(found, List.of());
   }
 
   /**
@@ -149,7 +159,10 @@ public final class ContainerCleanup implements Cleanup {
     return isGone;
   }
 
-  /** Returns the ids that were found. A network can be removed only after all its containers. */
+  /**
+   * Returns the ids that were found. Networks and volumes can be removed only after their
+   * containers.
+   */
   private static List<String> removeFrom(Engine engine, String cluster) {
     return engine.call(
         "removing the containers of a cluster",
@@ -164,6 +177,10 @@ public final class ContainerCleanup implements Cleanup {
           for (var network : client.listNetworksCmd().withFilter("label", filter).exec()) {
             found.add(network.getId());
             quietly(() -> client.removeNetworkCmd(network.getId()).exec());
+          }
+          for (var volume : volumes(client, filter)) {
+            found.add(volume.getName());
+            quietly(() -> client.removeVolumeCmd(volume.getName()).exec());
           }
           return found;
         });
