@@ -82,11 +82,11 @@ public interface FaultPlan {
   }
 
   /**
-   * Returns what a run of this plan must show, besides that each kind of fault took effect. The run
-   * is inconclusive unless a measurement or the workload's checker meets each of them. The default
-   * is none.
+   * Returns what a run of this plan on a cluster must show, besides that each kind of fault took
+   * effect. The run is inconclusive unless a measurement or the workload's checker meets each of
+   * them. The default is none.
    */
-  default List<Obligation> obligations() {
+  default List<Obligation> obligations(Cluster cluster) {
     return List.of();
   }
 

@@ -277,7 +277,7 @@ public sealed interface Plan extends FaultPlan
   }
 
   @Override
-  default List<Obligation> obligations() {
-    return PlanObligations.of(this);
+  default List<Obligation> obligations(Cluster cluster) {
+    return PlanObligations.of(this, cluster);
   }
 }

@@ -4,30 +4,36 @@ import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Obligation.Kind;
 import dev.ordeal.checkers.timeline.internal.shared.InjectionId;
 import dev.ordeal.checkers.timeline.internal.shared.PointTable;
+import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.nemesis.internal.schedule.Place;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Lists what a run must show about a plan, beyond one confirmed fault of each kind. */
 final class PlanObligations {
-  /** A part of a plan that has a schedule of its own, with the kinds of its faults. */
+  /** A fault that a plan names at some position, or a named plan, with the kinds of its faults. */
   private record Part(String name, Set<String> kinds) {}
 
-  private final List<Part> parts = new ArrayList<>();
+  private final Set<Part> parts = new LinkedHashSet<>();
+  private final Cluster cluster;
 
-  private PlanObligations() {}
+  private PlanObligations(Cluster cluster) {
+    this.cluster = cluster;
+  }
 
   /** Returns the obligations of a sweep, and of each part for which others could stand in. */
-  static List<Obligation> of(Plan plan) {
+  static List<Obligation> of(Plan plan, Cluster cluster) {
     var all = new ArrayList<Obligation>();
     if (PlanParts.all(plan).anyMatch(Sweep.class::isInstance)) {
       all.add(Obligation.open(Kind.SWEEP, PointTable.MARK));
     }
-    var found = new PlanObligations();
+    var found = new PlanObligations(cluster);
     found.add(plan, Place.WHOLE);
     var seen = new HashSet<String>();
     var shared =
@@ -57,19 +63,31 @@ final class PlanObligations {
       }
     } else if (plan instanceof Timeline) {
       List<Fault> steps = plan.faults();
-      for (int i = 0; i < steps.size(); i++) {
-        add(place.at(i).name(steps.get(i).words()), List.of(steps.get(i)));
-      }
-    } else if (plan instanceof Cycle cycle) {
-      add(place.name(cycle.what().words()), plan.faults());
+      IntStream.range(0, steps.size()).forEach(i -> add(steps.get(i), place.at(i)));
+    } else if (plan instanceof Cycle cycle && cycle.what() instanceof Rolling rolling) {
+      addOnEachNode(rolling.fault(), place);
+    } else if (plan instanceof Cycle) {
+      plan.faults().forEach(fault -> add(fault, place));
+    } else if (plan instanceof Swizzle swizzle && swizzle.fault().goesThroughAll()) {
+      addOnEachNode(swizzle.fault(), place);
     } else if (plan instanceof Swizzle swizzle) {
-      add(place.name(swizzle.fault().words()), plan.faults());
+      add(place.name("swizzle " + swizzle.fault().words()), plan.faults());
     } else if (plan instanceof NamedPlan named) {
       add(place.name(named.name()), plan.faults());
     } else {
       // A sweep has its own obligation, and a script keeps the ids of the run that it replays.
       add("", plan.faults());
     }
+  }
+
+  private void addOnEachNode(Fault fault, Place place) {
+    ClusterNames.listingNodes(fault, cluster)
+        .names(ClusterNames.eligible(fault, cluster), new SplittableRandom(0))
+        .forEach(node -> add(fault.on(node), place));
+  }
+
+  private void add(Fault fault, Place place) {
+    add(place.name(fault.words()), List.of(fault));
   }
 
   private void add(String name, List<Fault> faults) {

@@ -114,9 +114,8 @@ class SabotageTest {
       value = {
         "kill n2, once for 1 s after %s ! kill n2 #2",
         "kill n1, once for 1 s after %s ! kill n1 #2",
-        "1 x kill n2 or 1 x kill n3, once for 1 s after %s ! 1 x kill n2 or 1 x kill n3 #2",
-        "rolling kill n2,n3, once for 1 s after %s ! rolling kill n2,n3 #2",
-        "swizzle kill n2,n3, a step of 200 ms every 900 s after %s ! kill n2,n3 #2",
+        "rolling kill n2,n3, 500 ms of every %s after 1 s ! kill n3 #2",
+        "swizzle kill one, a step of 200 ms every 900 s after %s ! swizzle kill one #2",
         "timeline [at %s: kill n2, for 1 s] ! kill n2 #2.1",
         "(pause n3, once for 1 s; then timeline [at %s: kill n2, for 1 s]) ! kill n2 #2.2.1",
         "phases [calm %s] [storm 3 s: kill n2, once for 1 s after 0 s] ! kill n2 #2.storm2",
@@ -131,6 +130,21 @@ class SabotageTest {
     assertThat(cutShort.verdict().evidence().causes())
         .extracting(Gap::code)
         .containsExactly("fault-not-applied:" + name);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      value = {
+        "rolling kill all, 1 s of every 900 s after 1 s ! 4",
+        "1000000 x kill n1 or 1 x kill n3, 1 s of every 3 s ! 1",
+        "swizzle kill all, a step of 900 s every 900 s after 1 s ! 4"
+      })
+  void one_node_does_not_stand_in_for_another_that_the_plan_names(String plan, int missed) {
+    assertThat(run(healthy(), Plan.parse(plan), 1).verdict().evidence().causes())
+        .extracting(Gap::code)
+        .filteredOn(code -> code.matches("fault-not-applied:kill n\\d"))
+        .hasSize(missed);
   }
 
   @ParameterizedTest

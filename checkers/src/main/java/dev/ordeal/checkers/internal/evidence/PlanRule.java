@@ -30,12 +30,14 @@ public final class PlanRule {
   private static Evidence check(Obligation planned, FaultTimeline timeline, List<InjectionId> ids) {
     String name = planned.subject();
     var part = InjectionId.parse(name);
+    boolean isFault = timeline.kinds().containsKey(part.kind());
     var applied =
         IntStream.range(0, ids.size())
-            .filter(i -> ids.get(i).isIn(part))
+            .filter(i -> ids.get(i).isIn(part) && (!isFault || ids.get(i).isOf(part)))
             .mapToObj(timeline.faults()::get)
             .toList();
-    if (isReportedByKind(part, timeline)) {
+    if (isFault && timeline.ofKind(part.kind()).confirmed().isEmpty()) {
+      // A second finding would add nothing to that about the kind of fault.
       return Evidence.of(List.of(planned.notApplicable("no fault of its kind took effect")));
     } else if (applied.isEmpty()) {
       return Evidence.missing(
@@ -46,11 +48,5 @@ public final class PlanRule {
           Cause.FAULT_UNCONFIRMED, name, "The fault " + name + " never took effect.");
     }
     return Evidence.of(List.of(planned.met(applied.size() + " applied")));
-  }
-
-  /** A second finding would add nothing to that about the kind of fault. */
-  private static boolean isReportedByKind(InjectionId part, FaultTimeline timeline) {
-    String kind = part.text().split(" ", 2)[0];
-    return timeline.kinds().containsKey(kind) && timeline.ofKind(kind).confirmed().isEmpty();
   }
 }

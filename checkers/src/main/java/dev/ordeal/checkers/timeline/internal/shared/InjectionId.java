@@ -21,7 +21,17 @@ public record InjectionId(String text, List<String> position) {
         : new InjectionId(id.substring(0, mark), List.of(id.substring(mark + 2).split("\\.")));
   }
 
-  /** Returns whether this injection belongs to a part of the plan. */
+  /** Returns the first word of the text: the kind of a fault, or the name of a plan. */
+  public String kind() {
+    return text.split(" ", 2)[0];
+  }
+
+  /** Returns whether this injection is of a given fault. That of a timeline has only the kind. */
+  public boolean isOf(InjectionId fault) {
+    return text.equals(fault.text) || text.equals(fault.kind());
+  }
+
+  /** Returns whether this injection has the position of a part of the plan. */
   public boolean isIn(InjectionId part) {
     for (int i = 0; i < part.position.size(); i++) {
       if (i >= position.size() || !List.of(ANY, position.get(i)).contains(part.position.get(i))) {

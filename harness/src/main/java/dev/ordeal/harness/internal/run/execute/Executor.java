@@ -44,7 +44,7 @@ public final class Executor {
     Throwable failure = null;
     try (var links = new LinkAudit(settings, cluster)) {
       var declared = new ArrayList<>(links.obligations());
-      declared.addAll(settings.faults().obligations());
+      declared.addAll(settings.faults().obligations(cluster));
       facts =
           new RecordedFacts(declared, settings.waivers(), omissions, Map.of(), Optional.empty());
       if (cluster.capability(VirtualTime.class).isEmpty()) {

@@ -48,7 +48,11 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
   private Evidence coverage(History soFar) {
     var planned =
         new RecordedFacts(
-            settings.faults().obligations(), List.of(), List.of(), Map.of(), Optional.empty());
+            settings.faults().obligations(cluster),
+            List.of(),
+            List.of(),
+            Map.of(),
+            Optional.empty());
     return Judge.coverage(
         new RunFacts(
             FaultTimeline.of(soFar, settings.faults().kinds()),
