@@ -36,6 +36,10 @@ public final class Forwarder {
     BATCHES,
     /** Opens a connection for each request. */
     NO_POOL,
+    /**
+     * Pools only its link's connections, and resets the others after one request, as Jedis does.
+     */
+    RESETS,
     /** Waits for a response forever, while other threads open further connections. */
     NO_TIMEOUT,
     /** Has a UDP socket, from which it could send to the ledger's. */
@@ -137,7 +141,9 @@ public final class Forwarder {
     try {
       socket.setSoTimeout(traits.contains(Trait.NO_TIMEOUT) ? 0 : 500);
       var response = Ledger.call(socket, request);
-      isKept = !traits.contains(Trait.NO_POOL) && pool.add(socket);
+      boolean isReset = traits.contains(Trait.RESETS) && port != link;
+      socket.setSoLinger(isReset, 0);
+      isKept = !isReset && !traits.contains(Trait.NO_POOL) && pool.add(socket);
       return response;
     } finally {
       if (!isKept) {

@@ -52,10 +52,11 @@ class LinkObligationsTrial {
         .containsAnyOf("link-bypassed:app->ledger", "link-unverified:app->ledger");
   }
 
-  @Test
-  void a_small_share_of_the_traffic_may_not_bypass_the_link(Trial trial) {
+  @ParameterizedTest
+  @EnumSource(names = {"NO_POOL", "RESETS"})
+  void a_small_share_of_the_traffic_may_not_bypass_the_link(Trait closing, Trial trial) {
     Run run =
-        Forwarders.trial(trial, Trait.BYPASSES, Trait.RARELY, Trait.NO_POOL)
+        Forwarders.trial(trial, Trait.BYPASSES, Trait.RARELY, closing)
             .faults(Plan.parse("lose-responses app->ledger 0.3, 2 s of every 5 s"))
             .time(ofSeconds(15))
             .run();

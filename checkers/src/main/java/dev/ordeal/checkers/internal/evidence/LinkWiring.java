@@ -23,6 +23,9 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
   /** So few direct connections may be those of a setup hook. */
   private static final int FEW = 10;
 
+  /** So few coincidences may be chance. */
+  private static final int CHANCE = 2;
+
   static LinkWiring of(LinkFacts links, History history) {
     long successes = 0;
     long observations = 0;
@@ -71,6 +74,7 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
     long requests = uses.stream().mapToLong(LinkUse::requests).sum();
     return blindness(subject, faults, targeted)
         .or(() -> sideChannel(targeted))
+        .or(() -> coincidences(targeted))
         .or(
             () ->
                 targeted.stream()
@@ -115,6 +119,16 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
         .filter(use -> !use.sideChannel().isEmpty() && isCaller(use))
         .findFirst()
         .map(use -> text.formatted(use.from(), use.to(), use.sideChannel()));
+  }
+
+  private Optional<String> coincidences(List<LinkUse> targeted) {
+    String text =
+        "%s and %s opened a socket at the same moment %d times, while no proxy or observer"
+            + " connected. Does it use a Unix socket or an advertised address? If not, waive this";
+    return targeted.stream()
+        .filter(use -> use.coincidences() > CHANCE && isCaller(use))
+        .findFirst()
+        .map(use -> text.formatted(use.from(), use.to(), use.coincidences()));
   }
 
   /** A dependency has a proxy to its dependent as well, but is not expected to connect. */

@@ -66,7 +66,9 @@ class LinkRuleTest {
       })
   void a_bypass_counts_if_the_plan_can_select_the_link(String partition, String expected) {
     assertThat(
-            codes(partition, new LinkUse("app", "queue", 5, List.of(9092), 0, 0, false, false, "")))
+            codes(
+                partition,
+                new LinkUse("app", "queue", 5, List.of(9092), 0, 0, 0, false, false, "")))
         .isEqualTo(expected);
   }
 
@@ -81,7 +83,7 @@ class LinkRuleTest {
   })
   void observers_explain_only_some_direct_connections(
       long requests, long strays, boolean isHeld, boolean isHidden, String expected) {
-    var use = new LinkUse("app", "queue", requests, List.of(), strays, 0, isHeld, isHidden, "");
+    var use = new LinkUse("app", "queue", requests, List.of(), strays, 0, 0, isHeld, isHidden, "");
 
     assertThat(codes("\"app->queue\" {queue [app]}", use)).isEqualTo(expected);
   }
@@ -89,7 +91,15 @@ class LinkRuleTest {
   @ParameterizedTest
   @CsvSource({"3, ''", "20, link-unverified:app->queue"})
   void direct_connections_may_not_recur_while_no_observer_runs(long count, String expected) {
-    var use = new LinkUse("app", "queue", 100, List.of(), count, count, false, false, "");
+    var use = new LinkUse("app", "queue", 100, List.of(), count, count, 0, false, false, "");
+
+    assertThat(codes("\"app->queue\" {queue [app]}", use)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, ''", "5, link-unverified:app->queue"})
+  void both_ends_may_not_keep_opening_sockets_at_the_same_moment(long count, String expected) {
+    var use = new LinkUse("app", "queue", 100, List.of(), 0, 0, count, false, false, "");
 
     assertThat(codes("\"app->queue\" {queue [app]}", use)).isEqualTo(expected);
   }
@@ -110,7 +120,7 @@ class LinkRuleTest {
 
   @Test
   void a_missed_fault_leaves_no_obligation_open_on_an_undeclared_link() {
-    var use = new LinkUse("clients", "app", 100, List.of(), 0, 0, false, false, "");
+    var use = new LinkUse("clients", "app", 100, List.of(), 0, 0, 0, false, false, "");
 
     assertThat(codes("\"clients->db\" {db [clients]}", false, use))
         .isEqualTo("fault-unconfirmed:partition");

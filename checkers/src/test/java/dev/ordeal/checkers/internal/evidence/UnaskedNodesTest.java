@@ -81,7 +81,7 @@ class UnaskedNodesTest {
     var links =
         new LinkFacts(
             List.of(new LinkFacts.Service("app", nodes, List.of())),
-            List.of(new LinkUse("clients", "n2", requests, List.of(), 0, 0, false, false, "")),
+            List.of(new LinkUse("clients", "n2", requests, List.of(), 0, 0, 0, false, false, "")),
             List.of(),
             false);
     var facts =

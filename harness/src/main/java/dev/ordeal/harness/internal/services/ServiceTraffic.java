@@ -68,6 +68,11 @@ record ServiceTraffic(ClusterParts parts, Traffic proxied) implements Traffic, P
   }
 
   @Override
+  public long proxyConnections() {
+    return UpstreamPorts.attempts();
+  }
+
+  @Override
   public long lookups(String node) {
     return parts.lookups(node).get();
   }

@@ -1,29 +1,29 @@
 package dev.ordeal.harness.internal.sockets;
 
+import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.sockets.NodeSockets.View;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * Catches connections of local processes that are too short for periodic samples. The kernel does
- * not record who owned a closed connection, so this class polls the processes' file descriptors,
- * and reads a socket table as soon as a socket appears. That takes milliseconds, so it catches only
- * some of them.
+ * not record who owned a closed connection, so this class polls the processes' file descriptors.
+ * When a suspect opens a socket, it reads a socket table. That takes milliseconds, so it identifies
+ * only some connections; {@link Coincidences} counts others.
  */
 final class BriefSockets {
-  private static final long POLL_NANOS = 200_000;
+  private static final long POLL_NANOS = 1_000_000;
+  private static final long SUSPICIOUS_POLL_NANOS = 200_000;
 
   /** The processor time that polling may take, in addition to its share of the elapsed time. */
   private static final long CREDIT_NANOS = 1_000_000_000;
@@ -31,42 +31,71 @@ final class BriefSockets {
   private static final double SHARE = 0.05;
 
   private final Proc proc;
+  private final BooleanSupplier isExplained;
   private final long start = System.nanoTime();
   private final SplittableRandom random = new SplittableRandom(0);
-  private final Map<Long, Set<String>> descriptors = new HashMap<>();
+  private final Coincidences coincidences = new Coincidences(start);
   private long spent;
 
-  BriefSockets(Proc proc) {
+  /**
+   * Creates a poller.
+   *
+   * @param isExplained whether a proxy or the test may have connected since its previous call
+   */
+  BriefSockets(Proc proc, BooleanSupplier isExplained) {
     this.proc = proc;
+    this.isExplained = isExplained;
+  }
+
+  Coincidences coincidences() {
+    return coincidences;
   }
 
   /**
-   * Polls some nodes while a condition holds and processor time is left.
+   * Polls the suspects, and the processes at both ends of links, while a condition holds and
+   * processor time is left.
    *
-   * @param caught receives a node and a new socket of it
+   * @param caught receives a suspect and a new socket of it
    * @return the nodes that opened a socket
    */
   Set<String> poll(
-      Map<String, NodeSockets> nodes,
+      SocketSample sample,
+      Set<Link> links,
+      Set<String> suspects,
       BooleanSupplier goesOn,
       BiConsumer<String, TcpSocket> caught) {
+    var local =
+        links.stream()
+            .filter(link -> sample.view(link.from()) == View.PROCESSES)
+            .filter(link -> sample.view(link.to()) == View.PROCESSES)
+            .collect(Collectors.toSet());
+    var names = new HashSet<>(suspects);
+    local.forEach(link -> names.addAll(Set.of(link.from(), link.to())));
+    var nodes = new HashMap<>(sample.nodes());
+    nodes.keySet().retainAll(names);
+    var descriptors = new Descriptors(proc);
     var owners = new HashMap<Long, String>();
     var threads = ManagementFactory.getThreadMXBean();
     long origin = threads.getCurrentThreadCpuTime() - spent;
-    descriptors.clear();
-    while (goesOn.getAsBoolean() && spent < CREDIT_NANOS + SHARE * (System.nanoTime() - start)) {
+    while (!nodes.isEmpty()
+        && goesOn.getAsBoolean()
+        && spent < CREDIT_NANOS + SHARE * (System.nanoTime() - start)) {
+      var opened = addNew(nodes, descriptors, owners);
+      coincidences.add(System.nanoTime(), local, opened, isExplained.getAsBoolean());
       // A read at every new socket would always hide a second one that follows it closely.
-      if (addNew(nodes, owners) && random.nextBoolean()) {
+      if (suspects.stream().anyMatch(opened::contains) && random.nextBoolean()) {
         String table = TcpSocket.TABLES.get(random.nextInt(TcpSocket.TABLES.size()));
         var lines = proc.lines("self/net/" + table);
-        addNew(nodes, owners);
+        addNew(nodes, descriptors, owners);
         for (TcpSocket socket :
             TcpSocket.parse(lines.stream().filter(BriefSockets::isOpen).toList())) {
           Optional.ofNullable(owners.get(socket.key()))
+              .filter(suspects::contains)
               .ifPresent(node -> caught.accept(node, socket));
         }
       }
-      LockSupport.parkNanos(POLL_NANOS);
+      boolean isSuspicious = !suspects.isEmpty() || coincidences.hasAny();
+      LockSupport.parkNanos(isSuspicious ? SUSPICIOUS_POLL_NANOS : POLL_NANOS);
       spent = threads.getCurrentThreadCpuTime() - origin;
     }
     return Set.copyOf(owners.values());
@@ -77,22 +106,18 @@ final class BriefSockets {
     return !row.contains(" 06 ");
   }
 
-  private boolean addNew(Map<String, NodeSockets> nodes, Map<Long, String> owners) {
-    int known = owners.size();
-    nodes.forEach(
-        (name, node) ->
-            node.pids().forEach(pid -> opened(pid).forEach(key -> owners.put(key, name))));
-    return owners.size() > known;
-  }
-
-  private Stream<Long> opened(long pid) {
-    Path folder = proc.of(pid).resolve("fd");
-    String[] names = folder.toFile().list();
-    Set<String> now = names == null ? Set.of() : new HashSet<>(Arrays.asList(names));
-    Set<String> before = Objects.requireNonNullElse(descriptors.put(pid, now), now);
-    return now.stream()
-        .filter(name -> !before.contains(name))
-        .flatMap(
-            name -> LocalSockets.target(folder.resolve(name)).flatMap(LocalSockets::key).stream());
+  /** Records the owners of new sockets, and returns them. */
+  private static Set<String> addNew(
+      Map<String, NodeSockets> nodes, Descriptors descriptors, Map<Long, String> owners) {
+    var opened = new HashSet<String>();
+    for (var node : nodes.entrySet()) {
+      for (long pid : node.getValue().pids()) {
+        for (long key : descriptors.opened(pid)) {
+          owners.put(key, node.getKey());
+          opened.add(node.getKey());
+        }
+      }
+    }
+    return opened;
   }
 }

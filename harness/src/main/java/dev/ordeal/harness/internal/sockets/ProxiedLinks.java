@@ -14,6 +14,9 @@ public interface ProxiedLinks {
   /** Returns whether a proxy in this JVM opened the connection between two ports. */
   boolean isOfProxy(int clientPort, int serverPort);
 
+  /** Returns how often the proxies in this JVM have begun to connect. */
+  long proxyConnections();
+
   /** Returns how often probes, tunnels and test code have requested a node's direct address. */
   long lookups(String node);
 }

@@ -22,6 +22,12 @@ public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
     }
   }
 
+  /** Returns how the sockets of a link's end are known. The clients run in the test's JVM. */
+  NodeSockets.View view(String end) {
+    NodeSockets node = nodes.get(end);
+    return node == null ? NodeSockets.View.TEST_JVM : node.view();
+  }
+
   /** Returns the node that an address reaches without a proxy. */
   Optional<String> nodeAt(InetSocketAddress address) {
     // Running services may share a process, so the earlier address of a node is the better match.

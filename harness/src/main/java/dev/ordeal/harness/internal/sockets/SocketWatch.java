@@ -31,6 +31,7 @@ public final class SocketWatch implements AutoCloseable {
 
   private final ProxiedLinks links;
   private final Strays strays;
+  private final BriefSockets brief = new BriefSockets(Proc.LOCAL, this::mayHaveConnected);
   private final Map<Link, Tally> tallies = new HashMap<>();
   private final Set<Connection> closedBefore = new HashSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -38,6 +39,7 @@ public final class SocketWatch implements AutoCloseable {
   private final AtomicLong observationsBegun = new AtomicLong();
   private final AtomicLong observationsEnded = new AtomicLong();
   private long endedBeforeLastSample;
+  private long ownConnections;
   private Set<String> opening = Set.of();
   private Map<String, Long> lastStrays = Map.of();
   private int samples;
@@ -86,7 +88,6 @@ public final class SocketWatch implements AutoCloseable {
   }
 
   private void watch() {
-    var brief = new BriefSockets(Proc.LOCAL);
     long start = System.nanoTime();
     try {
       long next = start + SHORTEST_PAUSE;
@@ -97,7 +98,7 @@ public final class SocketWatch implements AutoCloseable {
         // The first pauses are short however slow the samples are, because the run may be short.
         long pause = Math.min(PAUSE_PER_SAMPLE * (now - before), (now - start) / 2);
         next = now + Math.max(SHORTEST_PAUSE, Math.min(LONGEST_PAUSE, pause));
-        opening = sample.isEmpty() ? Set.of() : catchOwners(sample.get(), brief, next);
+        opening = sample.isEmpty() ? Set.of() : catchOwners(sample.get(), next);
       }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
@@ -133,8 +134,7 @@ public final class SocketWatch implements AutoCloseable {
     var held = strays.held(sample);
     tallies.forEach(
         (link, tally) -> {
-          var sender = sample.nodes().get(link.from());
-          View view = sender == null ? View.TEST_JVM : sender.view();
+          View view = sample.view(link.from());
           tally.readSamples += view == View.HIDDEN ? 0 : 1;
           tally.heldSamples +=
               view == View.TEST_JVM && held.getOrDefault(link.to(), 0L) > 0 ? 1 : 0;
@@ -148,30 +148,43 @@ public final class SocketWatch implements AutoCloseable {
         });
   }
 
-  /** Polls the processes that may own the latest strays, and returns those that opened sockets. */
-  private Set<String> catchOwners(SocketSample sample, BriefSockets brief, long until) {
-    var suspects = new HashMap<String, NodeSockets>();
+  /** Returns whether a proxy, a probe or an observer may have connected since the last call. */
+  private boolean mayHaveConnected() {
+    long before = ownConnections;
+    long ended = observationsEnded.get();
+    ownConnections = ended + links.proxyConnections();
+    for (String node : lastStrays.keySet()) {
+      ownConnections += links.lookups(node);
+    }
+    return ownConnections != before || observationsBegun.get() > ended;
+  }
+
+  /**
+   * Polls for short connections, above all of the processes that may own the latest strays. Returns
+   * the nodes that opened sockets.
+   */
+  private Set<String> catchOwners(SocketSample sample, long until) {
+    var unsettled = new HashSet<Link>();
+    var suspects = new HashSet<String>();
     tallies.forEach(
         (link, tally) -> {
-          var sender = sample.nodes().get(link.from());
-          if (sender != null
-              && sender.view() == View.PROCESSES
-              && tally.directPorts.isEmpty()
-              && lastStrays.getOrDefault(link.to(), 0L) > 0) {
-            suspects.put(link.from(), sender);
+          if (tally.directPorts.isEmpty() && sample.view(link.from()) == View.PROCESSES) {
+            unsettled.add(link);
+            if (lastStrays.getOrDefault(link.to(), 0L) > 0) {
+              suspects.add(link.from());
+            }
           }
         });
-    return suspects.isEmpty()
-        ? Set.of()
-        : brief.poll(
-            suspects,
-            () -> closed.getCount() > 0 && System.nanoTime() - until < 0,
-            (from, socket) ->
-                sample
-                    .nodeAt(socket.remote())
-                    .ifPresent(
-                        to ->
-                            tally(new Link(from, to)).directPorts.add(socket.remote().getPort())));
+    return brief.poll(
+        sample,
+        unsettled,
+        suspects,
+        () -> closed.getCount() > 0 && System.nanoTime() - until < 0,
+        (from, socket) ->
+            sample
+                .nodeAt(socket.remote())
+                .ifPresent(
+                    to -> tally(new Link(from, to)).directPorts.add(socket.remote().getPort())));
   }
 
   /** Takes a last sample, and returns how each link was used since the start. */
@@ -193,6 +206,7 @@ public final class SocketWatch implements AutoCloseable {
                       List.copyOf(tally.directPorts),
                       Math.max(0, tally.strays),
                       Math.max(0, tally.unexplained),
+                      brief.coincidences().count(link),
                       2 * tally.heldSamples >= samples,
                       2 * tally.readSamples < samples,
                       2 * tally.sideChannelSamples >= samples ? tally.sideChannel : ""));

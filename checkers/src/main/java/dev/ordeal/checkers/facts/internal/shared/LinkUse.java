@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * @param directPorts the receiver's ports to which it connected past the proxy
  * @param strays the closed direct connections to the receiver that it may have owned
  * @param unexplained those of them that were closed while no observer can have used the receiver
+ * @param coincidences how often both ends opened a socket at once, while no proxy or observer did
  * @param isHeldDirectly whether it runs in the test's JVM, and that JVM had a direct connection to
  *     the receiver for most of the run
  * @param isHidden whether its sockets were unreadable for most of the run
@@ -25,6 +26,7 @@ public record LinkUse(
     List<Integer> directPorts,
     long strays,
     long unexplained,
+    long coincidences,
     boolean isHeldDirectly,
     boolean isHidden,
     String sideChannel) {
@@ -48,6 +50,8 @@ public record LinkUse(
             strays,
             "unexplained",
             unexplained,
+            "coincidences",
+            coincidences,
             "held-directly",
             isHeldDirectly,
             "hidden",
@@ -64,6 +68,7 @@ public record LinkUse(
         fields.texts("direct-ports").stream().map(Integer::valueOf).toList(),
         fields.number("strays"),
         fields.number("unexplained"),
+        fields.number("coincidences"),
         fields.flag("held-directly"),
         fields.flag("hidden"),
         fields.text("side-channel"));

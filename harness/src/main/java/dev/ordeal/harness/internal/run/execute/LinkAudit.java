@@ -104,7 +104,8 @@ final class LinkAudit implements AutoCloseable {
         .forEach(
             (link, count) ->
                 uses.add(
-                    new LinkUse(link.from(), link.to(), count, List.of(), 0, 0, false, false, "")));
+                    new LinkUse(
+                        link.from(), link.to(), count, List.of(), 0, 0, 0, false, false, "")));
     return uses;
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.toxiproxy.proxy.internal.shared;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Remembers the connections that the proxies of this JVM have opened, because the kernel does not
@@ -14,7 +15,19 @@ public final class UpstreamPorts {
   /** Both ports of each connection, the oldest first. */
   private static final Set<Integer> RECENT = new LinkedHashSet<>();
 
+  private static final AtomicLong ATTEMPTS = new AtomicLong();
+
   private UpstreamPorts() {}
+
+  /** Records that a proxy is about to connect. */
+  public static void attempt() {
+    ATTEMPTS.incrementAndGet();
+  }
+
+  /** Returns how often the proxies have begun to connect. */
+  public static long attempts() {
+    return ATTEMPTS.get();
+  }
 
   /** Records a connection of a proxy. */
   public static synchronized void add(int local, int remote) {
