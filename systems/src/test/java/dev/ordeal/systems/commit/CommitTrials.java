@@ -109,7 +109,7 @@ public final class CommitTrials {
    * For the correct variants: runs the named workload under one fault after another, with
    * fault-free periods between them.
    */
-  static Trial sound(Trial trial, String workload) {
+  public static Trial sound(Trial trial, String workload) {
     return trial
         .workload(workload(workload))
         .faults(

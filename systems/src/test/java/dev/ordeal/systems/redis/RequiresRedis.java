@@ -14,4 +14,4 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @ExtendWith(RedisCondition.class)
 @Tag("servers")
-@interface RequiresRedis {}
+public @interface RequiresRedis {}
