@@ -61,7 +61,7 @@ class ObligationsTest {
   @Test
   void a_measurement_meets_an_obligation_unless_a_finding_contradicts_it() {
     var met = Evidence.of(List.of(LINK, LINK.met("9 bytes")));
-    assertThat(reporting(met).run().assertValid().text()).contains("links app->db");
+    assertThat(reporting(met).run().assertValid().text()).contains("links: app->db");
     Run bypassed =
         reporting(met.and(Evidence.missing(Cause.LINK_BYPASSED, "app->db", "Direct."))).run();
     assertThat(bypassed.verdict().evidence().obligations())

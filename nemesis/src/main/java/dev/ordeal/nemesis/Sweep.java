@@ -127,7 +127,7 @@ public record Sweep(Targets nodes, List<String> packages, List<String> methods, 
       var others =
           cluster.nodes().stream().map(Node::name).filter(name -> !swept.contains(name)).toList();
       if (!others.isEmpty()) {
-        leftOut.accept("The sweep left out the I/O of " + String.join(", ", others) + ".");
+        leftOut.accept("The sweep does not target " + String.join(", ", others) + ".");
       }
     }
     return actions.equals(USUAL) && cluster.capability(Disks.class).isEmpty()

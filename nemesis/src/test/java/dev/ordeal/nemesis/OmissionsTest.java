@@ -18,7 +18,7 @@ class OmissionsTest {
       delimiter = '!',
       value = {
         "dependencies-of app exempting pay ! HTTP errors were left out",
-        "sweep app ! The sweep left out the I/O of n3, n4, n5."
+        "sweep app ! The sweep does not target n3, n4, n5."
       })
   void a_plan_states_what_it_leaves_out(String plan, String note) throws IOException {
     var notes = new ArrayList<String>();

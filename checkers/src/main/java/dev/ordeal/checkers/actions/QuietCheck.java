@@ -41,7 +41,7 @@ final class QuietCheck {
     }
     long observed = Math.max(0, until - since);
     if (quiet == 0) {
-      String limit = "the run ended after %s s without a change; quietPeriod waits longer";
+      String limit = "waited only %s s for them; set quietPeriod(...) to wait longer";
       var late = Obligation.open(Obligation.Kind.CHECK, "for late duplicates");
       return Verdict.valid()
           .withEvidence(

@@ -52,7 +52,7 @@ final class ValidText {
     return Stream.of(
             faults.isEmpty() ? "no faults" : faults,
             PointTable.of(summary.timeline()).map(PointTable::summary).orElse(""),
-            links.isEmpty() ? "" : "links " + links)
+            links.isEmpty() ? "" : "links: " + links)
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining("; "));
   }
@@ -69,12 +69,20 @@ final class ValidText {
     var untested = new ArrayList<>(notes(evidence, NoteKind.UNTESTED));
     with(evidence, Status.NOT_APPLICABLE)
         .filter(one -> evidence.notes().stream().noneMatch(one.detail()::contains))
-        .forEach(one -> untested.add(one.name() + ": " + one.detail()));
+        .forEach(one -> untested.add(name(one) + ": " + one.detail()));
     untested.forEach(text -> limits.add(new Limit("not tested:  ", text)));
     for (NoteKind kind : List.of(NoteKind.FAILED_STEP, NoteKind.LIMITATION)) {
       notes(evidence, kind).forEach(note -> limits.add(new Limit("note:        ", note)));
     }
     return limits;
+  }
+
+  private static String name(Obligation one) {
+    return switch (one.kind()) {
+      case FAULT -> one.subject();
+      case SWEEP -> "sweep of " + one.subject();
+      default -> one.name();
+    };
   }
 
   private static List<String> notes(Evidence evidence, NoteKind kind) {

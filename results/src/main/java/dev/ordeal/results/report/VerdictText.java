@@ -107,7 +107,7 @@ public final class VerdictText {
     if (lacksEvidence) {
       gaps(screen, verdict, summary);
     }
-    screen.cause("", verdict.reason());
+    screen.cause(lacksEvidence ? "checker:     " : "", verdict.reason());
     if (!conclusion.message().equals(verdict.reason())) {
       screen.cause("", conclusion.message());
     }

@@ -221,7 +221,7 @@ class StuckOrSlowTest {
   @Test
   void a_valid_verdict_states_how_long_it_waited_for_late_duplicates() {
     assertThat(trial(orders(rows::add).workload()).run().assertValid().text())
-        .containsPattern("not tested: .* after 5.\\d+ s without a change");
+        .containsPattern("not tested: .* waited only 5.\\d+ s");
   }
 
   @Test

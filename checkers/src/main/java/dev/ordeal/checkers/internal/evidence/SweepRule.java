@@ -87,8 +87,7 @@ public final class SweepRule {
       case SEEN -> met(subject, "the agent saw this I/O, and it has points");
       case EXCLUDED ->
           notApplicable(
-              subject,
-              "this I/O is outside the sweep's packages or actions, or is background work");
+              subject, "its I/O is background work, or outside the sweep's packages or actions");
       case UNMEASURED ->
           Evidence.missing(
               Cause.SWEEP_BLIND,
@@ -109,10 +108,11 @@ public final class SweepRule {
         switch (measure.kind()) {
           case LINK ->
               "The link %s carried data that has no points, as from native code, an asynchronous"
-                  + " channel or a child process: test it with network faults.";
+                  + " channel or a child process: test it with network faults, and waive this.";
           case FILE ->
               "The file %s has writes without points, as from native code, a memory mapping, an"
-                  + " asynchronous channel or a child process: test it with timed crashes.";
+                  + " asynchronous channel or a child process: test it with timed crashes, and"
+                  + " waive this.";
           case PACKAGE -> "No I/O call came from the package %s: check the name in Sweep.in.";
         };
     return text.formatted(measure.subject());
