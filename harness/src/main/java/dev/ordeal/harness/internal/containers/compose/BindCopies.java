@@ -11,6 +11,7 @@ import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Labels;
+import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
@@ -29,7 +30,8 @@ final class BindCopies {
   private static final String TARGET = "/ordeal-binds";
 
   /** These hold the interfaces of the kernel and of daemons, not data. */
-  private static final List<String> SYSTEM = List.of("/dev", "/proc", "/sys", "/run", "/var/run");
+  private static final List<String> SYSTEM =
+      List.of("/dev", Proc.LOCAL.root().toString(), "/sys", "/run", "/var/run");
 
   /** The files and folders to copy. None contains another. */
   private final List<Path> sources;
