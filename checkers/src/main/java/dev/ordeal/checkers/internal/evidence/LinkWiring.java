@@ -23,8 +23,8 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
   /** So few direct connections may be those of a setup hook. */
   private static final int FEW = 10;
 
-  /** So few coincidences may be chance. */
-  private static final int CHANCE = 2;
+  /** Up to this many coincidences are attributed to unrelated sockets. */
+  private static final int MAX_UNRELATED = 2;
 
   static LinkWiring of(LinkFacts links, History history) {
     long successes = 0;
@@ -126,7 +126,7 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
         "%s and %s opened a socket at the same moment %d times, while no proxy or observer"
             + " connected. Does it use a Unix socket or an advertised address? If not, waive this";
     return targeted.stream()
-        .filter(use -> use.coincidences() > CHANCE && isCaller(use))
+        .filter(use -> use.coincidences() > MAX_UNRELATED && isCaller(use))
         .findFirst()
         .map(use -> text.formatted(use.from(), use.to(), use.coincidences()));
   }

@@ -68,7 +68,7 @@ record ServiceTraffic(ClusterParts parts, Traffic proxied) implements Traffic, P
   }
 
   @Override
-  public long proxyConnections() {
+  public long proxyConnectAttempts() {
     return UpstreamPorts.attempts();
   }
 

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 /**
  * Catches connections of local processes that are too short for periodic samples. The kernel does
  * not record who owned a closed connection, so this class polls the processes' file descriptors.
- * When a suspect opens a socket, it reads a socket table. That takes milliseconds, so it identifies
- * only some connections; {@link Coincidences} counts others.
+ * When a node that may bypass a link opens a socket, it reads a socket table. That takes
+ * milliseconds, so it identifies only some connections; {@link Coincidences} counts others.
  */
 final class BriefSockets {
   private static final long POLL_NANOS = 1_000_000;
@@ -55,6 +55,8 @@ final class BriefSockets {
    * Polls the suspects, and the processes at both ends of links, while a condition holds and
    * processor time is left.
    *
+   * @param links links whose senders are local processes
+   * @param suspects the senders that may own direct connections that were closed recently
    * @param caught receives a suspect and a new socket of it
    * @return the nodes that opened a socket
    */
@@ -66,7 +68,6 @@ final class BriefSockets {
       BiConsumer<String, TcpSocket> caught) {
     var local =
         links.stream()
-            .filter(link -> sample.view(link.from()) == View.PROCESSES)
             .filter(link -> sample.view(link.to()) == View.PROCESSES)
             .collect(Collectors.toSet());
     var names = new HashSet<>(suspects);
@@ -106,7 +107,7 @@ final class BriefSockets {
     return !row.contains(" 06 ");
   }
 
-  /** Records the owners of new sockets, and returns them. */
+  /** Records the owner of each new socket, and returns the nodes that opened one. */
   private static Set<String> addNew(
       Map<String, NodeSockets> nodes, Descriptors descriptors, Map<Long, String> owners) {
     var opened = new HashSet<String>();

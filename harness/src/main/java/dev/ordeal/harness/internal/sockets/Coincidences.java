@@ -22,11 +22,11 @@ final class Coincidences {
   private final Deque<Candidate> candidates = new ArrayDeque<>();
   private final Map<Link, Long> counts = new HashMap<>();
   private Set<String> openedBefore = Set.of();
-  private long quiet;
-  private long previous;
+  private long quietNanos;
+  private long lastPoll;
 
   Coincidences(long now) {
-    previous = now;
+    lastPoll = now;
   }
 
   /**
@@ -42,14 +42,14 @@ final class Coincidences {
     while (!candidates.isEmpty() && now - candidates.peek().time >= MARGIN) {
       counts.merge(candidates.remove().link, 1L, Long::sum);
     }
-    if (!isExplained && quiet >= MARGIN && !opened.isEmpty()) {
+    if (!isExplained && quietNanos >= MARGIN && !opened.isEmpty()) {
       links.stream()
           .filter(link -> opened.contains(link.to()))
           .filter(link -> opened.contains(link.from()) || openedBefore.contains(link.from()))
           .forEach(link -> candidates.add(new Candidate(link, now)));
     }
-    quiet = isExplained ? 0 : quiet + now - previous;
-    previous = now;
+    quietNanos = isExplained ? 0 : quietNanos + now - lastPoll;
+    lastPoll = now;
     openedBefore = opened;
   }
 
@@ -58,7 +58,7 @@ final class Coincidences {
     return counts.getOrDefault(link, 0L);
   }
 
-  /** Returns whether any link has had one. */
+  /** Returns whether any link has had a coincidence. */
   boolean hasAny() {
     return !counts.isEmpty();
   }

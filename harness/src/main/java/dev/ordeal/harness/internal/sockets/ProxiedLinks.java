@@ -15,7 +15,7 @@ public interface ProxiedLinks {
   boolean isOfProxy(int clientPort, int serverPort);
 
   /** Returns how often the proxies in this JVM have begun to connect. */
-  long proxyConnections();
+  long proxyConnectAttempts();
 
   /** Returns how often probes, tunnels and test code have requested a node's direct address. */
   long lookups(String node);

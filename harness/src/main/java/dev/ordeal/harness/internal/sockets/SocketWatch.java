@@ -152,7 +152,7 @@ public final class SocketWatch implements AutoCloseable {
   private boolean mayHaveConnected() {
     long before = ownConnections;
     long ended = observationsEnded.get();
-    ownConnections = ended + links.proxyConnections();
+    ownConnections = ended + links.proxyConnectAttempts();
     for (String node : lastStrays.keySet()) {
       ownConnections += links.lookups(node);
     }
@@ -160,16 +160,16 @@ public final class SocketWatch implements AutoCloseable {
   }
 
   /**
-   * Polls for short connections, above all of the processes that may own the latest strays. Returns
-   * the nodes that opened sockets.
+   * Polls for short connections, especially of the processes that may own the latest strays.
+   * Returns the nodes that opened sockets.
    */
   private Set<String> catchOwners(SocketSample sample, long until) {
-    var unsettled = new HashSet<Link>();
+    var withoutKnownBypass = new HashSet<Link>();
     var suspects = new HashSet<String>();
     tallies.forEach(
         (link, tally) -> {
           if (tally.directPorts.isEmpty() && sample.view(link.from()) == View.PROCESSES) {
-            unsettled.add(link);
+            withoutKnownBypass.add(link);
             if (lastStrays.getOrDefault(link.to(), 0L) > 0) {
               suspects.add(link.from());
             }
@@ -177,7 +177,7 @@ public final class SocketWatch implements AutoCloseable {
         });
     return brief.poll(
         sample,
-        unsettled,
+        withoutKnownBypass,
         suspects,
         () -> closed.getCount() > 0 && System.nanoTime() - until < 0,
         (from, socket) ->

@@ -93,7 +93,7 @@ final class Dial implements ReadyHandler {
     SocketChannel next = SocketChannel.open();
     channel = next;
     Peer.configure(next, address);
-    UpstreamPorts.attempt();
+    UpstreamPorts.recordAttempt();
     boolean done = next.connect(new InetSocketAddress(address, port));
     SelectionKey key = loop.register(next, done ? 0 : SelectionKey.OP_CONNECT, this);
     if (done) {

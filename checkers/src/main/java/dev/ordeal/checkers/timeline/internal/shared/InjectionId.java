@@ -26,7 +26,9 @@ public record InjectionId(String text, List<String> position) {
     return text.split(" ", 2)[0];
   }
 
-  /** Returns whether this injection is of a given fault. That of a timeline has only the kind. */
+  /**
+   * Returns whether this injects the given fault. For a timeline step, the id names only the kind.
+   */
   public boolean isOf(InjectionId fault) {
     return text.equals(fault.text) || text.equals(fault.kind());
   }

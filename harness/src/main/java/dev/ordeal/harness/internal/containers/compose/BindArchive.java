@@ -17,8 +17,8 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /** Packs the sources of bind mounts, with their owners, modes and symbolic links. */
 final class BindArchive {
-  private static final long MOST_BYTES = 1L << 30;
-  private static final int MOST_FILES = 200_000;
+  private static final long MAX_BYTES = 1L << 30;
+  private static final int MAX_FILES = 200_000;
 
   private BindArchive() {}
 
@@ -68,8 +68,8 @@ final class BindArchive {
           files.add(file);
           bytes += attributes.size();
         }
-        if (bytes > MOST_BYTES || files.size() > MOST_FILES) {
-          throw notCopied(source, "it has more than 1 GiB or " + MOST_FILES + " files");
+        if (bytes > MAX_BYTES || files.size() > MAX_FILES) {
+          throw notCopied(source, "it has more than 1 GiB or " + MAX_FILES + " files");
         }
       }
     }

@@ -5,10 +5,10 @@ import java.util.Map;
 
 /** The Docker labels on the containers, networks, volumes and images that Ordeal creates. */
 public final class Labels {
-  /** On all but images: the cluster they belong to. */
+  /** On containers, networks and volumes: the cluster they belong to. */
   public static final String CLUSTER = "dev.ordeal.cluster";
 
-  /** On all but images: the JVM that started them, see {@link Ownership}. */
+  /** On containers, networks and volumes: the JVM that started them, see {@link Ownership}. */
   public static final String OWNER = "dev.ordeal.owner";
 
   /**

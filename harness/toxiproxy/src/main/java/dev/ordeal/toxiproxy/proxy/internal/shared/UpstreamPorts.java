@@ -20,7 +20,7 @@ public final class UpstreamPorts {
   private UpstreamPorts() {}
 
   /** Records that a proxy is about to connect. */
-  public static void attempt() {
+  public static void recordAttempt() {
     ATTEMPTS.incrementAndGet();
   }
 
