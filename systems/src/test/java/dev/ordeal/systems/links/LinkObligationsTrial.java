@@ -15,7 +15,9 @@ import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.explore.Exploration;
+import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.links.Forwarder.Trait;
+import dev.ordeal.systems.raft.RaftTrials;
 import dev.ordeal.workloads.Actions;
 import dev.ordeal.workloads.Effect;
 import java.io.IOException;
@@ -63,6 +65,21 @@ class LinkObligationsTrial {
 
     assertThat(codes(run))
         .containsAnyOf("link-bypassed:app->ledger", "link-unverified:app->ledger");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "partition random-halves refuse, 4 s of every 5 s",
+        "kill all, 200 ms of every 5 s",
+        "pause majority, 2 s of every 3 s"
+      })
+  void nodes_that_reconnect_together_do_not_bypass_their_links(String faults, Trial trial) {
+    RaftTrials.sound(trial.on(Clusters.processes("raft")))
+        .faults(Plan.parse(faults + "; and slow random-halves 20 ms, 1 s of every 2 s"))
+        .time(ofSeconds(20))
+        .run()
+        .assertValid();
   }
 
   @Test

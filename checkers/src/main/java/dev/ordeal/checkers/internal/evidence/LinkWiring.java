@@ -124,7 +124,7 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
   private Optional<String> coincidences(List<LinkUse> targeted) {
     String text =
         "%s and %s opened a socket at the same moment %d times, while no proxy or observer"
-            + " connected. Does it use a Unix socket or an advertised address? If not, waive this";
+            + " connected. Do they use a Unix socket or an advertised address? If not, waive this";
     return targeted.stream()
         .filter(use -> use.coincidences() > MAX_UNRELATED && isCaller(use))
         .findFirst()

@@ -55,14 +55,14 @@ public final class LinkMesh implements Network, AutoCloseable {
   private final JointChange joint;
   private final LinkProxies proxies;
   private final ProxyFaults faults;
-  private final LinkLayout layout;
+  private final Refusals refusals;
   private final List<Imposition> impositions = new ArrayList<>();
   private final Set<String> unserved = new LinkedHashSet<>();
   private boolean isJoint;
   private boolean closed;
 
   private LinkMesh(HostPort control, Collection<String> nodes, LinkLayout layout, Duration bound) {
-    this.layout = layout;
+    this.refusals = new Refusals(layout);
     this.control = new ControlApi(control, bound);
     this.api = new OrdealApi(control, bound);
     this.joint = new JointChange(api);
@@ -290,22 +290,17 @@ public final class LinkMesh implements Network, AutoCloseable {
   }
 
   private void become(String what, Map<Link, LinkState> wanted) {
-    reportClients(wanted, true);
+    refusals.update(wanted, true);
     if (isJoint) {
       becomeJointly(what, wanted);
     } else {
       becomeOneByOne(what, wanted);
     }
-    reportClients(wanted, false);
+    refusals.update(wanted, false);
   }
 
-  private void reportClients(Map<Link, LinkState> wanted, boolean isRefused) {
-    wanted.forEach(
-        (link, state) -> {
-          if (link.from().equals(CLIENTS) && state.refused() == isRefused) {
-            layout.clientsRefused(link.to(), isRefused);
-          }
-        });
+  Refusals refusals() {
+    return refusals;
   }
 
   private void becomeOneByOne(String what, Map<Link, LinkState> wanted) {

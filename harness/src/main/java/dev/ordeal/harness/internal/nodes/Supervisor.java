@@ -97,6 +97,12 @@ public final class Supervisor implements Supervision {
     raise(isFinalHeal ? ofHarness(failures) : failures, IllegalStateException::new);
   }
 
+  /** Returns whether a node has been started and is not yet ready. */
+  public boolean isStarting(String node) {
+    NodeStart start = starts.get(node);
+    return start != null && start.isPending();
+  }
+
   /** Cancels the start of a node that the caller is about to end. */
   public void ending(Node node) {
     NodeStart start;

@@ -236,7 +236,11 @@ public final class ServiceCluster implements Cluster {
   private Optional<ServiceTraffic> proxied() {
     return parts.wiring().isEmpty()
         ? Optional.empty()
-        : parts.wiring().mesh().traffic(Set::of).map(seen -> new ServiceTraffic(parts, seen));
+        : parts
+            .wiring()
+            .mesh()
+            .traffic(Set::of)
+            .map(seen -> new ServiceTraffic(parts, supervisor, seen));
   }
 
   @Override

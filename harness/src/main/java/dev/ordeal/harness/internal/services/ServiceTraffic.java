@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.services;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.internal.nodes.Supervisor;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
@@ -16,7 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The traffic that a cluster's proxies report, together with the connections that bypass them. */
-record ServiceTraffic(ClusterParts parts, Traffic proxied) implements Traffic, ProxiedLinks {
+record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied)
+    implements Traffic, ProxiedLinks {
   @Override
   public Ear since(Duration ago) {
     return proxied.since(ago);
@@ -70,6 +72,11 @@ record ServiceTraffic(ClusterParts parts, Traffic proxied) implements Traffic, P
   @Override
   public long proxyConnectAttempts() {
     return UpstreamPorts.attempts();
+  }
+
+  @Override
+  public boolean isUnsettled(String node) {
+    return supervisor.isStarting(node) || parts.wiring().mesh().refuses(node);
   }
 
   @Override

@@ -6,13 +6,14 @@ import dev.ordeal.harness.internal.sockets.NodeSockets.View;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -34,15 +35,17 @@ final class BriefSockets {
   private final BooleanSupplier isExplained;
   private final long start = System.nanoTime();
   private final SplittableRandom random = new SplittableRandom(0);
-  private final Coincidences coincidences = new Coincidences(start);
+  private final Coincidences coincidences;
   private long spent;
 
   /**
    * Creates a poller.
    *
    * @param isExplained whether a proxy or the test may have connected since its previous call
+   * @param isUnsettled see {@link ProxiedLinks#isUnsettled}
    */
-  BriefSockets(Proc proc, BooleanSupplier isExplained) {
+  BriefSockets(Proc proc, BooleanSupplier isExplained, Predicate<String> isUnsettled) {
+    this.coincidences = new Coincidences(start, isUnsettled);
     this.proc = proc;
     this.isExplained = isExplained;
   }
@@ -57,8 +60,8 @@ final class BriefSockets {
    *
    * @param links links whose senders are local processes
    * @param suspects the senders that may own direct connections that were closed recently
-   * @param caught receives a suspect and a new socket of it
-   * @return the nodes that opened a socket
+   * @param caught receives a node and a new socket of it
+   * @return the suspects that opened a socket
    */
   Set<String> poll(
       SocketSample sample,
@@ -82,24 +85,41 @@ final class BriefSockets {
         && goesOn.getAsBoolean()
         && spent < CREDIT_NANOS + SHARE * (System.nanoTime() - start)) {
       var opened = addNew(nodes, descriptors, owners);
-      coincidences.add(System.nanoTime(), local, opened, isExplained.getAsBoolean());
+      coincidences.add(
+          System.nanoTime(),
+          local,
+          opened,
+          isExplained.getAsBoolean(),
+          () -> report(read(TcpSocket.TABLES), owners, caught));
       // A read at every new socket would always hide a second one that follows it closely.
-      if (suspects.stream().anyMatch(opened::contains) && random.nextBoolean()) {
-        String table = TcpSocket.TABLES.get(random.nextInt(TcpSocket.TABLES.size()));
-        var lines = proc.lines("self/net/" + table);
+      if (suspects.stream().anyMatch(opened::containsKey) && random.nextBoolean()) {
+        var table = read(List.of(TcpSocket.TABLES.get(random.nextInt(TcpSocket.TABLES.size()))));
         addNew(nodes, descriptors, owners);
-        for (TcpSocket socket :
-            TcpSocket.parse(lines.stream().filter(BriefSockets::isOpen).toList())) {
-          Optional.ofNullable(owners.get(socket.key()))
-              .filter(suspects::contains)
-              .ifPresent(node -> caught.accept(node, socket));
-        }
+        report(table, owners, caught);
       }
       boolean isSuspicious = !suspects.isEmpty() || coincidences.hasAny();
       LockSupport.parkNanos(isSuspicious ? SUSPICIOUS_POLL_NANOS : POLL_NANOS);
       spent = threads.getCurrentThreadCpuTime() - origin;
     }
-    return Set.copyOf(owners.values());
+    return owners.values().stream().filter(suspects::contains).collect(Collectors.toSet());
+  }
+
+  private List<String> read(List<String> tables) {
+    return tables.stream().flatMap(table -> proc.lines("self/net/" + table).stream()).toList();
+  }
+
+  /** Reports the open sockets whose owners are known, and returns their keys. */
+  private static Set<Long> report(
+      List<String> rows, Map<Long, String> owners, BiConsumer<String, TcpSocket> caught) {
+    var keys = new HashSet<Long>();
+    for (TcpSocket socket : TcpSocket.parse(rows.stream().filter(BriefSockets::isOpen).toList())) {
+      String owner = owners.get(socket.key());
+      if (owner != null) {
+        keys.add(socket.key());
+        caught.accept(owner, socket);
+      }
+    }
+    return keys;
   }
 
   /** Skips the rows in state TIME_WAIT, of which there may be thousands. */
@@ -107,15 +127,15 @@ final class BriefSockets {
     return !row.contains(" 06 ");
   }
 
-  /** Records the owner of each new socket, and returns the nodes that opened one. */
-  private static Set<String> addNew(
+  /** Records the owner of each new socket, and returns the new keys of each node. */
+  private static Map<String, Set<Long>> addNew(
       Map<String, NodeSockets> nodes, Descriptors descriptors, Map<Long, String> owners) {
-    var opened = new HashSet<String>();
+    var opened = new HashMap<String, Set<Long>>();
     for (var node : nodes.entrySet()) {
       for (long pid : node.getValue().pids()) {
         for (long key : descriptors.opened(pid)) {
           owners.put(key, node.getKey());
-          opened.add(node.getKey());
+          opened.computeIfAbsent(node.getKey(), any -> new HashSet<>()).add(key);
         }
       }
     }

@@ -17,6 +17,12 @@ public interface ProxiedLinks {
   /** Returns how often the proxies in this JVM have begun to connect. */
   long proxyConnectAttempts();
 
+  /**
+   * Returns whether a node may be opening sockets that no proxy notices, because it is starting or
+   * one of its links refuses connections.
+   */
+  boolean isUnsettled(String node);
+
   /** Returns how often probes, tunnels and test code have requested a node's direct address. */
   long lookups(String node);
 }

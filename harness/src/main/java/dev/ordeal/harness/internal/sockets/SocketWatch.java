@@ -31,7 +31,7 @@ public final class SocketWatch implements AutoCloseable {
 
   private final ProxiedLinks links;
   private final Strays strays;
-  private final BriefSockets brief = new BriefSockets(Proc.LOCAL, this::mayHaveConnected);
+  private final BriefSockets brief;
   private final Map<Link, Tally> tallies = new HashMap<>();
   private final Set<Connection> closedBefore = new HashSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -64,6 +64,7 @@ public final class SocketWatch implements AutoCloseable {
   private SocketWatch(ProxiedLinks links) {
     this.links = links;
     this.strays = new Strays(links);
+    this.brief = new BriefSockets(Proc.LOCAL, this::mayHaveConnected, links::isUnsettled);
     links.requests().forEach((link, count) -> tally(link).earlierRequests = count);
   }
 
@@ -161,7 +162,7 @@ public final class SocketWatch implements AutoCloseable {
 
   /**
    * Polls for short connections, especially of the processes that may own the latest strays.
-   * Returns the nodes that opened sockets.
+   * Returns those of them that opened sockets.
    */
   private Set<String> catchOwners(SocketSample sample, long until) {
     var withoutKnownBypass = new HashSet<Link>();
