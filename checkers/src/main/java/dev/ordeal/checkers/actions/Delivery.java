@@ -2,6 +2,7 @@ package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.actions.ActionHistory.Action;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
+import dev.ordeal.checkers.actions.internal.shared.Tracers;
 import dev.ordeal.history.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalWindow;
@@ -144,7 +145,11 @@ final class Delivery {
         Math.pow(1 - (double) missing / waiting.size(), acknowledged.size() - waiting.size())
                 < CHANCE
             || run.faults().isActive(first.invocation().time(), first.last().time());
-    if (!isTotal && !(hasOnset && finals.stream().anyMatch(this::isMissing))) {
+    boolean lasts =
+        finals.stream()
+            .skip(Math.max(0, finals.size() - Tracers.DECISIVE))
+            .anyMatch(this::isMissing);
+    if (!isTotal && !(hasOnset && lasts)) {
       return Optional.empty();
     }
     var arrivals = Trend.improvements(observer, end, this::backlog);

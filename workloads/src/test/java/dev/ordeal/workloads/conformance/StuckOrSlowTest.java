@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
@@ -140,6 +141,18 @@ class StuckOrSlowTest {
     assertThat(withOutage(id -> seconds() > 2 && seconds() < 2.5).verdict().counts())
         .containsOnlyKeys("lost-effect");
     assertThat(seconds()).isBetween(74.0, 75.0);
+  }
+
+  @Test
+  void a_loss_on_a_connection_that_a_fault_has_broken_is_no_stall() {
+    var tracers = new AtomicInteger();
+    Run run =
+        withOutage(
+            id ->
+                seconds() > 7 ? tracers.incrementAndGet() == 24 : seconds() > 2 && seconds() < 2.5);
+
+    assertThat(tracers).hasValueGreaterThan(24);
+    assertThat(run.verdict().counts()).containsOnlyKeys("lost-effect");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
 import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.checkers.actions.internal.shared.Tracers;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
@@ -20,21 +21,15 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * The actions of the final phase: the {@link Probes}, and tracers.
+ * The actions of the final phase: the {@link Probes}, and the {@link Tracers}.
  *
- * <p>A missing effect may be lost, or may wait for a consumer that has stalled on only some
- * partitions. <em>Tracers</em> are new actions that show the difference, because some of them get
- * stuck behind such a consumer too. They are sent if an effect is still missing after a fifth of
- * the recovery time.
+ * <p>Tracers are sent if an effect is still missing after a fifth of the recovery time.
  *
  * @param tracers how many tracers of each kind may still be sent
  * @param nextTracer when the next one is due
  */
 record FinalActions(
     Probes probes, IdSequence ids, Map<String, Long> tracers, long nextTracer, int inFlight) {
-  /** With random keys, these miss one of 16 partitions in less than 2 % of the runs. */
-  private static final int TRACERS = 64;
-
   /** An action for a free process, and the state after it has begun. */
   record Begun(Op op, int process, FinalActions rest) {}
 
@@ -45,7 +40,7 @@ record FinalActions(
     var tracers = new HashMap<String, Long>();
     for (ActionKind kind : kinds) {
       long acknowledged = history.oks(kind.name()).count();
-      tracers.put(kind.name(), Math.min(TRACERS, acknowledged));
+      tracers.put(kind.name(), Math.min(Tracers.ALL, acknowledged));
       long pause = Math.round(1e9 * schedule.nodes() / kind.rate());
       for (int node = 0; acknowledged > 0 && node < schedule.nodes(); node++) {
         var duty =
@@ -107,7 +102,7 @@ record FinalActions(
           && ledger.isSkipping(effect, window)) {
         var fewer = new HashMap<>(tracers);
         fewer.merge(kind, -1L, Long::sum);
-        long next = now + window.recovery() / 8 / TRACERS;
+        long next = now + window.recovery() / 8 / Tracers.DECISIVE;
         return Optional.of(
             new Begun(
                 Op.invoke(kind, ids.next()),

@@ -1,0 +1,18 @@
+package dev.ordeal.checkers.actions.internal.shared;
+
+/**
+ * The numbers of <em>tracers</em>: new actions of the final phase that distinguish a lost effect
+ * from one that waits for a consumer that has stalled on only some partitions.
+ */
+public final class Tracers {
+  /**
+   * How many of the newest tracers can show a stall. With random keys, they miss one of 16
+   * partitions in less than 2 % of the runs.
+   */
+  public static final int DECISIVE = 64;
+
+  /** How many are sent. The first half uses up the pooled connections that faults have broken. */
+  public static final int ALL = 2 * DECISIVE;
+
+  private Tracers() {}
+}
