@@ -16,6 +16,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the calls of the hooks, reports new points, and lets the {@link Gate} hold threads. */
+@SuppressWarnings("overloads") // The hooks see only JDK types, and never call andThen.
 final class Points
     implements Function<Integer, BiConsumer<@Nullable Object, @Nullable Object>>, Consumer<String> {
   private final Link link;
