@@ -64,6 +64,7 @@ class MariaDbTrial {
 
   /** Deadlock victims are rolled back after other transactions have read their appends. */
   @Test
+  @Tag("real")
   void read_uncommitted_allows_dirty_reads_of_lists(Trial trial) {
     var dirty = Appends.of(DATABASE.isolation(TRANSACTION_READ_UNCOMMITTED));
     Seeds.configured(1)

@@ -69,6 +69,7 @@ class PostgresTrial {
 
   /** PostgreSQL's manual documents this. */
   @Test
+  @Tag("real")
   void repeatable_read_is_snapshot_isolation(Trial trial) {
     var repeatable = Appends.of(DATABASE.isolation(TRANSACTION_REPEATABLE_READ));
     Seeds.configured(1)
@@ -77,6 +78,7 @@ class PostgresTrial {
   }
 
   @Test
+  @Tag("real")
   void repeatable_read_is_not_serializable(Trial trial) {
     var repeatable = Appends.of(DATABASE.isolation(TRANSACTION_REPEATABLE_READ));
     var serializable = repeatable.promising(Isolation.SERIALIZABLE);
