@@ -11,7 +11,7 @@ public final class Tracers {
    */
   public static final int DECISIVE = 64;
 
-  /** How many are sent. The first half uses up the pooled connections that faults have broken. */
+  /** The maximum to send. The first half uses up pooled connections that faults have broken. */
   public static final int ALL = 2 * DECISIVE;
 
   private Tracers() {}
