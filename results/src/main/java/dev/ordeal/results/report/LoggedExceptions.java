@@ -25,13 +25,17 @@ final class LoggedExceptions {
   private static final int MOST_UNCAUGHT = 10;
 
   private final long since;
+  private final long until;
   private final Set<String> known = new HashSet<>();
   private final List<String> uncaught = new ArrayList<>();
   private Optional<NodeLines.Line> firstNew = Optional.empty();
 
-  /** Creates a search for exceptions that the node did not log before a time of the history. */
-  LoggedExceptions(long since) {
+  /**
+   * Creates a search for exceptions that the node first logged between two times of the history.
+   */
+  LoggedExceptions(long since, long until) {
     this.since = since;
+    this.until = until;
   }
 
   void read(NodeLines.Line line) {
@@ -39,7 +43,7 @@ final class LoggedExceptions {
     if (START.matcher(text).lookingAt()) {
       uncaught.clear();
     }
-    if (!text.contains("Exception") && !text.contains("Error")) {
+    if (line.nanos() > until || (!text.contains("Exception") && !text.contains("Error"))) {
       return;
     }
     Matcher ended = UNCAUGHT.matcher(text);

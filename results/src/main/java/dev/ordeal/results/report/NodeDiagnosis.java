@@ -70,8 +70,14 @@ final class NodeDiagnosis {
     // Of equally ranked clues, those of the nodes that serve clients come first.
     var nodes = new LinkedHashSet<>(info.cluster().clientsAt());
     nodes.addAll(info.cluster().nodes());
+    long lag = DiagnosisFiles.TIMES_INTERVAL.toNanos();
+    // After the history of a completed run, the nodes log only their shutdown.
+    long until =
+        conclusion.verdict().isPresent() && history.size() > 0
+            ? history.time(history.size() - 1) + lag
+            : Long.MAX_VALUE;
     for (String node : nodes) {
-      var logged = new LoggedExceptions(success.of(node) - DiagnosisFiles.TIMES_INTERVAL.toNanos());
+      var logged = new LoggedExceptions(success.of(node) - lag, until);
       NodeLines.read(dir, List.of(node), info.began(), (any, line) -> logged.read(line));
       diagnosis.addLogged(node, logged);
       if (node.matches("[\\w.-]+")

@@ -84,6 +84,17 @@ class NodeDiagnosisTest {
   }
 
   @Test
+  void an_exception_of_the_shutdown_is_no_clue() throws IOException {
+    var conclusion = missingOrder3("lost-effect");
+    for (String time : List.of("45.900", "46.400")) {
+      Files.writeString(run.resolve("n1.log"), time + " java.net.SocketException: closed\n");
+
+      assertThat(NodeDiagnosis.of(INFO, orders(), conclusion, run).plain())
+          .hasSize(time.startsWith("45") ? 1 : 0);
+    }
+  }
+
+  @Test
   void a_node_without_a_working_thread_is_called_idle() throws IOException {
     Files.writeString(run.resolve("threads.json"), "{\"n1\": {\"ended\": []}}");
     Files.writeString(run.resolve("n1.threads.txt"), DUMP.substring(0, DUMP.indexOf("\"poller")));
