@@ -31,7 +31,7 @@ public final class IoAudit {
      */
     Optional<Map<String, Instant>> lastSent(String node);
 
-    /** Returns the recent connections of a node, if the proxies see their real source ports. */
+    /** Returns the recent connections of a node. */
     default Set<Connection> connections(String node) {
       return Set.of();
     }

@@ -48,16 +48,13 @@ record AgentPeers(Topology topology, Wiring wiring) implements IoAudit.Proxies {
         .flatMap(requests -> mesh.lastData(false).map(back -> byPeer(node, requests, back)));
   }
 
-  /** The connections of a container reach their proxy through the router. */
   @Override
   public Set<Connection> connections(String node) {
     var all = new HashSet<Connection>();
-    if (topology.of(node).kind() == Runner.Kind.PROCESSES) {
-      for (var link : wiring.mesh().sentByPort().entrySet()) {
-        if (link.getKey().from().equals(node)) {
-          String peer = service(link.getKey().to());
-          link.getValue().forEach((port, sent) -> all.add(new Connection(peer, port, sent)));
-        }
+    for (var link : wiring.mesh().sentByPort().entrySet()) {
+      if (link.getKey().from().equals(node)) {
+        String peer = service(link.getKey().to());
+        link.getValue().forEach((port, sent) -> all.add(new Connection(peer, port, sent)));
       }
     }
     return all;

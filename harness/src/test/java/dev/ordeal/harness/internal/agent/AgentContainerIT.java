@@ -7,7 +7,10 @@ import dev.ordeal.agent.Protocol.Ending;
 import dev.ordeal.checkers.timeline.internal.shared.IoMeasure;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.containers.ContainerBackend;
+import dev.ordeal.harness.cluster.containers.JavaImage;
 import dev.ordeal.harness.cluster.containers.TestNodes;
+import dev.ordeal.harness.cluster.services.Service;
+import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the agent in a container. */
 @RequiresContainers
@@ -55,6 +60,24 @@ class AgentContainerIT {
       assertThat(await(hit).point()).isEqualTo(point);
       assertThat(on.times().get("Instant"))
           .isGreaterThan(System.currentTimeMillis() + Duration.ofHours(23).toMillis());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {IoAuditTest.PAY, "pay:7000"})
+  @Tag("long")
+  void a_hidden_connection_of_a_container_is_noticed(String address, @TempDir Path folder)
+      throws IOException {
+    var server = IoAuditTest.serve();
+    var app =
+        Service.container("app", JavaImage.holding(IoNode.class).modules("java.net.http"))
+            .arguments(IoNode.class.getName(), "${host}:${port}", address, address)
+            .port(8000);
+    var pay = Service.running("pay", server::getAddress).port(7000);
+    try (var mixed = new AgentCluster(Stack.of(app, pay), folder)) {
+      IoAuditTest.assertHiddenConnectionsAreNoticed(mixed);
+    } finally {
+      server.stop(0);
     }
   }
 }

@@ -31,6 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that I/O on other threads has points, and that I/O without points is noticed. */
 class IoAuditTest {
+  static final String PAY = "${pay.host}:${pay.port}";
+
   private static final AtomicInteger REQUESTS = new AtomicInteger();
 
   private static HttpServer server;
@@ -40,29 +42,34 @@ class IoAuditTest {
 
   @BeforeAll
   static void start() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
+    server = serve();
+    on = new AgentCluster(stack("${mail.host}:${mail.port}"), folder);
+    found = on.discover(List.of());
+    audit(Kind.LINK);
+  }
+
+  static HttpServer serve() throws IOException {
+    var started = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    started.createContext(
         "/",
         exchange -> {
           REQUESTS.incrementAndGet();
           exchange.sendResponseHeaders(200, -1);
           exchange.close();
         });
-    server.start();
-    on = new AgentCluster(stack("${mail.port}"), folder);
-    found = on.discover(List.of());
-    audit(Kind.LINK);
+    started.start();
+    return started;
   }
 
-  /** Returns a node whose asynchronous channel connects to the given port. */
-  private static Stack stack(String port) {
+  /** Returns a node whose asynchronous channel connects to the given address. */
+  private static Stack stack(String hidden) {
     String address = "127.0.0.1:" + server.getAddress().getPort();
     var command =
         JavaCommand.of(IoNode.class)
             .classPath(AgentCluster.CLASSES.toString())
             .archived(false)
             .flags("-Xlog:gc:file=gc-%p.log")
-            .arguments("${port}", "${pay.port}", port);
+            .arguments("${host}:${port}", PAY, hidden);
     return Stack.of(
         Service.java("app", command),
         Service.running("pay", () -> address),
@@ -126,17 +133,22 @@ class IoAuditTest {
   @Test
   void a_hidden_connection_is_noticed_beside_the_seen_ones_of_its_link(@TempDir Path own)
       throws IOException {
-    try (var mixed = new AgentCluster(stack("${pay.port}"), own)) {
-      mixed.discover(List.of());
-      var results = new ArrayList<Boolean>();
-      for (String second : List.of("send", "send", "send", "channel", "channel")) {
-        assertThat(List.of(mixed.send("send"), mixed.send(second))).containsOnly("ok");
-        var measures = mixed.points.audit(List.of(mixed.node), List.of());
-        results.add(texts(measures, Kind.LINK).contains("app->pay UNSEEN"));
-      }
-
-      assertThat(results).containsExactly(false, false, false, false, true);
+    try (var mixed = new AgentCluster(stack(PAY), own)) {
+      assertHiddenConnectionsAreNoticed(mixed);
     }
+  }
+
+  /** Takes an {@link IoNode} named {@code app} that sends all its requests to {@code pay}. */
+  static void assertHiddenConnectionsAreNoticed(AgentCluster mixed) throws IOException {
+    mixed.discover(List.of());
+    var results = new ArrayList<Boolean>();
+    for (String second : List.of("send", "send", "send", "channel", "channel")) {
+      assertThat(List.of(mixed.send("send"), mixed.send(second))).containsOnly("ok");
+      var measures = mixed.points.audit(List.of(mixed.node), List.of());
+      results.add(texts(measures, Kind.LINK).contains("app->pay UNSEEN"));
+    }
+
+    assertThat(results).containsExactly(false, false, false, false, true);
   }
 
   @Test

@@ -9,7 +9,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -24,8 +23,8 @@ import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A node with I/O that is hard or impossible for the agent to see. Its arguments are its own port
- * and those of two HTTP services. It takes commands like an {@link AgentNode}.
+ * A node with I/O that is hard or impossible for the agent to see. Its arguments are its own
+ * address and those of two HTTP services. It takes commands like an {@link AgentNode}.
  */
 public final class IoNode {
   private final HttpClient http = HttpClient.newHttpClient();
@@ -35,16 +34,21 @@ public final class IoNode {
 
   private IoNode(String first, String second) {
     post =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + first))
+        HttpRequest.newBuilder(URI.create("http://" + first))
             .POST(HttpRequest.BodyPublishers.noBody())
             .build();
-    other = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(second));
+    other = address(second);
+  }
+
+  private static InetSocketAddress address(String text) {
+    var uri = URI.create("tcp://" + text);
+    return new InetSocketAddress(uri.getHost(), uri.getPort());
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
     var node = new IoNode(arguments[1], arguments[2]);
-    try (var server =
-        new ServerSocket(Integer.parseInt(arguments[0]), 50, InetAddress.getLoopbackAddress())) {
+    try (var server = new ServerSocket()) {
+      server.bind(address(arguments[0]));
       while (true) {
         try (var client = server.accept()) {
           var line =

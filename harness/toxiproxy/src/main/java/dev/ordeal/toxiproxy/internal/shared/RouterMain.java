@@ -1,6 +1,7 @@
 package dev.ordeal.toxiproxy.internal.shared;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -18,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Listens on the ports of some services in a container network, and passes each connection on to an
  * address that depends on its port and on the container that it comes from. Several routes with the
- * same port and sender take turns. Resets and half-closes are passed on.
+ * same port and sender take turns. Resets, half-closes and the source port are passed on.
  */
 public final class RouterMain {
   /** The line that is printed when all ports are open. */
@@ -75,18 +76,33 @@ public final class RouterMain {
       return;
     }
     route.get().uses().incrementAndGet();
-    var next = sockets.add(new Socket());
+    Socket next;
     try {
-      next.connect(
-          new InetSocketAddress(route.get().host(), route.get().hostPort()), CONNECT_MILLIS);
+      next = connect(route.get(), client.getPort());
     } catch (IOException refused) {
-      sockets.release(next);
       sockets.reset(client);
       return;
     }
     var open = new AtomicInteger(2);
     sockets.run(() -> copy(next, client, open));
     copy(client, next, open);
+  }
+
+  /** Keeps the source port if it is free, because a sweep identifies connections by it. */
+  private Socket connect(Route route, int sourcePort) throws IOException {
+    var next = sockets.add(new Socket());
+    try {
+      next.setReuseAddress(true);
+      next.bind(new InetSocketAddress(sourcePort));
+      next.connect(new InetSocketAddress(route.host(), route.hostPort()), CONNECT_MILLIS);
+      return next;
+    } catch (IOException failure) {
+      sockets.release(next);
+      if (failure instanceof BindException && sourcePort != 0) {
+        return connect(route, 0);
+      }
+      throw failure;
+    }
   }
 
   /**
