@@ -36,9 +36,7 @@ public final class Forwarder {
     BATCHES,
     /** Opens a connection for each request. */
     NO_POOL,
-    /**
-     * Pools only its link's connections, and resets the others after one request, as Jedis does.
-     */
+    /** Resets each direct connection after one request, and any other that it does not pool. */
     RESETS,
     /** Waits for a response forever, while other threads open further connections. */
     NO_TIMEOUT,
@@ -141,9 +139,9 @@ public final class Forwarder {
     try {
       socket.setSoTimeout(traits.contains(Trait.NO_TIMEOUT) ? 0 : 500);
       var response = Ledger.call(socket, request);
-      boolean isReset = traits.contains(Trait.RESETS) && port != link;
-      socket.setSoLinger(isReset, 0);
-      isKept = !isReset && !traits.contains(Trait.NO_POOL) && pool.add(socket);
+      boolean isDirectReset = traits.contains(Trait.RESETS) && port != link;
+      socket.setSoLinger(traits.contains(Trait.RESETS), 0);
+      isKept = !isDirectReset && !traits.contains(Trait.NO_POOL) && pool.add(socket);
       return response;
     } finally {
       if (!isKept) {

@@ -55,10 +55,11 @@ class LinkObligationsTrial {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"NO_POOL", "RESETS"})
-  void a_small_share_of_the_traffic_may_not_bypass_the_link(Trait closing, Trial trial) {
+  @ValueSource(strings = {"NO_POOL", "RESETS", "NO_POOL RESETS"})
+  void a_small_share_of_the_traffic_may_not_bypass_the_link(String closing, Trial trial) {
+    var traits = Stream.of(("BYPASSES RARELY " + closing).split(" ")).map(Trait::valueOf);
     Run run =
-        Forwarders.trial(trial, Trait.BYPASSES, Trait.RARELY, closing)
+        Forwarders.trial(trial, traits.toArray(Trait[]::new))
             .faults(Plan.parse("lose-responses app->ledger 0.3, 2 s of every 5 s"))
             .time(ofSeconds(15))
             .run();
@@ -82,13 +83,15 @@ class LinkObligationsTrial {
         .assertValid();
   }
 
-  @Test
-  void a_connection_for_each_request_meets_every_fault_beside_a_direct_observer(Trial trial) {
+  @ParameterizedTest
+  @EnumSource(names = {"NO_POOL", "RESETS"})
+  void a_connection_for_each_request_meets_every_fault_beside_a_direct_observer(
+      Trait closing, Trial trial) {
     var orders =
         Forwarders.orders()
             .always(node -> Forwarders.ids(node).stream().filter(String::isBlank).toList());
 
-    Forwarders.trial(trial, Trait.NO_POOL)
+    Forwarders.trial(trial, Trait.NO_POOL, closing)
         .workload(orders)
         .faults(Plan.dependenciesOf("app"))
         .time(ofSeconds(20))

@@ -113,8 +113,8 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
 
   private Optional<String> sideChannel(List<LinkUse> targeted) {
     String text =
-        "%s may also reach %s at its %s, and the proxies carry only TCP. Use TCP or packets(), or"
-            + " waive this if it does not";
+        "%s may also reach %s at its %s, past the TCP proxies. Use packets(), or waive this if it"
+            + " does not";
     return targeted.stream()
         .filter(use -> !use.sideChannel().isEmpty() && isCaller(use))
         .findFirst()

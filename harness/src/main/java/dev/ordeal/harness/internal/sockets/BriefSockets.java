@@ -55,7 +55,7 @@ final class BriefSockets {
   }
 
   /**
-   * Polls the suspects, and the processes at both ends of links, while a condition holds and
+   * Polls the suspects, and the local nodes at both ends of links, while a condition holds and
    * processor time is left.
    *
    * @param links links whose senders are local processes
@@ -70,9 +70,7 @@ final class BriefSockets {
       BooleanSupplier goesOn,
       BiConsumer<String, TcpSocket> caught) {
     var local =
-        links.stream()
-            .filter(link -> sample.view(link.to()) == View.PROCESSES)
-            .collect(Collectors.toSet());
+        links.stream().filter(link -> sample.isLocal(link.to())).collect(Collectors.toSet());
     var names = new HashSet<>(suspects);
     local.forEach(link -> names.addAll(Set.of(link.from(), link.to())));
     var nodes = new HashMap<>(sample.nodes());
@@ -108,14 +106,14 @@ final class BriefSockets {
     return tables.stream().flatMap(table -> proc.lines("self/net/" + table).stream()).toList();
   }
 
-  /** Reports the open sockets whose owners are known, and returns their keys. */
+  /** Reports the open sockets whose owners are known, and returns the keys of all. */
   private static Set<Long> report(
       List<String> rows, Map<Long, String> owners, BiConsumer<String, TcpSocket> caught) {
     var keys = new HashSet<Long>();
     for (TcpSocket socket : TcpSocket.parse(rows.stream().filter(BriefSockets::isOpen).toList())) {
       String owner = owners.get(socket.key());
+      keys.add(socket.key());
       if (owner != null) {
-        keys.add(socket.key());
         caught.accept(owner, socket);
       }
     }
@@ -133,7 +131,8 @@ final class BriefSockets {
     var opened = new HashMap<String, Set<Long>>();
     for (var node : nodes.entrySet()) {
       for (long pid : node.getValue().pids()) {
-        for (long key : descriptors.opened(pid)) {
+        boolean isContainer = node.getValue().view() == View.NAMESPACE;
+        for (long key : isContainer ? descriptors.accepted(pid) : descriptors.opened(pid)) {
           owners.put(key, node.getKey());
           opened.computeIfAbsent(node.getKey(), any -> new HashSet<>()).add(key);
         }

@@ -7,13 +7,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the sockets that local processes have opened, from changes of their file descriptors. */
+/** Finds the sockets that local processes and containers have opened since the previous call. */
 final class Descriptors {
   private final Proc proc;
   private final Map<Long, Set<String>> known = new HashMap<>();
+  private final Map<Long, Long> accepted = new HashMap<>();
 
   Descriptors(Proc proc) {
     this.proc = proc;
+  }
+
+  /**
+   * Returns a key that no socket has if the container of a process has accepted a connection. Its
+   * descriptors belong to another user, but the counters of its network namespace are public.
+   */
+  List<Long> accepted(long pid) {
+    long count = TcpCounter.ACCEPTED.read(proc, pid);
+    Long before = accepted.put(pid, count);
+    return before != null && count > before ? List.of(-count) : List.of();
   }
 
   /** Returns the keys of the sockets that are new since the previous call for this process. */

@@ -9,19 +9,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The sockets of a node that no TCP proxy can carry. The kernel does not list their peers.
+ * The signs that a node may communicate past the TCP proxies, although no socket names the peer.
  *
  * @param udp its UDP sockets, whose rows have the same columns as those of TCP
  * @param unix the paths at which it has accepted a connection on a Unix domain socket
+ * @param neighbours the addresses in the ARP table of its own network namespace: the hosts with
+ *     which it has exchanged any packet
  */
-public record SideChannels(List<TcpSocket> udp, List<String> unix) {
-  static final SideChannels NONE = new SideChannels(List.of(), List.of());
+public record SideChannels(List<TcpSocket> udp, List<String> unix, List<String> neighbours) {
+  static final SideChannels NONE = new SideChannels(List.of(), List.of(), List.of());
 
   /** The first port that Linux assigns by default to a socket that names none. */
   private static final int EPHEMERAL = 32_768;
 
   /** A connected socket with a path. Only the server's end has one. */
   private static final Pattern ACCEPTED = Pattern.compile("(?:\\S+ +){4}0001 03 +(\\d+) (.+)");
+
+  /** A row of an ARP table whose host has responded. */
+  private static final Pattern RESOLVED = Pattern.compile("([\\d.]+) +0x1 +0x2 .*");
 
   /** Returns the lines of the UDP tables of a process's network namespace. */
   public static List<String> udpTables(Proc proc, long pid) {
@@ -46,7 +51,17 @@ public record SideChannels(List<TcpSocket> udp, List<String> unix) {
             .filter(Matcher::matches)
             .filter(row -> isOwn.test(Long.parseLong(row.group(1))))
             .map(row -> row.group(2))
-            .toList());
+            .toList(),
+        List.of());
+  }
+
+  /** Returns the neighbours in lines of proc(5). */
+  static List<String> neighbours(List<String> arp) {
+    return arp.stream()
+        .map(RESOLVED::matcher)
+        .filter(Matcher::matches)
+        .map(row -> row.group(1))
+        .toList();
   }
 
   /** Names a socket of the receiver to which this node may be sending. */

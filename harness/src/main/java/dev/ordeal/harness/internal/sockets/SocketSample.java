@@ -28,6 +28,12 @@ public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
     return node == null ? NodeSockets.View.TEST_JVM : node.view();
   }
 
+  /** Returns whether a link's end is a process or a container whose new sockets can be polled. */
+  boolean isLocal(String end) {
+    NodeSockets node = nodes.get(end);
+    return node != null && node.view() != NodeSockets.View.HIDDEN && !node.pids().isEmpty();
+  }
+
   /** Returns the node that an address reaches without a proxy. */
   Optional<String> nodeAt(InetSocketAddress address) {
     // Running services may share a process, so the earlier address of a node is the better match.
@@ -53,6 +59,18 @@ public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
     NodeSockets from = nodes.get(link.from());
     NodeSockets to = nodes.get(link.to());
     return from == null || to == null ? Optional.empty() : from.others().to(to.others());
+  }
+
+  /**
+   * Returns whether the ends of a link have exchanged a packet directly. A container's ARP table
+   * shows that even for short UDP exchanges, and for connections that ended with a reset.
+   */
+  boolean hadContact(Link link) {
+    NodeSockets from = nodes.get(link.from());
+    return from != null
+        && from.others().neighbours().stream()
+            .flatMap(host -> nodeAt(new InetSocketAddress(host, 0)).stream())
+            .anyMatch(link.to()::equals);
   }
 
   /** Returns the links that an open connection bypasses. */

@@ -32,6 +32,7 @@ public final class SocketWatch implements AutoCloseable {
   private final ProxiedLinks links;
   private final Strays strays;
   private final BriefSockets brief;
+  private final ResetBalance resets = new ResetBalance();
   private final Map<Link, Tally> tallies = new HashMap<>();
   private final Set<Connection> closedBefore = new HashSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -54,10 +55,19 @@ public final class SocketWatch implements AutoCloseable {
     private int heldSamples;
     private int sideChannelSamples;
     private String sideChannel = "";
+    private boolean hadContact;
+    private boolean isLocal;
 
     void addSideChannel(String socket) {
       sideChannel = socket;
       sideChannelSamples++;
+    }
+
+    String sideChannel(int samples) {
+      if (2 * sideChannelSamples >= samples) {
+        return sideChannel;
+      }
+      return hadContact ? "own IP address, which is in the sender's ARP table" : "";
     }
   }
 
@@ -133,13 +143,20 @@ public final class SocketWatch implements AutoCloseable {
         (connection, link) -> tally(link).directPorts.add(connection.server().getPort()));
     lastStrays = strays.closed(sample);
     var held = strays.held(sample);
+    resets.add(
+        System.nanoTime(),
+        TcpCounter.RESET.read(Proc.LOCAL, LocalSockets.THIS_JVM),
+        links.proxyAccepts(),
+        observationsBegun.get() + lookups());
     tallies.forEach(
         (link, tally) -> {
           View view = sample.view(link.from());
+          tally.isLocal |= view == View.PROCESSES;
           tally.readSamples += view == View.HIDDEN ? 0 : 1;
           tally.heldSamples +=
               view == View.TEST_JVM && held.getOrDefault(link.to(), 0L) > 0 ? 1 : 0;
           sample.sideChannel(link).ifPresent(tally::addSideChannel);
+          tally.hadContact |= sample.hadContact(link);
           if (!isFirst && (view == View.TEST_JVM || opening.contains(link.from()))) {
             long added = lastStrays.getOrDefault(link.to(), 0L);
             tally.strays += added;
@@ -153,11 +170,12 @@ public final class SocketWatch implements AutoCloseable {
   private boolean mayHaveConnected() {
     long before = ownConnections;
     long ended = observationsEnded.get();
-    ownConnections = ended + links.proxyConnectAttempts();
-    for (String node : lastStrays.keySet()) {
-      ownConnections += links.lookups(node);
-    }
+    ownConnections = ended + links.proxyConnectAttempts() + lookups();
     return ownConnections != before || observationsBegun.get() > ended;
+  }
+
+  private long lookups() {
+    return lastStrays.keySet().stream().mapToLong(links::lookups).sum();
   }
 
   /**
@@ -206,11 +224,11 @@ public final class SocketWatch implements AutoCloseable {
                       count - tally.earlierRequests,
                       List.copyOf(tally.directPorts),
                       Math.max(0, tally.strays),
-                      Math.max(0, tally.unexplained),
+                      Math.max(0, tally.unexplained) + (tally.isLocal ? resets.unexplained() : 0),
                       brief.coincidences().count(link),
                       2 * tally.heldSamples >= samples,
                       2 * tally.readSamples < samples,
-                      2 * tally.sideChannelSamples >= samples ? tally.sideChannel : ""));
+                      tally.sideChannel(samples)));
             });
     return uses;
   }

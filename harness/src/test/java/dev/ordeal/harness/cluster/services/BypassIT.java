@@ -50,6 +50,44 @@ class BypassIT {
     }
   }
 
+  @Test
+  void one_connection_that_ends_with_a_reset_is_noticed() throws Exception {
+    var app = Callers.container("app", 7000).dependsOn(Callers.container("db", 7001));
+    try (var cluster = Callers.open(Stack.of(app), folder)) {
+      for (String address : List.of("db:7001", "db.node:7001")) {
+        try (var watch = watch(cluster)) {
+          assertThat(Callers.ask(cluster, "app", "reset " + address)).isEqualTo("app");
+          assertThat(Caller.ask(Callers.node(cluster, "app").direct("db"), "name")).isEqualTo("db");
+
+          assertThat(watch.finish())
+              .filteredOn(use -> use.from().equals("app") && use.sideChannel().contains("ARP"))
+              .hasSize(address.startsWith("db:") ? 0 : 1);
+        }
+      }
+    }
+  }
+
+  @Test
+  void a_process_that_resets_its_connections_to_a_container_is_noticed() throws Exception {
+    try (var db = new GenericContainer<>(Callers.IMAGE.build())) {
+      db.withCommand(Caller.class.getName(), "db", "0.0.0.0", "7001")
+          .withExposedPorts(7001)
+          .waitingFor(Wait.forLogMessage("listening\\s*", 1));
+      var app = Callers.process("app").dependsOn(Service.container("db", db));
+      try (var cluster = Callers.open(Stack.of(app), folder);
+          var watch = watch(cluster)) {
+        var network = db.getContainerInfo().getNetworkSettings().getNetworks();
+        String address = network.values().iterator().next().getIpAddress() + ":7001";
+
+        Callers.ask(cluster, "app", "resets " + address);
+
+        assertThat(watch.finish())
+            .filteredOn(use -> use.from().equals("app"))
+            .anyMatch(use -> use.coincidences() > 2 || !use.directPorts().isEmpty());
+      }
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_process_that_uses_a_published_port_is_found(boolean isAdopted) throws Exception {

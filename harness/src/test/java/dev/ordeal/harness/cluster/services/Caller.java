@@ -9,16 +9,19 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A service for tests, with one request line per connection: {@code call ADDRESS} returns the name
  * of the service at that address, {@code env NAME} an environment variable, {@code read PATH} a
- * file, and anything else its own name. {@code hold ADDRESS} keeps a connection open. In an
+ * file, and anything else its own name. {@code hold ADDRESS} keeps a connection open, and {@code
+ * reset ADDRESS} resets one after a request; {@code resets ADDRESS} repeats that for 5 s. In an
  * address, {@code $NAME} stands for a variable.
  */
 public final class Caller implements AutoCloseable {
@@ -79,6 +82,8 @@ public final class Caller implements AutoCloseable {
                 ask(words[1].startsWith("$") ? variable(words[1].substring(1)) : words[1], "name");
             case "retire" -> retire();
             case "hold" -> hold(words[1].split(":", -1));
+            case "reset" -> reset(words[1].split(":", -1));
+            case "resets" -> resets(words[1].split(":", -1));
             case "exit" -> exit();
             case "env" -> variable(words[1]);
             case "read" -> Files.readString(Path.of(words[1]));
@@ -103,6 +108,23 @@ public final class Caller implements AutoCloseable {
 
   private String hold(String[] address) throws IOException {
     held.add(new Socket(address[0], Integer.parseInt(address[1])));
+    return name;
+  }
+
+  private String reset(String[] address) throws IOException {
+    try (var socket = new Socket(address[0], Integer.parseInt(address[1]))) {
+      socket.setSoLinger(true, 0);
+      socket.getOutputStream().write('\n');
+      line(socket);
+    }
+    return name;
+  }
+
+  private String resets(String[] address) throws IOException {
+    for (int i = 0; i < 250; i++) {
+      reset(address);
+      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+    }
     return name;
   }
 

@@ -32,6 +32,18 @@ class SocketSampleTest {
   }
 
   @Test
+  void only_a_resolved_neighbour_shows_direct_contact() throws IOException {
+    String udp = "sl local_address inode ref pointer drops";
+    var app =
+        container("10.0.0.1", udp, "10.0.0.2 0x1 0x2 02:42:0a * eth0", "10.0.0.3 0x1 0x0 0 * eth0");
+    var nodes = Map.of("app", app, "db", container("10.0.0.2"), "mail", container("10.0.0.3"));
+    var sample = new SocketSample(local(), nodes);
+
+    assertThat(sample.hadContact(new Link("app", "db"))).isTrue();
+    assertThat(sample.hadContact(new Link("app", "mail"))).isFalse();
+  }
+
+  @Test
   void an_unreadable_process_is_hidden_unless_it_has_ended() throws IOException {
     var local = local();
     var command = Files.createFile(Files.createDirectory(root.resolve("0")).resolve("cmdline"));

@@ -11,13 +11,14 @@ import java.util.TreeMap;
  * @param requests how often it connected to the proxy or sent data to it
  * @param directPorts the receiver's ports to which it connected past the proxy
  * @param strays the closed direct connections to the receiver that it may have owned
- * @param unexplained those of them that were closed while no observer can have used the receiver
+ * @param unexplained those of them that were closed while no observer can have used the receiver,
+ *     and those of unknown receiver that ended with a reset
  * @param coincidences how often both ends opened a socket at once, while no proxy or observer did
  * @param isHeldDirectly whether it runs in the test's JVM, and that JVM had a direct connection to
  *     the receiver for most of the run
  * @param isHidden whether its sockets were unreadable for most of the run
  * @param sideChannel a UDP or Unix socket of the receiver that it may have used for most of the
- *     run, or empty
+ *     run, or else the receiver's own address if they exchanged packets, or empty
  */
 public record LinkUse(
     String from,

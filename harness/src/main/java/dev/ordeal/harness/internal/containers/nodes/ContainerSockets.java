@@ -53,7 +53,6 @@ public final class ContainerSockets {
       return container
           .activePid()
           .flatMap(pid -> read(proc, container, pid))
-          .map(NodeSockets::inNamespace)
           .orElseGet(() -> container.activePid().isEmpty() ? none : hidden)
           .at(
               container
@@ -88,18 +87,26 @@ public final class ContainerSockets {
     return addresses;
   }
 
-  private static Optional<List<String>> read(Proc proc, NodeContainer container, long pid) {
+  private static Optional<NodeSockets> read(Proc proc, NodeContainer container, long pid) {
     var id = container.id();
     // The process id of a remote engine would refer to an unrelated local process.
     boolean isHere = proc.lines(pid + "/cgroup").stream().anyMatch(line -> line.contains(id));
     return Optional.of(isHere ? tables(proc, pid) : List.<String>of())
         .filter(ContainerSockets::isTable)
-        .or(() -> Optional.of(cat(container.engine(), id)).filter(ContainerSockets::isTable));
+        .map(tables -> NodeSockets.inNamespace(tables).ofProcess(pid))
+        .or(
+            () ->
+                Optional.of(cat(container.engine(), id))
+                    .filter(ContainerSockets::isTable)
+                    .map(NodeSockets::inNamespace));
   }
 
   private static List<String> tables(Proc proc, long pid) {
-    return Stream.concat(
-            TcpSocket.tables(proc, pid).stream(), SideChannels.udpTables(proc, pid).stream())
+    return Stream.of(
+            TcpSocket.tables(proc, pid),
+            SideChannels.udpTables(proc, pid),
+            proc.lines(pid + "/net/arp"))
+        .flatMap(List::stream)
         .toList();
   }
 
@@ -128,7 +135,8 @@ public final class ContainerSockets {
                 Proc.inContainer("net/tcp"),
                 Proc.inContainer("net/tcp6"),
                 Proc.inContainer("net/udp"),
-                Proc.inContainer("net/udp6"))
+                Proc.inContainer("net/udp6"),
+                Proc.inContainer("net/arp"))
             .withAttachStdout(true)
             .exec();
     var text = new StringBuilder();
