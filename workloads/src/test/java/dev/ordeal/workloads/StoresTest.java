@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * anomaly for each buggy one.
  */
 class StoresTest {
-  private static final int SEEDS = 5;
+  private static final int SEEDS = Integer.getInteger("ordeal.workload.seeds", 1);
 
   @TempDir private Path store;
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class ExecutableJarIT {
   }
 
   @Test
+  @Tag("long")
   void a_million_operations_from_standard_input_fit_into_a_small_heap() throws Exception {
     Path file = temp.resolve("history.edn");
     try (var out = Files.newBufferedWriter(file)) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jgroups.JChannel;
 import org.jgroups.raft.blocks.ReplicatedStateMachine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -83,6 +84,7 @@ class JGroupsRaftTrial {
   }
 
   @Test
+  @Tag("real")
   void the_next_version_reads_what_was_written(Trial trial) {
     var next = "target/jgroups-raft/1.0.11/*:" + PROGRAM.classPath();
     Seeds.configured(1).attempts(3).assertValid(of(next, trial));

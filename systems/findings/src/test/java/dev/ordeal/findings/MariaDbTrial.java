@@ -58,6 +58,7 @@ class MariaDbTrial {
   }
 
   @Test
+  @Tag("real")
   void with_snapshot_isolation_it_loses_none(Trial trial) {
     Seeds.configured(1).attempts(3).assertValid(trial(trial, "ON"));
   }

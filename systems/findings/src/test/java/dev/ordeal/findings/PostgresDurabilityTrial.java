@@ -76,6 +76,7 @@ class PostgresDurabilityTrial {
   }
 
   @Test
+  @Tag("real")
   void asynchronous_commit_loses_appends(Trial trial) {
     Seeds.configured(1)
         .attempts(3)
@@ -83,6 +84,7 @@ class PostgresDurabilityTrial {
   }
 
   @Test
+  @Tag("real")
   void synchronous_commit_loses_none(Trial trial) {
     Seeds.configured(1).attempts(3).assertValid(appends(trial, "on", Isolation.SNAPSHOT));
   }

@@ -62,6 +62,7 @@ class PostgresTrial {
   }
 
   @Test
+  @Tag("real")
   void transactions_miss_no_rows_that_are_there(Trial trial) {
     var staying = Appends.of(DATABASE.rowsFirst()).keys(12, 0).strictlySerializable();
     Seeds.configured(1).attempts(3).assertValid(on(trial, "12.3.0", staying));

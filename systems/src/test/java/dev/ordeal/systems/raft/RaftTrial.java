@@ -21,7 +21,7 @@ class RaftTrial {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void processes_that_crash(Trial trial) {
     RealNodes.seed().assertValid(RaftTrials.crashes(trial.on(Clusters.processes(SYSTEM))));
   }

@@ -49,6 +49,7 @@ class SetupSabotageTrial {
   }
 
   @Test
+  @Tag("long")
   void an_exploration_of_an_application_that_bypasses_its_link() {
     var trial =
         Forwarders.trial(Trial.named("bypassed").seed(1).quiet(), Trait.LOSSY, Trait.BYPASSES);

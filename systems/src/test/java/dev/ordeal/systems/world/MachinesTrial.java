@@ -122,6 +122,7 @@ class MachinesTrial {
   @EnabledIfSystemProperty(named = SWARM, matches = ".+")
   @ExtendWith(WholeMachine.class)
   @Tag("swarm")
+  @Tag("long")
   void containers(Trial trial) {
     var ring = Clusters.containers(Kind.RING.sound).on(Swarm.of(System.getProperty(SWARM)));
     RealNodes.seed().assertValid(under(trial.on(ring).time(ofSeconds(12)), Kind.RING));

@@ -75,7 +75,13 @@ class ExamplesIT {
     var readable =
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x"));
     Path runs = Files.createTempDirectory("ordeal-shop", readable);
-    Example.copy("shop").assertTestsPass(Map.of("ORDEAL_RESULTS", runs.toString()));
+    var shop = Example.copy("shop");
+    var environment = Map.of("ORDEAL_RESULTS", runs.toString());
+    if (Boolean.getBoolean("projects.wholeShop")) {
+      shop.assertTestsPass(environment);
+    } else {
+      shop.assertTestPasses("ShopTest#the_correct_shop_keeps_its_invariants", environment);
+    }
     return runs;
   }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 @RequiresContainers
 @Tag("engine")
+@Tag("long")
 class ContainerConformanceIT extends ContainersConformance {
   private static final StandingCluster STANDING = new StandingCluster(TestNodes.backend(3));
 

@@ -104,6 +104,7 @@ class LeftoversIT {
   }
 
   @Test
+  @Tag("long")
   void a_sweep_leaves_alone_what_a_running_process_owns() {
     ContainerCleanup.sweep(List.of(engine));
     assertThat(containers()).hasSize(3);
