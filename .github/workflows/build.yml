@@ -33,7 +33,7 @@ jobs:
           name: runs-${{ matrix.os }}-${{ matrix.java }}
           path: results/runs
 
-  # Lint and every optional test group. The swarm and the FUSE tests need root.
+  # Lint and every optional test group. The FUSE tests need root.
   everything:
     runs-on: ubuntu-latest
     timeout-minutes: 30
