@@ -150,16 +150,22 @@ public final class HashTrieSet {
     return other instanceof HashTrieSet that
         && size == that.size
         && hash == that.hash
-        && contains(root, that);
+        && isEqual(root, that.root);
   }
 
-  private static boolean contains(@Nullable Object part, HashTrieSet whole) {
-    if (part instanceof Node node) {
-      return Arrays.stream(node.places).allMatch(place -> contains(place, whole));
+  /** Equal sets have the same shape, and related ones share most of their nodes. */
+  private static boolean isEqual(@Nullable Object one, @Nullable Object other) {
+    if (one != other && one instanceof Node node && other instanceof Node that) {
+      boolean isEqual = node.taken == that.taken;
+      for (int at = 0; isEqual && at < node.places.length; at++) {
+        isEqual = isEqual(node.places[at], that.places[at]);
+      }
+      return isEqual;
     }
-    return part instanceof Alike alike
-        ? Arrays.stream(alike.elements).allMatch(whole::contains)
-        : whole.contains(part);
+    return one instanceof Alike alike && other instanceof Alike that
+        ? alike.elements.length == that.elements.length
+            && Arrays.asList(alike.elements).containsAll(Arrays.asList(that.elements))
+        : Objects.equals(one, other);
   }
 
   @Override

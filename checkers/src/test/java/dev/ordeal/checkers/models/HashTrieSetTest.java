@@ -35,6 +35,8 @@ class HashTrieSetTest {
     var other = HashTrieSet.empty().with(7L).with("BB").with(null).with("Aa").with("BB");
     assertThat(one).isEqualTo(other).hasSameHashCodeAs(other);
     assertThat(one).isNotEqualTo(other.with(8L)).isNotEqualTo(HashTrieSet.empty());
+    assertThat(one.with(1L).with(4L)).isNotEqualTo(other.with(2L).with(3L));
+    assertThat(one.with("C#")).isNotEqualTo(other.with("C#".hashCode()));
     assertThat(other.contains(null)).isTrue();
     assertThat(other.contains("AaBB")).isFalse();
   }
