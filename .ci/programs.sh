@@ -12,7 +12,6 @@ for program in git perl iptables; do
 done
 has ip || packages+=(iproute2)
 has redis-server || packages+=(redis-server)
-compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || packages+=(postgresql)
 has mariadbd || packages+=(mariadb-server-core mariadb-client-core)
 { has chromium && has chromedriver; } || packages+=(chromium chromium-driver)
 compgen -G '/usr/lib*/*/faketime/libfaketimeMT.so.1' >/dev/null || packages+=(libfaketime)

@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>ordeal.nemesis</module.name>
+    <testOrder>reversealphabetical</testOrder>
   </properties>
 
   <dependencies>

@@ -17,7 +17,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <projects.tests>ExamplesIT</projects.tests>
-    <projects.wholeShop>false</projects.wholeShop>
     <projects/>
     <projects.jdk>${java.home}</projects.jdk>
   </properties>
@@ -65,7 +64,6 @@
           <forkCount>1</forkCount>
           <systemPropertyVariables>
             <projects>${projects}</projects>
-            <projects.wholeShop>${projects.wholeShop}</projects.wholeShop>
             <projects.jdk>${projects.jdk}</projects.jdk>
             <projects.maven>${maven.home}</projects.maven>
             <projects.ordeal>${project.version}</projects.ordeal>
@@ -82,7 +80,6 @@
       <properties>
         <skipITs>false</skipITs>
         <projects.tests>*IT</projects.tests>
-        <projects.wholeShop>true</projects.wholeShop>
       </properties>
     </profile>
   </profiles>

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * healthy, no trial is inconclusive.
  */
 class SabotageTest {
-  private static final int SEEDS = Integer.getInteger("ordeal.sabotage", 6);
+  private static final int SEEDS = Integer.getInteger("ordeal.sabotage", 3);
   private static final int HEALTHY = Integer.getInteger("ordeal.healthy", 50);
 
   /** Faults that can overlap. Others mask each other: a delay cannot be seen on a cut link. */

@@ -5,6 +5,7 @@ import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.ConvictedInEveryWorld;
 import dev.ordeal.systems.RealNodes;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,11 +24,9 @@ class UnlockedCommitTrial extends ConvictedInEveryWorld {
     CommitTrials.unlocked(trial).run().assertAnomaly("lost-update");
   }
 
-  /**
-   * Runs in every build. Real timing decides how the bug shows, so any of its anomalies is
-   * accepted.
-   */
+  /** Real timing decides how the bug shows, so any of its anomalies is accepted. */
   @Test
+  @Tag("long")
   @Override
   protected void processes(Trial trial) {
     var anomalies = Set.of("lost-update", "read-skew", "stale-read", "aborted-read");

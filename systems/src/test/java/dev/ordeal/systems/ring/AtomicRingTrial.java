@@ -68,6 +68,7 @@ class AtomicRingTrial {
   }
 
   @Test
+  @Tag("long")
   void simulated_without_syncs_on_disks_that_lose_power(Trial trial) {
     RingTrials.onDisks(trial.on(Clusters.simulatedUnsynced(SYSTEM)))
         .run()

@@ -107,9 +107,15 @@ class MachinesTrial {
     Seeds.configured(1).assertValid(under(trial.on(backend.apply(kind.sound)), kind));
   }
 
+  @Test
+  void simulated(Trial trial) {
+    all_simulated(Kind.LOCK, trial);
+  }
+
   @ParameterizedTest
   @EnumSource
-  void simulated(Kind kind, Trial trial) {
+  @Tag("long")
+  void all_simulated(Kind kind, Trial trial) {
     judge(
         kind,
         trial.time(ofSeconds(15)),

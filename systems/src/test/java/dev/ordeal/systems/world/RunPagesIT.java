@@ -87,18 +87,9 @@ class RunPagesIT {
     return store.runs().get(0).resolve(ReportPage.FILE);
   }
 
-  /**
-   * Covers reports that look different: a register, lists, transactions, elections, and one without
-   * a witness.
-   */
+  /** Covers a report with a witness, and one without. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "lock.LeaseLockTrial",
-        "commit.UnlockedCommitTrial",
-        "election.GreatestElectionTrial",
-        "network.FixedRoutesTrial"
-      })
+  @ValueSource(strings = {"lock.LeaseLockTrial", "network.FixedRoutesTrial"})
   void the_guilty_operation_is_drawn_and_found(String trial, @TempDir Path folder)
       throws ReflectiveOperationException {
     look(report(trial, folder));
@@ -108,6 +99,8 @@ class RunPagesIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "commit.UnlockedCommitTrial",
+        "election.GreatestElectionTrial",
         "checkpoint.OverwrittenCheckpointTrial",
         "ring.SloppyRingTrial",
         "paxos.VotesPaxosTrial",

@@ -62,16 +62,16 @@ record Example(Path folder, BuildTool tool) {
     return all.toString();
   }
 
-  /** Asserts that every test in the classes named {@code *Test} passes. */
-  void assertTestsPass(Map<String, String> environment) throws IOException, InterruptedException {
-    assertPass(count("Test"), tool.test(), tool.reports(folder), environment);
+  /** Asserts that the sources and the tests of a Maven project compile. */
+  void assertCompiles() throws IOException, InterruptedException {
+    var build = new Build(folder, tool.reports(folder), Map.of());
+    build.run(List.of(tool.test().get(0), "test-compile"));
+    assertThat(build.said()).contains("BUILD SUCCESS");
   }
 
-  /** Asserts that one test of a Maven project passes, given as {@code Class#method}. */
-  void assertTestPasses(String test, Map<String, String> environment)
-      throws IOException, InterruptedException {
-    var command = List.of(tool.test().get(0), "test", "-Dtest=" + test);
-    assertPass(1, command, tool.reports(folder), environment);
+  /** Asserts that every test in the classes named {@code *Test} passes. */
+  void assertTestsPass(Map<String, String> environment) throws IOException, InterruptedException {
+    assertPass("Test", tool.test(), tool.reports(folder), environment);
   }
 
   /** Asserts that every test in the classes named {@code *IT} of a Maven project passes. */
@@ -80,14 +80,11 @@ record Example(Path folder, BuildTool tool) {
     String maven = tool.test().get(0);
     var command =
         List.of(maven, "verify", "-Dtest=none", "-Dsurefire.failIfNoSpecifiedTests=false");
-    assertPass(count("IT"), command, folder.resolve("target/failsafe-reports"), environment);
+    assertPass("IT", command, folder.resolve("target/failsafe-reports"), environment);
   }
 
-  private int count(String suffix) throws IOException {
-    return (int) Pattern.compile("@Test\\b").matcher(sources(suffix)).results().count();
-  }
-
-  private void assertPass(int tests, List<String> command, Path reports, Map<String, String> more)
+  private void assertPass(
+      String suffix, List<String> command, Path reports, Map<String, String> more)
       throws IOException, InterruptedException {
     var environment = new HashMap<>(more);
     environment.put("ORDEAL_SEED", System.getProperty("ordeal.seed", ""));
@@ -97,7 +94,8 @@ record Example(Path folder, BuildTool tool) {
       System.out.printf("%s, attempt %d, after %s%n", folder.getFileName(), attempt, failures);
       failures = build.run(command);
     }
-    assertThat(failures).as(build.said()).isNotEmpty().hasSize(tests);
+    long tests = Pattern.compile("@Test\\b").matcher(sources(suffix)).results().count();
+    assertThat(failures).as(build.said()).isNotEmpty().hasSize((int) tests);
     assertThat(failures).allSatisfy((test, failure) -> assertThat(failure).as(test).isEmpty());
     assertThat(Files.readString(folder.resolve("build.log"))).as("the output").contains("VALID");
   }

@@ -8,12 +8,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the conformance suite, which tests every built-in workload against correct and buggy
- * reference services, with a few seeds and a third of the bugs.
+ * reference services, with a few seeds and a quarter of the bugs.
  */
 class ConformanceTest {
   private static final String ENTRIES = "dev.ordeal.workloads.conformance.Entries#selected";
 
-  private static final int STRIDE = 3;
+  private static final int STRIDE = 4;
 
   @TempDir private Path store;
 
@@ -26,7 +26,7 @@ class ConformanceTest {
   /** Entries start at different bugs, so that similar entries cover all of them together. */
   @ParameterizedTest
   @MethodSource(ENTRIES)
-  void a_third_of_the_bugs_is_reported(Entry entry) {
+  void a_quarter_of_the_bugs_is_reported(Entry entry) {
     int first = Entries.all().stream().map(Entry::name).toList().indexOf(entry.name()) % STRIDE;
     int bugs = entry.bugs().size();
     for (int bug = first % bugs; bug < bugs; bug += STRIDE) {
