@@ -67,7 +67,9 @@ public final class SocketWatch implements AutoCloseable {
       if (2 * sideChannelSamples >= samples) {
         return sideChannel;
       }
-      return hadContact ? "own IP address, which is in the sender's ARP table" : "";
+      return hadContact && directPorts.isEmpty()
+          ? "own IP address, which is in the sender's ARP table"
+          : "";
     }
   }
 
