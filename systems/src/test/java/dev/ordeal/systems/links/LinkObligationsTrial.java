@@ -68,6 +68,18 @@ class LinkObligationsTrial {
         .containsAnyOf("link-bypassed:app->ledger", "link-unverified:app->ledger");
   }
 
+  @Test
+  void a_slow_load_of_reset_connections_may_not_bypass_the_link(Trial trial) {
+    Run run =
+        Forwarders.trial(trial, Trait.BYPASSES, Trait.NO_POOL, Trait.RESETS)
+            .workload(Forwarders.orders().rate(5))
+            .time(ofSeconds(15))
+            .run();
+
+    assertThat(codes(run))
+        .containsAnyOf("link-bypassed:app->ledger", "link-unverified:app->ledger");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -164,7 +164,7 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
   private String doubt(LinkUse use, long requests) {
     String direct =
         hasStrays(use)
-            ? Math.max(use.strays(), use.unexplained()) + " short connections went"
+            ? Math.max(use.strays(), use.unexplained()) + " or more short connections went"
             : "the test's JVM stayed connected";
     return ("the proxies carried %d requests for %d operations, while %s directly to %s. Does it"
             + " advertise its own address? If only test code connects directly, waive this")

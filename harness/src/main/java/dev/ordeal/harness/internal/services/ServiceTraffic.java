@@ -75,11 +75,6 @@ record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied
   }
 
   @Override
-  public long proxyAccepts() {
-    return UpstreamPorts.accepted();
-  }
-
-  @Override
   public boolean isUnsettled(String node) {
     return supervisor.isStarting(node) || parts.wiring().mesh().refuses(node);
   }

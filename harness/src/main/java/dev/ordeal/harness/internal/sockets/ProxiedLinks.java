@@ -17,9 +17,6 @@ public interface ProxiedLinks {
   /** Returns how often the proxies in this JVM have begun to connect. */
   long proxyConnectAttempts();
 
-  /** Returns how many connections the proxies in this JVM have accepted. */
-  long proxyAccepts();
-
   /**
    * Returns whether a node may be opening sockets that no proxy notices, because it is starting or
    * one of its links refuses connections.

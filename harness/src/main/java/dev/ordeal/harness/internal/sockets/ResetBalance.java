@@ -1,42 +1,66 @@
 package dev.ordeal.harness.internal.sockets;
 
+import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.toxiproxy.proxy.internal.shared.Resets;
+import java.util.function.LongSupplier;
+
 /**
- * Counts the local connections that ended with a reset, beyond those that the proxies and the test
- * can have made. The kernel's counter covers other programs too, so an excess counts only while the
- * proxies connect so often that {@link Coincidences} can find nothing.
+ * Counts the connections of this machine that ended with a reset, and belonged to no proxy, probe
+ * or observer. This shows direct connections that {@link Coincidences} cannot find, because a
+ * proxied one precedes each of them. Thread-safe.
  */
 final class ResetBalance {
-  private long time;
-  private long resetSockets;
-  private long proxied;
-  private long direct;
-  private long excessSockets;
-  private boolean hasBaseline;
+  private final LongSupplier unproxied;
+  private final LongSupplier afterResponse;
+  private final long firstUnproxied;
+  private final long firstAfterResponse;
+  private int callers;
+  private long beforeCalls;
+  private long duringCalls;
 
   /**
-   * Adds a reading of cumulative counts. The first one is the baseline.
+   * Takes the first reading of two cumulative counts.
    *
-   * @param resetSockets see {@link TcpCounter#RESET}
-   * @param proxied the connections that the proxies have accepted
-   * @param direct the direct connections that probes and observers may have opened
+   * @param unproxied the reset sockets, less those of the proxies' connections
+   * @param afterResponse see {@link Resets#afterResponse}
    */
-  void add(long now, long resetSockets, long proxied, long direct) {
-    long newProxied = proxied - this.proxied;
-    // A proxied connection has two sockets on each side of its proxy.
-    long excess = resetSockets - this.resetSockets - 4 * newProxied - 2 * (direct - this.direct);
-    boolean isCrowded = newProxied * 2 * Coincidences.MARGIN >= now - time;
-    if (hasBaseline && (isCrowded || excess < 0)) {
-      excessSockets += excess;
-    }
-    hasBaseline = true;
-    this.time = now;
-    this.resetSockets = resetSockets;
-    this.proxied = proxied;
-    this.direct = direct;
+  ResetBalance(LongSupplier unproxied, LongSupplier afterResponse) {
+    this.unproxied = unproxied;
+    this.afterResponse = afterResponse;
+    firstUnproxied = unproxied.getAsLong();
+    firstAfterResponse = afterResponse.getAsLong();
   }
 
-  /** Returns the number of connections that nothing explains. */
-  long unexplained() {
-    return Math.max(0, excessSockets / 2);
+  static ResetBalance ofThisMachine() {
+    return new ResetBalance(
+        () -> TcpCounter.RESET.read(Proc.LOCAL, LocalSockets.THIS_JVM) - Resets.sockets(),
+        Resets::afterResponse);
+  }
+
+  /** Notes the start of an operation in which the test may connect to nodes directly. */
+  synchronized void callBegins() {
+    if (callers++ == 0) {
+      beforeCalls = unproxied.getAsLong();
+    }
+  }
+
+  synchronized void callEnds() {
+    if (callers > 0 && --callers == 0) {
+      duringCalls += Math.max(0, unproxied.getAsLong() - beforeCalls);
+    }
+  }
+
+  /**
+   * Returns a lower bound for the number of connections. The kernel counts those of other programs
+   * too, so they matter only as far as the proxies' own clients end their connections that way.
+   *
+   * @param direct the most connections that the test's calls can have opened
+   */
+  synchronized long unexplained(long direct) {
+    long now = unproxied.getAsLong();
+    long during = duringCalls + (callers > 0 ? Math.max(0, now - beforeCalls) : 0);
+    // A connection has two sockets. Those during calls count twice, because a proxy reports late.
+    long connections = (now - firstUnproxied) / 2 - Math.min(direct, during);
+    return Math.max(0, Math.min(connections, afterResponse.getAsLong() - firstAfterResponse));
   }
 }

@@ -32,7 +32,7 @@ public final class SocketWatch implements AutoCloseable {
   private final ProxiedLinks links;
   private final Strays strays;
   private final BriefSockets brief;
-  private final ResetBalance resets = new ResetBalance();
+  private final ResetBalance resets = ResetBalance.ofThisMachine();
   private final Map<Link, Tally> tallies = new HashMap<>();
   private final Set<Connection> closedBefore = new HashSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -89,10 +89,17 @@ public final class SocketWatch implements AutoCloseable {
     return watch;
   }
 
-  /** Takes note of an event of the run, because observers connect to nodes directly. */
+  /** Takes note of an event of the run, because observers and probes connect directly. */
   public void record(Op event) {
     if (Observers.isObservation(event.f())) {
       (event.type().completes() ? observationsEnded : observationsBegun).incrementAndGet();
+    }
+    if (event.isNemesis() || Observers.isObservation(event.f())) {
+      if (event.type().completes()) {
+        resets.callEnds();
+      } else {
+        resets.callBegins();
+      }
     }
   }
 
@@ -145,11 +152,6 @@ public final class SocketWatch implements AutoCloseable {
         (connection, link) -> tally(link).directPorts.add(connection.server().getPort()));
     lastStrays = strays.closed(sample);
     var held = strays.held(sample);
-    resets.add(
-        System.nanoTime(),
-        TcpCounter.RESET.read(Proc.LOCAL, LocalSockets.THIS_JVM),
-        links.proxyAccepts(),
-        observationsBegun.get() + lookups());
     tallies.forEach(
         (link, tally) -> {
           View view = sample.view(link.from());
@@ -213,6 +215,7 @@ public final class SocketWatch implements AutoCloseable {
     close();
     thread.join();
     sample();
+    long reset = resets.unexplained(observationsBegun.get() + lookups());
     var uses = new ArrayList<LinkUse>();
     links
         .requests()
@@ -226,7 +229,7 @@ public final class SocketWatch implements AutoCloseable {
                       count - tally.earlierRequests,
                       List.copyOf(tally.directPorts),
                       Math.max(0, tally.strays),
-                      Math.max(0, tally.unexplained) + (tally.isLocal ? resets.unexplained() : 0),
+                      Math.max(0, tally.unexplained) + (tally.isLocal ? reset : 0),
                       brief.coincidences().count(link),
                       2 * tally.heldSamples >= samples,
                       2 * tally.readSamples < samples,

@@ -132,7 +132,7 @@ final class Dial implements ReadyHandler {
     key.interestOps(0);
     over = true;
     timer.cancel();
-    connected.accept(new Peer(open, key));
+    connected.accept(new Peer(open, key, false));
   }
 
   private void fail(String reason) {

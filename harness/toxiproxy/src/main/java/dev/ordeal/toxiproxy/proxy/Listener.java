@@ -2,7 +2,6 @@ package dev.ordeal.toxiproxy.proxy;
 
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import dev.ordeal.toxiproxy.loop.ReadyHandler;
-import dev.ordeal.toxiproxy.proxy.internal.shared.UpstreamPorts;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -80,7 +79,6 @@ final class Listener implements ReadyHandler {
         if (client == null) {
           return;
         }
-        UpstreamPorts.recordAccept();
         take(client);
       }
     } catch (IOException e) {

@@ -31,15 +31,17 @@ final class Peer {
 
   private final SocketChannel channel;
   private final SelectionKey key;
+  private final SocketEnding ending;
 
-  Peer(SocketChannel channel, SelectionKey key) {
+  Peer(SocketChannel channel, SelectionKey key, boolean isClient) {
+    this.ending = new SocketEnding(channel.socket(), isClient);
     this.channel = channel;
     this.key = key;
   }
 
-  /** Registers a channel with the selector. It gets no events before {@link #start}. */
+  /** Registers a client's channel with the selector. It gets no events before {@link #start}. */
   static Peer of(EventLoop loop, SocketChannel channel) throws IOException {
-    return new Peer(channel, loop.register(channel, 0, NONE));
+    return new Peer(channel, loop.register(channel, 0, NONE), true);
   }
 
   /**
@@ -66,11 +68,24 @@ final class Peer {
   }
 
   int read(ByteBuffer into) throws IOException {
-    return channel.read(into);
+    try {
+      int bytes = channel.read(into);
+      ending.read(bytes);
+      return bytes;
+    } catch (IOException e) {
+      ending.readFailed();
+      throw e;
+    }
   }
 
   int write(ByteBuffer bytes) throws IOException {
-    return channel.write(bytes);
+    try {
+      ending.wrote();
+      return channel.write(bytes);
+    } catch (IOException e) {
+      ending.reset();
+      throw e;
+    }
   }
 
   void wantRead(boolean wanted) {
@@ -95,6 +110,7 @@ final class Peer {
   boolean finishOutput() {
     try {
       channel.shutdownOutput();
+      ending.sentFin();
       return true;
     } catch (IOException e) {
       return false;
@@ -103,6 +119,7 @@ final class Peer {
 
   /** Closes the connection with RST, so that the peer's next read or write fails. */
   void reset() {
+    ending.reset();
     try {
       channel.setOption(StandardSocketOptions.SO_LINGER, 0);
     } catch (IOException e) {
@@ -123,6 +140,7 @@ final class Peer {
   }
 
   void close() {
+    ending.closed();
     EventLoop.closeQuietly(channel);
   }
 }

@@ -16,19 +16,8 @@ public final class UpstreamPorts {
   private static final Set<Integer> RECENT = new LinkedHashSet<>();
 
   private static final AtomicLong ATTEMPTS = new AtomicLong();
-  private static final AtomicLong ACCEPTED = new AtomicLong();
 
   private UpstreamPorts() {}
-
-  /** Records that a proxy has accepted a connection. */
-  public static void recordAccept() {
-    ACCEPTED.incrementAndGet();
-  }
-
-  /** Returns how many connections the proxies have accepted. */
-  public static long accepted() {
-    return ACCEPTED.get();
-  }
 
   /** Records that a proxy is about to connect. */
   public static void recordAttempt() {
