@@ -30,7 +30,15 @@ final class FaultParser {
     if (scanner.takeIf("rolling")) {
       return located(first.at(), () -> new Rolling(fault()));
     }
-    return Quotes.isNumber(first.text()) && first.kind() == Kind.WORD ? mix() : fault();
+    if (Quotes.isNumber(first.text()) && first.kind() == Kind.WORD) {
+      return mix();
+    }
+    var fault = fault();
+    if (scanner.peek().is("or")) {
+      throw scanner.failure(
+          first.at(), "each fault of a mix needs a weight, as in '1 x kill one or 1 x pause one'");
+    }
+    return fault;
   }
 
   private Mix mix() {

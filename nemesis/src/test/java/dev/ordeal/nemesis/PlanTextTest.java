@@ -188,6 +188,7 @@ class PlanTextTest {
         "pouse leader|1|unknown fault 'pouse'; the built-in faults are [partition,",
         "kill one, once for 1 s; or pause one|23|expected '; and', '; then' or the end of the text,"
             + " but found ';'",
+        "kill one or pause one|1|each fault of a mix needs a weight",
         "rolling kill one|1|a list of node names or 'isolate-one', but was kill one",
         "swizzle kill leader, a step of 1 s every 9 s|1|is not 'leader', but was kill leader",
         "when ok: kill one|8|expected an operation name or *, but found ':'",
