@@ -8,7 +8,6 @@ import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.jdbc.Database;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -19,7 +18,6 @@ class H2Trial {
       Database.at("jdbc:h2:mem:trial;DB_CLOSE_DELAY=-1").thinking(ofMillis(1));
 
   @Test
-  @Tag("real")
   void is_not_serializable(Trial trial) {
     trial
         .workload(Appends.of(database).strictlySerializable())

@@ -18,8 +18,6 @@ import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Shape;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import dev.ordeal.systems.WholeMachine;
 import dev.ordeal.systems.ring.RingClient;
 import dev.ordeal.workloads.Appends;
 import dev.ordeal.workloads.Locks;
@@ -124,21 +122,12 @@ class MachinesTrial {
   }
 
   /** Runs on the engines that {@code .ci/swarm.sh up} starts. */
-  @Test
-  @EnabledIfSystemProperty(named = SWARM, matches = ".+")
-  @ExtendWith(WholeMachine.class)
-  @Tag("swarm")
-  @Tag("long")
-  void containers(Trial trial) {
-    var ring = Clusters.containers(Kind.RING.sound).on(Swarm.of(System.getProperty(SWARM)));
-    RealNodes.seed().assertValid(under(trial.on(ring).time(ofSeconds(12)), Kind.RING));
-  }
-
   @ParameterizedTest
   @EnumSource
   @Tag("long")
+  @Tag("swarm")
   @EnabledIfSystemProperty(named = SWARM, matches = ".+")
-  void all_containers(Kind kind, Trial trial) {
+  void containers(Kind kind, Trial trial) {
     var swarm = Swarm.of(System.getProperty(SWARM));
     judge(kind, trial.time(ofSeconds(15)), system -> Clusters.containers(system).on(swarm));
   }
