@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>ordeal.nemesis</module.name>
+    <testForks>4</testForks>
     <testOrder>reversealphabetical</testOrder>
   </properties>
 

@@ -18,6 +18,14 @@ public interface ProxiedLinks {
   long proxyConnectAttempts();
 
   /**
+   * Returns how many local sockets of the connections of this JVM's proxies may have been reset.
+   */
+  long proxyResets();
+
+  /** Returns how many clients of the proxies in this JVM reset a connection after a response. */
+  long resetsAfterResponse();
+
+  /**
    * Returns whether a node may be opening sockets that no proxy notices, because it is starting or
    * one of its links refuses connections.
    */

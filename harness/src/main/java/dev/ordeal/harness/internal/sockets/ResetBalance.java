@@ -1,7 +1,6 @@
 package dev.ordeal.harness.internal.sockets;
 
 import dev.ordeal.harness.internal.platform.Proc;
-import dev.ordeal.toxiproxy.proxy.internal.shared.Resets;
 import java.util.function.LongSupplier;
 
 /**
@@ -22,7 +21,7 @@ final class ResetBalance {
    * Takes the first reading of two cumulative counts.
    *
    * @param unproxied the reset sockets, less those of the proxies' connections
-   * @param afterResponse see {@link Resets#afterResponse}
+   * @param afterResponse see {@link ProxiedLinks#resetsAfterResponse}
    */
   ResetBalance(LongSupplier unproxied, LongSupplier afterResponse) {
     this.unproxied = unproxied;
@@ -31,10 +30,10 @@ final class ResetBalance {
     firstAfterResponse = afterResponse.getAsLong();
   }
 
-  static ResetBalance ofThisMachine() {
+  static ResetBalance of(ProxiedLinks links) {
     return new ResetBalance(
-        () -> TcpCounter.RESET.read(Proc.LOCAL, LocalSockets.THIS_JVM) - Resets.sockets(),
-        Resets::afterResponse);
+        () -> TcpCounter.RESET.read(Proc.LOCAL, LocalSockets.THIS_JVM) - links.proxyResets(),
+        links::resetsAfterResponse);
   }
 
   /** Notes the start of an operation in which the test may connect to nodes directly. */

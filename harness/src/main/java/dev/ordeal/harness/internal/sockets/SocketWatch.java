@@ -32,7 +32,7 @@ public final class SocketWatch implements AutoCloseable {
   private final ProxiedLinks links;
   private final Strays strays;
   private final BriefSockets brief;
-  private final ResetBalance resets = ResetBalance.ofThisMachine();
+  private final ResetBalance resets;
   private final Map<Link, Tally> tallies = new HashMap<>();
   private final Set<Connection> closedBefore = new HashSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -76,6 +76,7 @@ public final class SocketWatch implements AutoCloseable {
   private SocketWatch(ProxiedLinks links) {
     this.links = links;
     this.strays = new Strays(links);
+    this.resets = ResetBalance.of(links);
     this.brief = new BriefSockets(Proc.LOCAL, this::mayHaveConnected, links::isUnsettled);
     links.requests().forEach((link, count) -> tally(link).earlierRequests = count);
   }

@@ -24,6 +24,7 @@ import org.testcontainers.utility.MountableFile;
 @RequiresContainers
 @RequiresFaketime
 @Tag("engine")
+@Tag("long")
 class ContainerClocksIT extends ClockConformance {
   private static final StandingCluster STANDING =
       new StandingCluster(TestNodes.backend(2).withClocks());
