@@ -11,6 +11,7 @@ for program in git perl iptables; do
   has "$program" || packages+=("$program")
 done
 has ip || packages+=(iproute2)
+has xz || packages+=(xz-utils)
 has redis-server || packages+=(redis-server)
 has mariadbd || packages+=(mariadb-server-core mariadb-client-core)
 { has chromium && has chromedriver; } || packages+=(chromium chromium-driver)
