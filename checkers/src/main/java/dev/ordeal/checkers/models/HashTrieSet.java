@@ -155,12 +155,15 @@ public final class HashTrieSet {
 
   /** Equal sets have the same shape, and related ones share most of their nodes. */
   private static boolean isEqual(@Nullable Object one, @Nullable Object other) {
-    if (one != other && one instanceof Node node && other instanceof Node that) {
-      boolean isEqual = node.taken == that.taken;
-      for (int at = 0; isEqual && at < node.places.length; at++) {
-        isEqual = isEqual(node.places[at], that.places[at]);
+    if (one == other) {
+      return true;
+    }
+    if (one instanceof Node node && other instanceof Node that) {
+      boolean matches = node.taken == that.taken;
+      for (int at = 0; matches && at < node.places.length; at++) {
+        matches = isEqual(node.places[at], that.places[at]);
       }
-      return isEqual;
+      return matches;
     }
     return one instanceof Alike alike && other instanceof Alike that
         ? alike.elements.length == that.elements.length

@@ -13,7 +13,7 @@ final class ResetBalance {
   private final LongSupplier afterResponse;
   private final long firstUnproxied;
   private final long firstAfterResponse;
-  private int callers;
+  private int callsInFlight;
   private long beforeCalls;
   private long duringCalls;
 
@@ -38,28 +38,31 @@ final class ResetBalance {
 
   /** Notes the start of an operation in which the test may connect to nodes directly. */
   synchronized void callBegins() {
-    if (callers++ == 0) {
+    if (callsInFlight++ == 0) {
       beforeCalls = unproxied.getAsLong();
     }
   }
 
+  /** Notes the end of such an operation. */
   synchronized void callEnds() {
-    if (callers > 0 && --callers == 0) {
+    if (callsInFlight > 0 && --callsInFlight == 0) {
       duringCalls += Math.max(0, unproxied.getAsLong() - beforeCalls);
     }
   }
 
   /**
-   * Returns a lower bound for the number of connections. The kernel counts those of other programs
-   * too, so they matter only as far as the proxies' own clients end their connections that way.
+   * Estimates the number of these connections. The kernel also counts the resets of other programs,
+   * so the result is at most the number of proxied connections that were reset after a response.
    *
    * @param direct the most connections that the test's calls can have opened
    */
   synchronized long unexplained(long direct) {
     long now = unproxied.getAsLong();
-    long during = duringCalls + (callers > 0 ? Math.max(0, now - beforeCalls) : 0);
-    // A connection has two sockets. Those during calls count twice, because a proxy reports late.
-    long connections = (now - firstUnproxied) / 2 - Math.min(direct, during);
+    long socketsDuringCalls =
+        duringCalls + (callsInFlight > 0 ? Math.max(0, now - beforeCalls) : 0);
+    // A local connection has two sockets. Each socket during a call excuses a whole connection, as
+    // a margin for the delay with which the proxies report their own resets.
+    long connections = (now - firstUnproxied) / 2 - Math.min(direct, socketsDuringCalls);
     return Math.max(0, Math.min(connections, afterResponse.getAsLong() - firstAfterResponse));
   }
 }

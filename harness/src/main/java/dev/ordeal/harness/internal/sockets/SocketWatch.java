@@ -56,7 +56,7 @@ public final class SocketWatch implements AutoCloseable {
     private int sideChannelSamples;
     private String sideChannel = "";
     private boolean hadContact;
-    private boolean isLocal;
+    private boolean isSenderProcess;
 
     void addSideChannel(String socket) {
       sideChannel = socket;
@@ -156,7 +156,7 @@ public final class SocketWatch implements AutoCloseable {
     tallies.forEach(
         (link, tally) -> {
           View view = sample.view(link.from());
-          tally.isLocal |= view == View.PROCESSES;
+          tally.isSenderProcess |= view == View.PROCESSES;
           tally.readSamples += view == View.HIDDEN ? 0 : 1;
           tally.heldSamples +=
               view == View.TEST_JVM && held.getOrDefault(link.to(), 0L) > 0 ? 1 : 0;
@@ -216,7 +216,7 @@ public final class SocketWatch implements AutoCloseable {
     close();
     thread.join();
     sample();
-    long reset = resets.unexplained(observationsBegun.get() + lookups());
+    long resetConnections = resets.unexplained(observationsBegun.get() + lookups());
     var uses = new ArrayList<LinkUse>();
     links
         .requests()
@@ -230,7 +230,8 @@ public final class SocketWatch implements AutoCloseable {
                       count - tally.earlierRequests,
                       List.copyOf(tally.directPorts),
                       Math.max(0, tally.strays),
-                      Math.max(0, tally.unexplained) + (tally.isLocal ? reset : 0),
+                      Math.max(0, tally.unexplained)
+                          + (tally.isSenderProcess ? resetConnections : 0),
                       brief.coincidences().count(link),
                       2 * tally.heldSamples >= samples,
                       2 * tally.readSamples < samples,
