@@ -147,7 +147,11 @@ final class Delivery {
             || run.faults().isActive(first.invocation().time(), first.last().time());
     boolean lasts =
         finals.stream()
-            .skip(Math.max(0, finals.size() - Tracers.DECISIVE))
+            .skip(
+                Math.max(
+                    0,
+                    finals.size()
+                        - Tracers.decisive(acknowledged.stream().filter(this::isOfLoad).count())))
             .anyMatch(this::isMissing);
     if (!isTotal && !(hasOnset && lasts)) {
       return Optional.empty();

@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,8 +114,12 @@ class StuckOrSlowTest {
   }
 
   private Run withOutage(LongPredicate isDropped) {
+    return withOutage(isDropped, UnaryOperator.identity());
+  }
+
+  private Run withOutage(LongPredicate isDropped, UnaryOperator<Actions> load) {
     var outage = new Outage(world, List.of("n2"), ofSeconds(2), ofMillis(500));
-    return trial(orders(id -> (isDropped.test(id) ? outbox : rows).add(id)).workload())
+    return trial(load.apply(orders(id -> (isDropped.test(id) ? outbox : rows).add(id))).workload())
         .faults(outage)
         .run();
   }
@@ -143,13 +148,15 @@ class StuckOrSlowTest {
     assertThat(seconds()).isBetween(74.0, 75.0);
   }
 
-  @Test
-  void a_loss_on_a_connection_that_a_fault_has_broken_is_no_stall() {
+  @ParameterizedTest
+  @ValueSource(ints = {10, 50})
+  void a_loss_on_a_connection_that_a_fault_has_broken_is_no_stall(int rate) {
     var tracers = new AtomicInteger();
     Run run =
         withOutage(
             id ->
-                seconds() > 7 ? tracers.incrementAndGet() == 24 : seconds() > 2 && seconds() < 2.5);
+                seconds() > 7 ? tracers.incrementAndGet() == 24 : seconds() > 2 && seconds() < 2.5,
+            orders -> orders.rate(rate));
 
     assertThat(tracers).hasValueGreaterThan(24);
     assertThat(run.verdict().counts()).containsOnlyKeys("lost-effect");

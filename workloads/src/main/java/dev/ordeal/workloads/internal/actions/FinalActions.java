@@ -40,7 +40,7 @@ record FinalActions(
     var tracers = new HashMap<String, Long>();
     for (ActionKind kind : kinds) {
       long acknowledged = history.oks(kind.name()).count();
-      tracers.put(kind.name(), Math.min(Tracers.ALL, acknowledged));
+      tracers.put(kind.name(), Tracers.all(acknowledged));
       long pause = Math.round(1e9 * schedule.nodes() / kind.rate());
       for (int node = 0; acknowledged > 0 && node < schedule.nodes(); node++) {
         var duty =

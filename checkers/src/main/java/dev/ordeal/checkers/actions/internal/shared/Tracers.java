@@ -6,13 +6,22 @@ package dev.ordeal.checkers.actions.internal.shared;
  */
 public final class Tracers {
   /**
-   * How many of the newest tracers can show a stall. With random keys, they miss one of 16
-   * partitions in less than 2 % of the runs.
+   * The most tracers that can show a stall. With random keys, they miss one of 16 partitions in
+   * less than 2 % of the runs.
    */
   public static final int DECISIVE = 64;
 
-  /** The maximum to send. The first half uses up pooled connections that faults have broken. */
-  public static final int ALL = 2 * DECISIVE;
-
   private Tracers() {}
+
+  /** Returns how many of the newest tracers can show a stall, after a load of so many actions. */
+  public static long decisive(long load) {
+    return Math.min(DECISIVE, load);
+  }
+
+  /**
+   * Returns the maximum to send. The first half uses up pooled connections that faults have broken.
+   */
+  public static long all(long load) {
+    return 2 * decisive(load);
+  }
 }
