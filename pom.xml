@@ -96,6 +96,7 @@
     <!-- The seed is pinned, so that the build does not depend on luck. The profiles trials and real draw fresh ones. -->
     <ordeal.seed>1</ordeal.seed>
     <ordeal.seeds.first/>
+    <ordeal.waive/>
 
     <!-- The tests that verify runs have neither tag; the profiles trials and real run the others. -->
     <trials.groups/>
@@ -463,6 +464,7 @@
               <tests.skipped>${tests.skipped}</tests.skipped>
               <ordeal.seed>${ordeal.seed}</ordeal.seed>
               <ordeal.results>${ordeal.results}</ordeal.results>
+              <ordeal.waive>${ordeal.waive}</ordeal.waive>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -492,6 +494,7 @@
               <tests.skipped>${tests.skipped}</tests.skipped>
               <ordeal.seed>${ordeal.seed}</ordeal.seed>
               <ordeal.results>${ordeal.results}</ordeal.results>
+              <ordeal.waive>${ordeal.waive}</ordeal.waive>
               <ordeal.again>${ordeal.again}</ordeal.again>
               <ordeal.seeds.first>${ordeal.seeds.first}</ordeal.seeds.first>
             </systemPropertyVariables>
@@ -691,6 +694,16 @@
         <trials.groups>real</trials.groups>
         <trials.excludedGroups/>
         <ordeal.again>mvn verify -Preal -Dit.test=</ordeal.again>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Only Linux reports the short connections that could bypass a link. -->
+      <id>not-linux</id>
+      <activation>
+        <os><name>!linux</name></os>
+      </activation>
+      <properties>
+        <ordeal.waive>link-unmeasured</ordeal.waive>
       </properties>
     </profile>
     <profile>

@@ -8,6 +8,7 @@ import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.harness.internal.run.TrialRun;
+import dev.ordeal.harness.internal.run.configure.ConfiguredWaivers;
 import dev.ordeal.harness.internal.run.configure.NoFaults;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
@@ -238,7 +239,8 @@ public final class Trial {
 
   /**
    * Returns a copy of this trial that can be valid despite the given findings. The verdict lists
-   * the obligations that were waived. By default, every finding makes a run inconclusive.
+   * the obligations that were waived. By default, every finding makes a run inconclusive. {@code
+   * -Dordeal.waive} adds codes for all trials.
    *
    * @param codes codes from the {@code findings:} line of a verdict, such as {@code
    *     fault-unconfirmed:pause}; without the colon and the subject, a code covers all subjects
@@ -414,7 +416,7 @@ public final class Trial {
         hooks.stream().<TrialSettings.Hook>map(hook -> hook::run).toList(),
         fragileNodes,
         standbys,
-        waivers,
+        ConfiguredWaivers.addedTo(waivers),
         store,
         quiet,
         this::again,

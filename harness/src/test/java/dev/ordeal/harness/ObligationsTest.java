@@ -59,6 +59,20 @@ class ObligationsTest {
   }
 
   @Test
+  void a_setting_waives_findings_for_all_trials() {
+    String before = System.getProperty("ordeal.waive", "");
+    Trial trial = reporting(Evidence.of(List.of(LINK)));
+    try {
+      System.setProperty("ordeal.waive", "link-unmeasured, not-measured");
+      assertThat(trial.run().assertValid().text()).contains("waived");
+      System.setProperty("ordeal.waive", "lost-effect");
+      assertThatThrownBy(trial::run).hasMessageContaining("is not the code of a finding");
+    } finally {
+      System.setProperty("ordeal.waive", before);
+    }
+  }
+
+  @Test
   void a_measurement_meets_an_obligation_unless_a_finding_contradicts_it() {
     var met = Evidence.of(List.of(LINK, LINK.met("9 bytes")));
     assertThat(reporting(met).run().assertValid().text()).contains("links: app->db");

@@ -25,10 +25,10 @@ public final class RunJson {
   /**
    * The format version of the run directory. Version 2 lets nemesis ops overlap, version 3 adds
    * node crashes and the kinds of notes, version 4 adds services, version 5 adds assertions and the
-   * sequence diagram, and version 6 adds the recorded facts, obligations and the subjects of
-   * findings.
+   * sequence diagram, version 6 adds the recorded facts, obligations and the subjects of findings,
+   * and version 7 changes the measures of direct traffic.
    */
-  static final int VERSION = 6;
+  static final int VERSION = 7;
 
   private static final int INFO_BYTES = 4 << 20;
   private static final int CONCLUSION_BYTES = 64 << 20;

@@ -38,6 +38,8 @@ public final class Forwarder {
     NO_POOL,
     /** Resets each direct connection after one request, and any other that it does not pool. */
     RESETS,
+    /** Resets only the direct connections. */
+    RESETS_DIRECT,
     /** Waits for a response forever, while other threads open further connections. */
     NO_TIMEOUT,
     /** Has a UDP socket, from which it could send to the ledger's. */
@@ -139,8 +141,9 @@ public final class Forwarder {
     try {
       socket.setSoTimeout(traits.contains(Trait.NO_TIMEOUT) ? 0 : 500);
       var response = Ledger.call(socket, request);
-      boolean isDirectReset = traits.contains(Trait.RESETS) && port != link;
-      socket.setSoLinger(traits.contains(Trait.RESETS), 0);
+      boolean isDirectReset =
+          (traits.contains(Trait.RESETS) || traits.contains(Trait.RESETS_DIRECT)) && port != link;
+      socket.setSoLinger(isDirectReset || traits.contains(Trait.RESETS), 0);
       isKept = !isDirectReset && !traits.contains(Trait.NO_POOL) && pool.add(socket);
       return response;
     } finally {

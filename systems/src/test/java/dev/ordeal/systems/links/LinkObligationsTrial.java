@@ -55,7 +55,7 @@ class LinkObligationsTrial {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"NO_POOL", "RESETS", "NO_POOL RESETS"})
+  @ValueSource(strings = {"NO_POOL", "RESETS", "NO_POOL RESETS", "NO_POOL RESETS_DIRECT"})
   void a_small_share_of_the_traffic_may_not_bypass_the_link(String closing, Trial trial) {
     var traits = Stream.of(("BYPASSES RARELY " + closing).split(" ")).map(Trait::valueOf);
     Run run =
@@ -153,7 +153,14 @@ class LinkObligationsTrial {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"CACHES_PORT", "NO_POOL", "BYPASSES CACHES_PORT", "BYPASSES NO_POOL"})
+  @ValueSource(
+      strings = {
+        "CACHES_PORT",
+        "NO_POOL",
+        "BYPASSES CACHES_PORT",
+        "BYPASSES NO_POOL",
+        "BYPASSES RARELY"
+      })
   void an_application_in_this_jvm_is_told_from_a_connected_observer(String names, Trial trial)
       throws IOException {
     var traits = Stream.of(names.split(" ")).map(Trait::valueOf).toList();

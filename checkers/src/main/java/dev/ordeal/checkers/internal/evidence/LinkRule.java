@@ -135,6 +135,7 @@ public final class LinkRule {
       return;
     }
     wiring.unverified(subject.name, faults, subject.uses).ifPresent(gaps::add);
+    wiring.unmeasured(subject.name, faults, subject.uses).ifPresent(gaps::add);
     unconfirmed(subject, faults).ifPresent(gaps::add);
     long confirmed = faults.stream().filter(AppliedFault::isConfirmed).count();
     if (subject.isIdle()) {

@@ -16,27 +16,14 @@ import java.util.Optional;
  * Decides whether the real traffic passed through the proxies that some faults disturbed.
  *
  * @param successes the successful operations of the load
- * @param observations the calls of observers, each of which may open a direct connection
- * @param steps the operations of the nemesis, each of which may check a node directly
  */
-record LinkWiring(LinkFacts links, long successes, long observations, long steps) {
-  /** So few direct connections may be those of a setup hook. */
-  private static final int FEW = 10;
-
-  /** Up to this many coincidences are attributed to unrelated sockets. */
-  private static final int MAX_UNRELATED = 2;
-
+record LinkWiring(LinkFacts links, long successes) {
   static LinkWiring of(LinkFacts links, History history) {
     long successes = 0;
-    long observations = 0;
-    long steps = 0;
     for (int at = 0; at < history.size() && !links.uses().isEmpty(); at++) {
       successes += history.type(at) == Op.Type.OK && Observers.isLoad(history, at) ? 1 : 0;
-      observations +=
-          history.type(at) == Op.Type.INVOKE && Observers.isObservation(history.f(at)) ? 1 : 0;
-      steps += history.type(at) == Op.Type.INVOKE && history.process(at) == Op.NEMESIS ? 1 : 0;
     }
-    return new LinkWiring(links, successes, observations, steps);
+    return new LinkWiring(links, successes);
   }
 
   /**
@@ -67,20 +54,10 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
 
   /** Returns a finding if traffic may have bypassed the disturbed links of a subject unseen. */
   Optional<Gap> unverified(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
-    var targeted =
-        uses.stream()
-            .filter(use -> faults.stream().anyMatch(fault -> disturbs(fault, use)))
-            .toList();
-    long requests = uses.stream().mapToLong(LinkUse::requests).sum();
+    var targeted = targeted(faults, uses);
     return blindness(subject, faults, targeted)
         .or(() -> sideChannel(targeted))
-        .or(() -> coincidences(targeted))
-        .or(
-            () ->
-                targeted.stream()
-                    .filter(use -> isDoubtful(use, requests))
-                    .findFirst()
-                    .map(use -> doubt(use, requests)))
+        .or(() -> strays(targeted))
         .map(
             why ->
                 Gap.of(
@@ -88,6 +65,32 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
                     subject,
                     "It was not verified that the real traffic uses %s: %s."
                         .formatted(LinkFacts.name(subject), why)));
+  }
+
+  /**
+   * Returns a finding if stray traffic could not be measured. For the clients, it is enough that
+   * the proxies carried requests for most operations.
+   */
+  Optional<Gap> unmeasured(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
+    if (subject.equals(LinkFacts.CLIENTS)
+        && 2 * uses.stream().mapToLong(LinkUse::requests).sum() >= successes) {
+      return Optional.empty();
+    }
+    String text = "Some direct connections could have bypassed %s unnoticed: %s.";
+    return targeted(faults, uses).stream()
+        .map(use -> use.strays().unmeasured())
+        .filter(why -> !why.isEmpty())
+        .findFirst()
+        .map(
+            why ->
+                Gap.of(
+                    Cause.LINK_UNMEASURED, subject, text.formatted(LinkFacts.name(subject), why)));
+  }
+
+  private List<LinkUse> targeted(List<AppliedFault> faults, List<LinkUse> uses) {
+    return uses.stream()
+        .filter(use -> isCaller(use) && faults.stream().anyMatch(fault -> disturbs(fault, use)))
+        .toList();
   }
 
   private Optional<String> blindness(
@@ -101,7 +104,7 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
             && (links.mayMissBypass()
                 || faults.stream().anyMatch(AppliedFault::isBypassUnverified));
     return targeted.stream()
-        .filter(use -> use.isHidden() && isCaller(use))
+        .filter(LinkUse::isHidden)
         .map(LinkUse::from)
         .findFirst()
         .or(() -> Optional.of("the nodes").filter(any -> isBlind))
@@ -116,19 +119,19 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
         "%s may also reach %s at its %s, past the TCP proxies. Use packets(), or waive this if it"
             + " does not";
     return targeted.stream()
-        .filter(use -> !use.sideChannel().isEmpty() && isCaller(use))
+        .filter(use -> !use.sideChannel().isEmpty())
         .findFirst()
         .map(use -> text.formatted(use.from(), use.to(), use.sideChannel()));
   }
 
-  private Optional<String> coincidences(List<LinkUse> targeted) {
+  private static Optional<String> strays(List<LinkUse> targeted) {
     String text =
-        "%s and %s opened a socket at the same moment %d times, while no proxy or observer"
-            + " connected. Do they use a Unix socket or an advertised address? If not, waive this";
+        "%s was used directly at its %s at least %d times that no observer or probe explains. Does"
+            + " it advertise its own address? If only test code connects directly, waive this";
     return targeted.stream()
-        .filter(use -> use.coincidences() > MAX_UNRELATED && isCaller(use))
+        .filter(use -> use.strays().recurs())
         .findFirst()
-        .map(use -> text.formatted(use.from(), use.to(), use.coincidences()));
+        .map(use -> text.formatted(use.to(), use.strays().target(), use.strays().count()));
   }
 
   /** A dependency has a proxy to its dependent as well, but is not expected to connect. */
@@ -141,33 +144,5 @@ record LinkWiring(LinkFacts links, long successes, long observations, long steps
                 from ->
                     links.serviceOf(use.to()).map(to -> from.dependencies().contains(to.name())))
             .orElse(false);
-  }
-
-  /**
-   * A direct connection of unknown owner may be an observer's. It is doubtful if there is one for
-   * most operations, if they recur while no observer runs, or if it lasts while most operations
-   * send nothing through the proxies.
-   */
-  private boolean isDoubtful(LinkUse use, long requests) {
-    boolean isSparse = 2 * requests < successes;
-    return isCaller(use)
-        && (isSparse
-            ? hasStrays(use) || use.isHeldDirectly()
-            : hasStrays(use) && !use.from().equals(LinkFacts.CLIENTS));
-  }
-
-  private boolean hasStrays(LinkUse use) {
-    return (successes > 0 && 2 * (use.strays() - observations) > successes)
-        || use.unexplained() > Math.max(FEW, steps);
-  }
-
-  private String doubt(LinkUse use, long requests) {
-    String direct =
-        hasStrays(use)
-            ? Math.max(use.strays(), use.unexplained()) + " or more short connections went"
-            : "the test's JVM stayed connected";
-    return ("the proxies carried %d requests for %d operations, while %s directly to %s. Does it"
-            + " advertise its own address? If only test code connects directly, waive this")
-        .formatted(requests, successes, direct, use.to());
   }
 }

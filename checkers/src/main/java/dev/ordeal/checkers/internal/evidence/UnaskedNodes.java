@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.NodeFault.How;
 import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
+import dev.ordeal.checkers.facts.internal.shared.LinkUse;
 import dev.ordeal.checkers.facts.internal.shared.RunFacts;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
@@ -70,10 +71,10 @@ public final class UnaskedNodes {
     // Outside a stack, a client library may use addresses that the nodes advertise.
     if (links.services().isEmpty()
         || uses.isEmpty()
-        || uses.stream().anyMatch(use -> use.isHeldDirectly() || use.isHidden())) {
+        || uses.stream().anyMatch(use -> use.strays().recurs() || use.isHidden())) {
       return Optional.empty();
     }
-    long requests = uses.stream().mapToLong(use -> use.requests() + use.strays()).sum();
+    long requests = uses.stream().mapToLong(LinkUse::requests).sum();
     long successes = LinkWiring.of(links, facts.history()).successes();
     String text =
         "%d operations succeeded, but only %d requests reached %s, so the clients do not use the"

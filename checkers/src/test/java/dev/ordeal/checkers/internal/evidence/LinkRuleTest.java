@@ -9,6 +9,7 @@ import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
 import dev.ordeal.checkers.facts.internal.shared.LinkUse;
 import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
 import dev.ordeal.checkers.facts.internal.shared.RunFacts;
+import dev.ordeal.checkers.facts.internal.shared.StrayTraffic;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import java.time.Duration;
@@ -38,8 +39,7 @@ class LinkRuleTest {
         History.parse(
             "nemesis invoke partition\nnemesis info partition {%s, bit %s}\n"
                     .formatted(partition, isConfirmed)
-                + "p0 invoke add\np0 ok add\n".repeat(100)
-                + "p1 invoke observe:ids\np1 ok observe:ids\n".repeat(60));
+                + "p0 invoke add\np0 ok add\n".repeat(100));
     var declared = List.of(Obligation.open(Obligation.Kind.LINK, "app->queue"));
     var recorded =
         new LinkFacts(SERVICES, List.of(use), List.of(), false)
@@ -68,40 +68,43 @@ class LinkRuleTest {
     assertThat(
             codes(
                 partition,
-                new LinkUse("app", "queue", 5, List.of(9092), 0, 0, 0, false, false, "")))
+                new LinkUse("app", "queue", 5, List.of(9092), StrayTraffic.NONE, false, "")))
         .isEqualTo(expected);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "100, 60, true, false, ''",
-    "5, 60, false, false, ''",
-    "5, 0, true, false, link-unverified:app->queue",
-    "100, 160, false, false, link-unverified:app->queue",
-    "100, 0, false, true, link-unverified:app->queue",
-    "0, 0, false, false, link-untested:app->queue"
+    "app, 100, 2, '', false, ''",
+    "app, 100, 3, '', false, link-unverified:app->queue",
+    "app, 100, 0, '', true, link-unverified:app->queue",
+    "app, 100, 0, no perl, false, link-unmeasured:app->queue",
+    "app, 100, 0, no perl, true, link-unverified:app->queue link-unmeasured:app->queue",
+    "app, 0, 0, '', false, link-untested:app->queue",
+    "clients, 100, 3, '', false, link-unverified:clients",
+    "clients, 100, 0, no perl, false, ''",
+    "clients, 5, 0, no perl, false, link-unmeasured:clients"
   })
-  void observers_explain_only_some_direct_connections(
-      long requests, long strays, boolean isHeld, boolean isHidden, String expected) {
-    var use = new LinkUse("app", "queue", requests, List.of(), strays, 0, 0, isHeld, isHidden, "");
+  void a_link_needs_evidence_that_no_traffic_bypassed_it(
+      String from,
+      long requests,
+      long count,
+      String unmeasured,
+      boolean isHidden,
+      String expected) {
+    var strays = new StrayTraffic(count, "port 9092", unmeasured);
+    var use = new LinkUse(from, "queue", requests, List.of(), strays, isHidden, "");
 
-    assertThat(codes("\"app->queue\" {queue [app]}", use)).isEqualTo(expected);
+    assertThat(codes("\"%s->queue\" {queue [%s]}".formatted(from, from), use)).isEqualTo(expected);
   }
 
   @ParameterizedTest
-  @CsvSource({"3, ''", "20, link-unverified:app->queue"})
-  void direct_connections_may_not_recur_while_no_observer_runs(long count, String expected) {
-    var use = new LinkUse("app", "queue", 100, List.of(), count, count, 0, false, false, "");
+  @CsvSource({"0, ''", "9, link-unmeasured:app->queue"})
+  void the_direct_connections_of_format_6_do_not_pass(long strays, String expected) {
+    var stored = Map.of("from", "app", "to", "queue", "requests", 100L, "strays", strays);
+    var facts = LinkFacts.in(RecordedFacts.NONE.with("links", Map.of("uses", List.of(stored))));
 
-    assertThat(codes("\"app->queue\" {queue [app]}", use)).isEqualTo(expected);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1, ''", "5, link-unverified:app->queue"})
-  void both_ends_may_not_keep_opening_sockets_at_the_same_moment(long count, String expected) {
-    var use = new LinkUse("app", "queue", 100, List.of(), 0, 0, count, false, false, "");
-
-    assertThat(codes("\"app->queue\" {queue [app]}", use)).isEqualTo(expected);
+    assertThat(codes("\"app->queue\" {queue [app]}", facts.orElseThrow().uses().get(0)))
+        .isEqualTo(expected);
   }
 
   @Test
@@ -120,7 +123,7 @@ class LinkRuleTest {
 
   @Test
   void a_missed_fault_leaves_no_obligation_open_on_an_undeclared_link() {
-    var use = new LinkUse("clients", "app", 100, List.of(), 0, 0, 0, false, false, "");
+    var use = new LinkUse("clients", "app", 100, List.of(), StrayTraffic.NONE, false, "");
 
     assertThat(codes("\"clients->db\" {db [clients]}", false, use))
         .isEqualTo("fault-unconfirmed:partition");

@@ -7,6 +7,7 @@ import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
 import dev.ordeal.checkers.facts.internal.shared.LinkUse;
 import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
 import dev.ordeal.checkers.facts.internal.shared.RunFacts;
+import dev.ordeal.checkers.facts.internal.shared.StrayTraffic;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.history.History;
 import java.time.Duration;
@@ -81,7 +82,8 @@ class UnaskedNodesTest {
     var links =
         new LinkFacts(
             List.of(new LinkFacts.Service("app", nodes, List.of())),
-            List.of(new LinkUse("clients", "n2", requests, List.of(), 0, 0, 0, false, false, "")),
+            List.of(
+                new LinkUse("clients", "n2", requests, List.of(), StrayTraffic.NONE, false, "")),
             List.of(),
             false);
     var facts =

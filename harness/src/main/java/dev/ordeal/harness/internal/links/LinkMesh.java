@@ -55,14 +55,14 @@ public final class LinkMesh implements Network, AutoCloseable {
   private final JointChange joint;
   private final LinkProxies proxies;
   private final ProxyFaults faults;
-  private final Refusals refusals;
+  private final LinkLayout layout;
   private final List<Imposition> impositions = new ArrayList<>();
   private final Set<String> unserved = new LinkedHashSet<>();
   private boolean isJoint;
   private boolean closed;
 
   private LinkMesh(HostPort control, Collection<String> nodes, LinkLayout layout, Duration bound) {
-    this.refusals = new Refusals(layout);
+    this.layout = layout;
     this.control = new ControlApi(control, bound);
     this.api = new OrdealApi(control, bound);
     this.joint = new JointChange(api);
@@ -290,17 +290,22 @@ public final class LinkMesh implements Network, AutoCloseable {
   }
 
   private void become(String what, Map<Link, LinkState> wanted) {
-    refusals.update(wanted, true);
+    reportClients(wanted, true);
     if (isJoint) {
       becomeJointly(what, wanted);
     } else {
       becomeOneByOne(what, wanted);
     }
-    refusals.update(wanted, false);
+    reportClients(wanted, false);
   }
 
-  Refusals refusals() {
-    return refusals;
+  private void reportClients(Map<Link, LinkState> wanted, boolean isRefused) {
+    wanted.forEach(
+        (link, state) -> {
+          if (link.from().equals(CLIENTS) && state.refused() == isRefused) {
+            layout.clientsRefused(link.to(), isRefused);
+          }
+        });
   }
 
   private void becomeOneByOne(String what, Map<Link, LinkState> wanted) {

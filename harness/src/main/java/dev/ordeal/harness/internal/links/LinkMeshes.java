@@ -56,11 +56,6 @@ public final class LinkMeshes implements Network, AutoCloseable {
     return known.size() < meshes.size() ? Optional.empty() : Optional.of(new JointTraffic(known));
   }
 
-  /** Returns whether a proxy refuses the connections that a node opens. */
-  public boolean refuses(String sender) {
-    return meshes.stream().anyMatch(mesh -> mesh.refusals().refuses(sender));
-  }
-
   /**
    * Registers the source ports of probes with every machine's proxy server, so that probes are not
    * counted as the system's traffic; see {@link LinkMesh#probesComeFrom}.

@@ -79,7 +79,7 @@ public final class ClusterParts {
   }
 
   /** Returns the host of a node to which the caller, which is no node, is about to connect. */
-  public ServiceHost visit(String node) {
+  ServiceHost visit(String node) {
     lookups(node).incrementAndGet();
     return host(node);
   }

@@ -8,7 +8,6 @@ import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.sockets.SocketSample;
-import dev.ordeal.toxiproxy.proxy.internal.shared.Resets;
 import dev.ordeal.toxiproxy.proxy.internal.shared.UpstreamPorts;
 import java.time.Duration;
 import java.util.List;
@@ -71,23 +70,8 @@ record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied
   }
 
   @Override
-  public long proxyConnectAttempts() {
-    return UpstreamPorts.attempts();
-  }
-
-  @Override
-  public long proxyResets() {
-    return Resets.sockets();
-  }
-
-  @Override
-  public long resetsAfterResponse() {
-    return Resets.afterResponse();
-  }
-
-  @Override
-  public boolean isUnsettled(String node) {
-    return supervisor.isStarting(node) || parts.wiring().mesh().refuses(node);
+  public boolean isStarting(String node) {
+    return supervisor.isStarting(node);
   }
 
   @Override

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The sockets in this JVM's network namespace at one moment, read without privileges. */
 public final class LocalSockets {
@@ -26,21 +28,45 @@ public final class LocalSockets {
   private final Proc proc;
   private final boolean hasProc;
   private final List<TcpSocket> all;
+  private final List<InetSocketAddress> listeners;
   private final List<String> udp;
   private final List<String> unix;
   private final Map<InetAddress, Boolean> isLocal = new HashMap<>();
+  private @Nullable NodeSockets thisJvm;
 
   /** Reads the sockets. */
   public LocalSockets(Proc proc) {
     this.proc = proc;
     this.hasProc = proc.exists();
     this.all = hasProc ? TcpSocket.parse(TcpSocket.tables(proc, THIS_JVM)) : Lsof.sockets();
+    this.listeners = all.stream().filter(TcpSocket::isListening).map(TcpSocket::local).toList();
     this.udp = SideChannels.udpTables(proc, THIS_JVM);
     this.unix = proc.lines(THIS_JVM + "/net/unix");
   }
 
   List<TcpSocket> all() {
     return all;
+  }
+
+  /** Returns whether an address is the server's end of a connection on this machine. */
+  boolean listensAt(InetSocketAddress address) {
+    return listeners.stream().anyMatch(listener -> leadsTo(address, listener));
+  }
+
+  /** Returns text that changes whenever a UDP socket of this namespace receives data. */
+  List<String> datagramCounters() {
+    return Stream.of("snmp", "snmp6")
+        .flatMap(table -> proc.lines(THIS_JVM + "/net/" + table).stream())
+        .filter(row -> row.startsWith("Udp: ") || row.startsWith("Udp6InDatagrams"))
+        .map(row -> row.split("\\s+", -1)[1])
+        .toList();
+  }
+
+  NodeSockets ofThisJvm() {
+    if (thisJvm == null) {
+      thisJvm = of(List.of(THIS_JVM));
+    }
+    return thisJvm;
   }
 
   /** Returns the sockets that some processes have open. */
@@ -53,12 +79,13 @@ public final class LocalSockets {
     }
     var own = all.stream().filter(socket -> keys.contains(socket.key())).toList();
     var ports = own.stream().filter(TcpSocket::isListening).map(TcpSocket::local).toList();
+    Path folder = proc.of(pids.stream().findFirst().orElse(THIS_JVM)).resolve("cwd");
     return new NodeSockets(
         isReadable ? NodeSockets.View.PROCESSES : NodeSockets.View.HIDDEN,
         pids,
         own,
         ports,
-        SideChannels.of(udp, unix, keys::contains));
+        SideChannels.of(udp, UnixSockets.ofProcess(unix, keys::contains, folder), keys::contains));
   }
 
   /**
@@ -68,22 +95,22 @@ public final class LocalSockets {
    *     do
    */
   public NodeSockets ofServer(InetSocketAddress address, List<Long> earlier) {
-    var listeners =
+    var keys =
         all.stream()
             .filter(socket -> socket.isListening() && leadsTo(address, socket.local()))
             .map(TcpSocket::key)
             .toList();
-    if (listeners.isEmpty()) {
+    if (keys.isEmpty()) {
       return NodeSockets.unread(NodeSockets.View.HIDDEN);
-    } else if (holdsAny(THIS_JVM, listeners)) {
+    } else if (holdsAny(THIS_JVM, keys)) {
       return NodeSockets.unread(NodeSockets.View.TEST_JVM);
     }
     var pids =
-        !earlier.isEmpty() && earlier.stream().allMatch(pid -> holdsAny(pid, listeners))
+        !earlier.isEmpty() && earlier.stream().allMatch(pid -> holdsAny(pid, keys))
             ? earlier
             : ProcessHandle.allProcesses()
                 .map(ProcessHandle::pid)
-                .filter(pid -> holdsAny(pid, listeners))
+                .filter(pid -> holdsAny(pid, keys))
                 .toList();
     return pids.isEmpty() ? NodeSockets.unread(NodeSockets.View.HIDDEN) : of(pids);
   }
@@ -129,7 +156,7 @@ public final class LocalSockets {
   }
 
   /** Returns what a file descriptor refers to, or empty if it is closed or may not be read. */
-  static Optional<String> target(Path descriptor) {
+  private static Optional<String> target(Path descriptor) {
     try {
       return Optional.of(Files.readSymbolicLink(descriptor).toString());
     } catch (IOException closed) {
@@ -138,7 +165,7 @@ public final class LocalSockets {
   }
 
   /** Returns the key of a descriptor's target, if that is a socket. */
-  static Optional<Long> key(String target) {
+  private static Optional<Long> key(String target) {
     return target.startsWith(SOCKET)
         ? Optional.of(Long.parseLong(target, SOCKET.length(), target.length() - 1, 10))
         : Optional.empty();

@@ -2,12 +2,13 @@ package dev.ordeal.harness.internal.sockets;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * The sockets of a node at one moment.
  *
- * @param pids its processes on this machine; of a container, only the first
+ * @param pids its processes on this machine, unless it is a container
  * @param sockets its TCP sockets
  * @param addresses where it is reached without a proxy; port 0 stands for all ports of a host
  */
@@ -34,11 +35,18 @@ public record NodeSockets(
     return new NodeSockets(view, List.of(), List.of(), List.of(), SideChannels.NONE);
   }
 
-  /** Returns a node with tables of its own: those of TCP, and then those of UDP and ARP. */
-  public static NodeSockets inNamespace(List<String> tables) {
+  /**
+   * Returns a node with tables of its own: those of TCP, and then those of UDP, ARP and Unix
+   * sockets.
+   *
+   * @param mounts the host's path or the volume's name, by the path in the container
+   */
+  public static NodeSockets inNamespace(List<String> tables, Map<String, String> mounts) {
     var tcp = tables.stream().takeWhile(line -> !SideChannels.beginsUdp(line)).toList();
     var udp = tables.subList(tcp.size(), tables.size());
-    var others = new SideChannels(outward(udp), List.of(), SideChannels.neighbours(udp));
+    var others =
+        new SideChannels(
+            outward(udp), UnixSockets.ofContainer(udp, mounts), SideChannels.neighbours(udp));
     return new NodeSockets(View.NAMESPACE, List.of(), outward(tcp), List.of(), others);
   }
 
@@ -47,11 +55,6 @@ public record NodeSockets(
     return TcpSocket.parse(table).stream()
         .filter(socket -> !socket.local().getAddress().isLoopbackAddress())
         .toList();
-  }
-
-  /** Returns a copy whose namespace is that of a process on this machine. */
-  public NodeSockets ofProcess(long pid) {
-    return new NodeSockets(view, List.of(pid), sockets, addresses, others);
   }
 
   /** Returns a copy that is also reached at the given addresses. */

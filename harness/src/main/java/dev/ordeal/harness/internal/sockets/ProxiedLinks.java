@@ -11,26 +11,15 @@ public interface ProxiedLinks {
   /** Returns how often the sender of each proxied link has connected or sent data so far. */
   Map<Link, Long> requests();
 
-  /** Returns whether a proxy in this JVM opened the connection between two ports. */
+  /**
+   * Returns whether a proxy in this JVM opened the connection between two ports. A server port of 0
+   * matches any.
+   */
   boolean isOfProxy(int clientPort, int serverPort);
 
-  /** Returns how often the proxies in this JVM have begun to connect. */
-  long proxyConnectAttempts();
+  /** Returns whether a node has been started and is not yet ready. */
+  boolean isStarting(String node);
 
-  /**
-   * Returns how many local sockets of the connections of this JVM's proxies may have been reset.
-   */
-  long proxyResets();
-
-  /** Returns how many clients of the proxies in this JVM reset a connection after a response. */
-  long resetsAfterResponse();
-
-  /**
-   * Returns whether a node may be opening sockets that no proxy notices, because it is starting or
-   * one of its links refuses connections.
-   */
-  boolean isUnsettled(String node);
-
-  /** Returns how often probes, tunnels and test code have requested a node's direct address. */
+  /** Returns how often probes and test code have requested a node's direct address. */
   long lookups(String node);
 }

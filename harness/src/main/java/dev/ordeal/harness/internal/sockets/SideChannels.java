@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.sockets;
 
 import dev.ordeal.harness.internal.platform.Proc;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -12,18 +13,14 @@ import java.util.stream.Stream;
  * The signs that a node may communicate past the TCP proxies, although no socket names the peer.
  *
  * @param udp its UDP sockets, whose rows have the same columns as those of TCP
- * @param unix the paths at which it has accepted a connection on a Unix domain socket
  * @param neighbours the addresses in the ARP table of its own network namespace: the hosts with
  *     which it has exchanged any packet
  */
-public record SideChannels(List<TcpSocket> udp, List<String> unix, List<String> neighbours) {
-  static final SideChannels NONE = new SideChannels(List.of(), List.of(), List.of());
+public record SideChannels(List<TcpSocket> udp, UnixSockets unix, List<String> neighbours) {
+  static final SideChannels NONE = new SideChannels(List.of(), UnixSockets.NONE, List.of());
 
   /** The first port that Linux assigns by default to a socket that names none. */
   private static final int EPHEMERAL = 32_768;
-
-  /** A connected socket with a path. Only the server's end has one. */
-  private static final Pattern ACCEPTED = Pattern.compile("(?:\\S+ +){4}0001 03 +(\\d+) (.+)");
 
   /** A row of an ARP table whose host has responded. */
   private static final Pattern RESOLVED = Pattern.compile("([\\d.]+) +0x1 +0x2 .*");
@@ -41,17 +38,12 @@ public record SideChannels(List<TcpSocket> udp, List<String> unix, List<String> 
   }
 
   /** Returns the sockets in lines of proc(5) whose keys pass a test. */
-  static SideChannels of(List<String> udp, List<String> unix, LongPredicate isOwn) {
+  static SideChannels of(List<String> udp, UnixSockets unix, LongPredicate isOwn) {
     return new SideChannels(
         TcpSocket.parse(udp).stream()
             .filter(socket -> isOwn.test(socket.key()) && !socket.local().equals(socket.remote()))
             .toList(),
-        unix.stream()
-            .map(ACCEPTED::matcher)
-            .filter(Matcher::matches)
-            .filter(row -> isOwn.test(Long.parseLong(row.group(1))))
-            .map(row -> row.group(2))
-            .toList(),
+        unix,
         List.of());
   }
 
@@ -64,21 +56,32 @@ public record SideChannels(List<TcpSocket> udp, List<String> unix, List<String> 
         .toList();
   }
 
-  /** Names a socket of the receiver to which this node may be sending. */
-  Optional<String> to(SideChannels receiver) {
-    return receiver.udp.stream()
-        .filter(TcpSocket::isListening)
-        .map(socket -> socket.local().getPort())
-        .filter(port -> udp.stream().anyMatch(own -> mayReach(own, port)))
-        .min(Integer::compare)
-        .map(port -> "UDP port " + port)
-        .or(() -> receiver.unix.stream().sorted().findFirst().map(path -> "Unix socket " + path));
+  /** Returns the addresses of the UDP sockets that accept datagrams from any sender. */
+  Stream<InetSocketAddress> udpServers() {
+    return udp.stream().filter(TcpSocket::isListening).map(TcpSocket::local);
   }
 
-  /** An ephemeral port is that of a client, such as a DNS resolver, unless both nodes share it. */
-  private static boolean mayReach(TcpSocket own, int port) {
+  /**
+   * Names a socket of the receiver to which this node may be sending.
+   *
+   * @param hasDatagrams whether any UDP socket in their network namespace has just received data
+   */
+  Optional<String> to(SideChannels receiver, boolean hasDatagrams) {
+    return receiver
+        .udpServers()
+        .map(InetSocketAddress::getPort)
+        .filter(port -> udp.stream().anyMatch(own -> mayReach(own, port, hasDatagrams)))
+        .min(Integer::compare)
+        .map(port -> "UDP port " + port)
+        .or(() -> unix.to(receiver.unix).map(path -> "Unix socket " + path));
+  }
+
+  /**
+   * An idle ephemeral port is that of a client, such as a DNS resolver, unless both nodes share it.
+   */
+  private static boolean mayReach(TcpSocket own, int port, boolean hasDatagrams) {
     return own.isListening()
-        ? port < EPHEMERAL || own.local().getPort() == port
+        ? hasDatagrams || port < EPHEMERAL || own.local().getPort() == port
         : own.remote().getPort() == port;
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.sockets;
 
 import dev.ordeal.harness.cluster.Grudge.Link;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,10 +29,15 @@ public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
     return node == null ? NodeSockets.View.TEST_JVM : node.view();
   }
 
-  /** Returns whether a link's end is a process or a container whose new sockets can be polled. */
-  boolean isLocal(String end) {
-    NodeSockets node = nodes.get(end);
-    return node != null && node.view() != NodeSockets.View.HIDDEN && !node.pids().isEmpty();
+  /** Returns a node at a host's address other than loopback, on any port. */
+  Optional<String> nodeOn(InetAddress host) {
+    return nodes.entrySet().stream()
+        .filter(any -> !host.isLoopbackAddress() && !host.isAnyLocalAddress())
+        .filter(
+            node ->
+                node.getValue().addresses().stream().anyMatch(own -> host.equals(own.getAddress())))
+        .map(Map.Entry::getKey)
+        .findFirst();
   }
 
   /** Returns the node that an address reaches without a proxy. */
@@ -54,11 +60,19 @@ public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
     return Optional.ofNullable(best);
   }
 
-  /** Names a socket of a link's receiver that its sender may use, although no proxy carries it. */
-  Optional<String> sideChannel(Link link) {
+  /**
+   * Names a socket of a link's receiver that its sender may use, although no proxy carries it.
+   *
+   * @param hasDatagrams whether a local process has received UDP data since the previous sample
+   */
+  Optional<String> sideChannel(Link link, boolean hasDatagrams) {
     NodeSockets from = nodes.get(link.from());
     NodeSockets to = nodes.get(link.to());
-    return from == null || to == null ? Optional.empty() : from.others().to(to.others());
+    if (from == null || to == null) {
+      return Optional.empty();
+    }
+    var sender = from.view() == NodeSockets.View.TEST_JVM ? local.ofThisJvm() : from;
+    return sender.others().to(to.others(), hasDatagrams && to.view() == NodeSockets.View.PROCESSES);
   }
 
   /**

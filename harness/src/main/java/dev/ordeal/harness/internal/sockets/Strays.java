@@ -1,74 +1,157 @@
 package dev.ordeal.harness.internal.sockets;
 
-import dev.ordeal.harness.internal.sockets.SocketSample.Connection;
+import dev.ordeal.checkers.facts.internal.shared.StrayTraffic;
+import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.sockets.DirectUse.Kind;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Counts, from one sample to the next, the direct connections to each node that neither a node nor
- * a proxy is known to own.
+ * Measures the direct traffic whose sender no sample can identify: that of short-lived sockets, and
+ * that of the test's JVM. Its time distinguishes it from that of observers and probes.
  */
-final class Strays {
+final class Strays implements AutoCloseable {
+  /** The pause between two polls, which limits the precision of all times. */
+  static final long PAUSE = Duration.ofMillis(25).toNanos();
+
+  /** The longest tick of the kernel's clock. */
+  private static final long JIFFY = Duration.ofMillis(10).toNanos();
+
+  /** Listing the open sockets takes about a millisecond, so only one in so many polls does. */
+  private static final int POLLS_PER_LISTING = 4;
+
+  /** Below this share of the load, the pauses between the test's calls are too short to tell. */
+  private static final double MIN_PAUSES = 0.1;
+
   private final ProxiedLinks links;
+  private final TestCalls calls;
+  private final Proc proc;
+  private final DirectTraffic traffic;
+  private final Map<String, StrayCount> counts = new HashMap<>();
+  private final Map<String, Map<String, UnixListener>> listeners = new HashMap<>();
+  private Optional<SockDiag> diag = Optional.empty();
+  private @Nullable SocketSample sample;
+  private String failure = "";
+  private long lastPoll = System.nanoTime();
+  private long polls;
+  private long loadNanos;
+  private long pauseNanos;
 
-  private final Map<String, Long> lookups = new HashMap<>();
-  private final Map<String, Long> newLookups = new HashMap<>();
-  private Set<Connection> closed = Set.of();
-  private Set<TcpSocket> held = Set.of();
-
-  Strays(ProxiedLinks links) {
+  Strays(ProxiedLinks links, TestCalls calls, Platform platform) {
     this.links = links;
+    this.calls = calls;
+    this.proc = platform.proc();
+    this.traffic = new DirectTraffic(links::isOfProxy);
+    try {
+      diag = Optional.of(SockDiag.open(platform));
+    } catch (IOException unavailable) {
+      failure = String.valueOf(unavailable.getMessage());
+    }
   }
 
-  /** Returns how many were closed since the previous call, less one for each address lookup. */
-  Map<String, Long> closed(SocketSample sample) {
-    var counts = new HashMap<String, Long>();
-    var now = new HashSet<Connection>();
-    for (TcpSocket socket : sample.local().all()) {
-      for (var one : List.of(Connection.openedBy(socket), Connection.acceptedBy(socket))) {
-        if (socket.key() == 0 && now.add(one) && !closed.contains(one)) {
-          count(counts, sample, one);
-        }
+  /** Takes the nodes' current addresses, and the owners of the open connections. */
+  void add(SocketSample latest) {
+    sample = latest;
+    traffic.add(latest);
+    latest
+        .nodes()
+        .forEach(
+            (name, node) -> {
+              count(name);
+              node.others()
+                  .unix()
+                  .local()
+                  .forEach(
+                      path ->
+                          listeners(name)
+                              .computeIfAbsent(path, any -> new UnixListener(path, proc)));
+            });
+  }
+
+  private StrayCount count(String node) {
+    return counts.computeIfAbsent(node, any -> new StrayCount(calls, links.lookups(node)));
+  }
+
+  private Map<String, UnixListener> listeners(String node) {
+    return listeners.computeIfAbsent(node, any -> new TreeMap<>());
+  }
+
+  /** Counts the traffic since the previous call. */
+  void poll() {
+    SocketSample latest = sample;
+    if (latest == null || diag.isEmpty() || !failure.isEmpty()) {
+      return;
+    }
+    long previous = lastPoll;
+    lastPoll = System.nanoTime();
+    try {
+      var reports =
+          diag.get().read(traffic.hasLastingConnections() && polls++ % POLLS_PER_LISTING == 0);
+      var time = since(previous);
+      reports.stream().flatMap(report -> traffic.in(report, time, latest)).forEach(this::add);
+      counts.keySet().forEach(node -> pollNode(node, previous));
+      if (calls.isUnderLoad(time)) {
+        loadNanos += lastPoll - previous;
+        pauseNanos += calls.overlap(time) ? 0 : lastPoll - previous;
       }
+    } catch (IOException | RuntimeException broken) {
+      failure = Objects.requireNonNullElse(broken.getMessage(), broken.toString());
     }
-    closed = now;
-    for (String node : sample.nodes().keySet()) {
-      long total = links.lookups(node);
-      long added = total - lookups.getOrDefault(node, 0L);
-      counts.merge(node, -added, Long::sum);
-      newLookups.put(node, added);
-      lookups.put(node, total);
-    }
-    return counts;
   }
 
-  /** Returns the lookups of all other nodes that the last call of {@link #closed} counted. */
-  long lookupsExcept(String node) {
-    return newLookups.values().stream().mapToLong(count -> count).sum()
-        - newLookups.getOrDefault(node, 0L);
+  /** A client library may send its last message just after the call has returned. */
+  private static Interval since(long start) {
+    return new Interval(start - PAUSE, System.nanoTime() + JIFFY);
   }
 
-  /** Returns how many this JVM has held open since the previous call. */
-  Map<String, Long> held(SocketSample sample) {
-    var counts = new HashMap<String, Long>();
-    var now = Set.copyOf(sample.local().of(List.of(LocalSockets.THIS_JVM)).sockets());
-    for (TcpSocket socket : now) {
-      if (held.contains(socket) && !socket.isListening()) {
-        count(counts, sample, Connection.openedBy(socket));
-      }
+  private void pollNode(String node, long previous) {
+    count(node).addLookups(links.lookups(node), new Interval(previous, System.nanoTime()));
+    listeners(node)
+        .forEach(
+            (path, listener) -> {
+              if (listener.wasUsed()) {
+                add(new DirectUse(node, Kind.SHORT, "Unix socket " + path, since(previous)));
+              }
+            });
+  }
+
+  /** Readiness checks use a node that is starting. */
+  private void add(DirectUse use) {
+    if (!links.isStarting(use.node())) {
+      count(use.node()).add(use);
     }
-    held = now;
-    return counts;
   }
 
-  private void count(Map<String, Long> counts, SocketSample sample, Connection connection) {
-    sample
-        .nodeAt(connection.server())
-        .filter(
-            any -> !links.isOfProxy(connection.client().getPort(), connection.server().getPort()))
-        .ifPresent(node -> counts.merge(node, 1L, Long::sum));
+  /** Returns the traffic to a node that may come from a local process, or from the test's JVM. */
+  StrayTraffic to(String node, boolean isFromTestJvm) {
+    StrayCount count = count(node);
+    boolean hasPauses = pauseNanos >= MIN_PAUSES * loadNanos;
+    return new StrayTraffic(0, "", failure.isEmpty() ? unmeasurableSocket(node) : failure)
+        .plus(count.of(Kind.SHORT, hasPauses, Long.MAX_VALUE))
+        .plus(count.of(Kind.SHORT_TO_CONTAINER, hasPauses, traffic.beyondPortMapper(node)))
+        .plus(count.of(Kind.TEST_JVM, hasPauses, isFromTestJvm ? Long.MAX_VALUE : 0));
+  }
+
+  private String unmeasurableSocket(String node) {
+    return listeners(node).entrySet().stream()
+        .filter(one -> !one.getValue().isMeasurable())
+        .map(
+            one ->
+                "the Unix socket %s of %s has no usable access time, so turn it off"
+                    .formatted(one.getKey(), node))
+        .findFirst()
+        .orElse("");
+  }
+
+  @Override
+  public void close() {
+    diag.ifPresent(SockDiag::close);
   }
 }

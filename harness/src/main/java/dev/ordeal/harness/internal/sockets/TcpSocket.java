@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 public record TcpSocket(InetSocketAddress local, InetSocketAddress remote, long key) {
   /** The names of the tables in proc(5). A kernel without IPv6 has only the first. */
-  static final List<String> TABLES = List.of("tcp", "tcp6");
+  private static final List<String> TABLES = List.of("tcp", "tcp6");
 
   private static final Pattern ROW =
       Pattern.compile(

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.sockets.SocketWatch;
 import dev.ordeal.harness.junit.RequiresContainers;
+import dev.ordeal.history.Op;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +23,13 @@ import org.testcontainers.containers.wait.strategy.Wait;
 @Tag("long")
 class BypassIT {
   @TempDir private Path folder;
+
+  private static GenericContainer<?> database() {
+    return new GenericContainer<>(Callers.IMAGE.build())
+        .withCommand(Caller.class.getName(), "db", "0.0.0.0", "7001")
+        .withExposedPorts(7001)
+        .waitingFor(Wait.forLogMessage("listening\\s*", 1));
+  }
 
   private static SocketWatch watch(Cluster cluster) {
     return SocketWatch.start(cluster.capability(ProxiedLinks.class).orElseThrow());
@@ -69,21 +77,42 @@ class BypassIT {
 
   @Test
   void a_process_that_resets_its_connections_to_a_container_is_noticed() throws Exception {
-    try (var db = new GenericContainer<>(Callers.IMAGE.build())) {
-      db.withCommand(Caller.class.getName(), "db", "0.0.0.0", "7001")
-          .withExposedPorts(7001)
-          .waitingFor(Wait.forLogMessage("listening\\s*", 1));
+    try (var db = database()) {
       var app = Callers.process("app").dependsOn(Service.container("db", db));
       try (var cluster = Callers.open(Stack.of(app), folder);
           var watch = watch(cluster)) {
         var network = db.getContainerInfo().getNetworkSettings().getNetworks();
         String address = network.values().iterator().next().getIpAddress() + ":7001";
 
+        watch.record(Op.invoke("load"));
         Callers.ask(cluster, "app", "resets " + address);
 
         assertThat(watch.finish())
             .filteredOn(use -> use.from().equals("app"))
-            .anyMatch(use -> use.coincidences() > 2 || !use.directPorts().isEmpty());
+            .anyMatch(use -> use.strays().recurs() || !use.directPorts().isEmpty());
+      }
+    }
+  }
+
+  @Test
+  void the_port_mapper_of_the_engine_is_no_bypass() throws Exception {
+    try (var db = database()) {
+      db.start();
+      var app =
+          Callers.process("app")
+              .dependsOn(Service.container("db", db))
+              .environment("DB", "${db.address}");
+      try (var cluster = Callers.open(Stack.of(app), folder);
+          var watch = watch(cluster)) {
+        watch.record(Op.invoke("load"));
+        for (int i = 0; i < 500; i++) {
+          assertThat(Callers.ask(cluster, "app", "call $DB")).isEqualTo("db");
+        }
+
+        assertThat(watch.finish())
+            .filteredOn(use -> use.from().equals("app"))
+            .singleElement()
+            .matches(use -> !use.strays().recurs());
       }
     }
   }
@@ -91,10 +120,7 @@ class BypassIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_process_that_uses_a_published_port_is_found(boolean isAdopted) throws Exception {
-    try (var db = new GenericContainer<>(Callers.IMAGE.build())) {
-      db.withCommand(Caller.class.getName(), "db", "0.0.0.0", "7001")
-          .withExposedPorts(7001)
-          .waitingFor(Wait.forLogMessage("listening\\s*", 1));
+    try (var db = database()) {
       if (isAdopted) {
         db.start();
       }

@@ -10,6 +10,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SideChannelsTest {
   private static SideChannels udp(int local, int remote) {
     String row = "1: 00000000:%04X 00000000:%04X 07 0:0 0:0 0 0 0 7 2 0 0".formatted(local, remote);
-    return NodeSockets.inNamespace(List.of("sl local_address inode ref pointer drops", row))
+    return NodeSockets.inNamespace(
+            List.of("sl local_address inode ref pointer drops", row), Map.of())
         .others();
   }
 
@@ -36,12 +38,36 @@ class SideChannelsTest {
   })
   void udp_is_doubtful_if_the_sender_can_reach_a_server_of_the_receiver(
       String name, int from, int fromPeer, int to, int toPeer, String expected) {
-    assertThat(udp(from, fromPeer).to(udp(to, toPeer)).orElse(null)).as(name).isEqualTo(expected);
+    assertThat(udp(from, fromPeer).to(udp(to, toPeer), false).orElse(null))
+        .as(name)
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void an_ephemeral_port_is_doubtful_while_datagrams_arrive() {
+    assertThat(udp(40000, 0).to(udp(40001, 0), true)).contains("UDP port 40001");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/run/db, shared, shared/db.sock",
+    "/var/run, shared, shared/db/db.sock",
+    "/run/db, other, ",
+    "/run/d, shared, "
+  })
+  void a_container_can_use_a_unix_socket_that_it_mounts(
+      String folder, String volume, String expected) {
+    var table =
+        List.of("0000000012345678: 00000002 00000000 00010000 0001 01 7 /var/run/db/db.sock");
+    var db = UnixSockets.ofContainer(table, Map.of(folder, "shared"));
+
+    assertThat(UnixSockets.ofContainer(List.of(), Map.of("/any", volume)).to(db).orElse(null))
+        .isEqualTo(expected);
   }
 
   @Test
   void a_sender_without_udp_sockets_uses_none() {
-    assertThat(SideChannels.NONE.to(udp(7946, 0))).isEmpty();
+    assertThat(SideChannels.NONE.to(udp(7946, 0), true)).isEmpty();
   }
 
   @Test
@@ -60,6 +86,10 @@ class SideChannelsTest {
   }
 
   private static List<String> ownPaths() {
-    return new LocalSockets(Proc.LOCAL).of(List.of(LocalSockets.THIS_JVM)).others().unix();
+    return new LocalSockets(Proc.LOCAL)
+        .of(List.of(LocalSockets.THIS_JVM))
+        .others()
+        .unix()
+        .accepted();
   }
 }

@@ -28,7 +28,8 @@ class SocketSampleTest {
   }
 
   private static NodeSockets container(String host, String... rows) {
-    return NodeSockets.inNamespace(List.of(rows)).at(List.of(new InetSocketAddress(host, 0)));
+    return NodeSockets.inNamespace(List.of(rows), Map.of())
+        .at(List.of(new InetSocketAddress(host, 0)));
   }
 
   @Test

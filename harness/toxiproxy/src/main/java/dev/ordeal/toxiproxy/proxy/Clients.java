@@ -7,7 +7,6 @@ import dev.ordeal.toxiproxy.model.ConnectionFault;
 import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.LastUse;
 import dev.ordeal.toxiproxy.model.Stream;
-import dev.ordeal.toxiproxy.proxy.internal.shared.Resets;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -101,7 +100,6 @@ final class Clients implements Connection.Owner {
   }
 
   private static void reset(SocketChannel client) {
-    Resets.recordSockets(2);
     try {
       client.setOption(StandardSocketOptions.SO_LINGER, 0);
     } catch (IOException e) {

@@ -93,7 +93,6 @@ final class Dial implements ReadyHandler {
     SocketChannel next = SocketChannel.open();
     channel = next;
     Peer.configure(next, address);
-    UpstreamPorts.recordAttempt();
     boolean done = next.connect(new InetSocketAddress(address, port));
     SelectionKey key = loop.register(next, done ? 0 : SelectionKey.OP_CONNECT, this);
     if (done) {
@@ -127,12 +126,12 @@ final class Dial implements ReadyHandler {
       // A connection to a free local port can connect to itself. Treat that as refused.
       throw new IOException("Connection refused");
     }
-    UpstreamPorts.add(open.socket().getLocalPort(), port);
+    UpstreamPorts.add(open.socket());
     // A connected socket is always writable, so leaving this interest set would spin the loop.
     key.interestOps(0);
     over = true;
     timer.cancel();
-    connected.accept(new Peer(open, key, false));
+    connected.accept(new Peer(open, key));
   }
 
   private void fail(String reason) {

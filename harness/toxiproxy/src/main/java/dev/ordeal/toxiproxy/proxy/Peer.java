@@ -31,17 +31,15 @@ final class Peer {
 
   private final SocketChannel channel;
   private final SelectionKey key;
-  private final SocketEnding ending;
 
-  Peer(SocketChannel channel, SelectionKey key, boolean isClient) {
-    this.ending = new SocketEnding(channel.socket(), isClient);
+  Peer(SocketChannel channel, SelectionKey key) {
     this.channel = channel;
     this.key = key;
   }
 
-  /** Registers a client's channel with the selector. It gets no events before {@link #start}. */
+  /** Registers a channel with the selector. It gets no events before {@link #start}. */
   static Peer of(EventLoop loop, SocketChannel channel) throws IOException {
-    return new Peer(channel, loop.register(channel, 0, NONE), true);
+    return new Peer(channel, loop.register(channel, 0, NONE));
   }
 
   /**
@@ -68,24 +66,11 @@ final class Peer {
   }
 
   int read(ByteBuffer into) throws IOException {
-    try {
-      int bytes = channel.read(into);
-      ending.read(bytes);
-      return bytes;
-    } catch (IOException e) {
-      ending.readFailed();
-      throw e;
-    }
+    return channel.read(into);
   }
 
   int write(ByteBuffer bytes) throws IOException {
-    try {
-      ending.wrote();
-      return channel.write(bytes);
-    } catch (IOException e) {
-      ending.reset();
-      throw e;
-    }
+    return channel.write(bytes);
   }
 
   void wantRead(boolean wanted) {
@@ -110,7 +95,6 @@ final class Peer {
   boolean finishOutput() {
     try {
       channel.shutdownOutput();
-      ending.sentFin();
       return true;
     } catch (IOException e) {
       return false;
@@ -119,7 +103,6 @@ final class Peer {
 
   /** Closes the connection with RST, so that the peer's next read or write fails. */
   void reset() {
-    ending.reset();
     try {
       channel.setOption(StandardSocketOptions.SO_LINGER, 0);
     } catch (IOException e) {
@@ -140,7 +123,6 @@ final class Peer {
   }
 
   void close() {
-    ending.closed();
     EventLoop.closeQuietly(channel);
   }
 }

@@ -104,7 +104,7 @@ public final class LinksContainer implements LinkLayout {
     for (String node : nodes.stream().filter(one -> !isContainer(one)).toList()) {
       for (String port : ports(node)) {
         access()
-            .tunnelBack(upstream(node, port).port(), () -> parts.visit(node).address(node, port));
+            .tunnelBack(upstream(node, port).port(), () -> parts.host(node).address(node, port));
       }
     }
   }

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,19 +45,23 @@ public final class ContainerSockets {
   }
 
   private static NodeSockets of(Proc proc, NodeContainer container) {
-    var none = NodeSockets.inNamespace(List.of());
+    var none = NodeSockets.inNamespace(List.of(), Map.of());
     var hidden = NodeSockets.unread(NodeSockets.View.HIDDEN);
     if (container.engine().isLost()) {
       return none;
     }
     try {
+      var inspected = container.inspect();
       return container
           .activePid()
           .flatMap(pid -> read(proc, container, pid))
+          .map(
+              tables ->
+                  NodeSockets.inNamespace(
+                      tables, inspected.map(ContainerSockets::mounts).orElse(Map.of())))
           .orElseGet(() -> container.activePid().isEmpty() ? none : hidden)
           .at(
-              container
-                  .inspect()
+              inspected
                   .flatMap(container::networkOwner)
                   .map(found -> addresses(found, container.engine().host()))
                   .orElse(List.of()));
@@ -87,25 +92,35 @@ public final class ContainerSockets {
     return addresses;
   }
 
-  private static Optional<NodeSockets> read(Proc proc, NodeContainer container, long pid) {
+  private static Map<String, String> mounts(InspectContainerResponse container) {
+    var sources = new HashMap<String, String>();
+    for (var mount :
+        Objects.requireNonNullElse(
+            container.getMounts(), List.<InspectContainerResponse.Mount>of())) {
+      String name = mount.getName();
+      String source = name == null || name.isEmpty() ? mount.getSource() : name;
+      if (source != null && !source.isEmpty()) {
+        sources.put(String.valueOf(mount.getDestination()), source);
+      }
+    }
+    return sources;
+  }
+
+  private static Optional<List<String>> read(Proc proc, NodeContainer container, long pid) {
     var id = container.id();
     // The process id of a remote engine would refer to an unrelated local process.
     boolean isHere = proc.lines(pid + "/cgroup").stream().anyMatch(line -> line.contains(id));
     return Optional.of(isHere ? tables(proc, pid) : List.<String>of())
         .filter(ContainerSockets::isTable)
-        .map(tables -> NodeSockets.inNamespace(tables).ofProcess(pid))
-        .or(
-            () ->
-                Optional.of(cat(container.engine(), id))
-                    .filter(ContainerSockets::isTable)
-                    .map(NodeSockets::inNamespace));
+        .or(() -> Optional.of(cat(container.engine(), id)).filter(ContainerSockets::isTable));
   }
 
   private static List<String> tables(Proc proc, long pid) {
     return Stream.of(
             TcpSocket.tables(proc, pid),
             SideChannels.udpTables(proc, pid),
-            proc.lines(pid + "/net/arp"))
+            proc.lines(pid + "/net/arp"),
+            proc.lines(pid + "/net/unix"))
         .flatMap(List::stream)
         .toList();
   }
@@ -136,7 +151,8 @@ public final class ContainerSockets {
                 Proc.inContainer("net/tcp6"),
                 Proc.inContainer("net/udp"),
                 Proc.inContainer("net/udp6"),
-                Proc.inContainer("net/arp"))
+                Proc.inContainer("net/arp"),
+                Proc.inContainer("net/unix"))
             .withAttachStdout(true)
             .exec();
     var text = new StringBuilder();

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
 import dev.ordeal.checkers.facts.internal.shared.LinkUse;
 import dev.ordeal.checkers.facts.internal.shared.RecordedFacts;
+import dev.ordeal.checkers.facts.internal.shared.StrayTraffic;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
@@ -105,7 +106,7 @@ final class LinkAudit implements AutoCloseable {
             (link, count) ->
                 uses.add(
                     new LinkUse(
-                        link.from(), link.to(), count, List.of(), 0, 0, 0, false, false, "")));
+                        link.from(), link.to(), count, List.of(), StrayTraffic.NONE, false, "")));
     return uses;
   }
 

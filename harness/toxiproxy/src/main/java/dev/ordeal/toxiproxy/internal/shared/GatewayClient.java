@@ -1,5 +1,6 @@
 package dev.ordeal.toxiproxy.internal.shared;
 
+import dev.ordeal.toxiproxy.proxy.internal.shared.UpstreamPorts;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -118,6 +119,7 @@ public final class GatewayClient implements AutoCloseable {
           var plain = sockets.add(new Socket());
           try {
             plain.connect(destination.get(), (int) CONNECT.toMillis());
+            UpstreamPorts.add(plain);
           } catch (IOException | RuntimeException unreachable) {
             sockets.release(plain);
             sockets.release(framed);

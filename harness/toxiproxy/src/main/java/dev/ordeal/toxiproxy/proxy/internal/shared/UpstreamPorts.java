@@ -1,49 +1,57 @@
 package dev.ordeal.toxiproxy.proxy.internal.shared;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
+import java.net.Socket;
+import java.util.ArrayDeque;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.TreeMap;
 
 /**
  * Remembers the connections that the proxies of this JVM have opened, because the kernel does not
  * record who owned a closed connection.
  */
 public final class UpstreamPorts {
-  /** Fewer than there are ephemeral ports, because other processes reuse those. */
-  private static final int MOST = 8_192;
+  /** The closed connections to keep: far fewer than the ephemeral ports, which others reuse. */
+  private static final int MAX_CLOSED = 4_096;
 
-  /** Both ports of each connection, the oldest first. */
-  private static final Set<Integer> RECENT = new LinkedHashSet<>();
+  private static final NavigableMap<Long, Integer> COUNTS = new TreeMap<>();
+  private static final Queue<Upstream> OPEN = new ArrayDeque<>();
+  private static final Queue<Long> CLOSED = new ArrayDeque<>();
 
-  private static final AtomicLong ATTEMPTS = new AtomicLong();
+  private record Upstream(long key, Socket socket) {}
 
   private UpstreamPorts() {}
 
-  /** Records that a proxy is about to connect. */
-  public static void recordAttempt() {
-    ATTEMPTS.incrementAndGet();
-  }
-
-  /** Returns how often the proxies have begun to connect. */
-  public static long attempts() {
-    return ATTEMPTS.get();
-  }
-
-  /** Records a connection of a proxy. */
-  public static synchronized void add(int local, int remote) {
-    RECENT.remove(key(local, remote));
-    RECENT.add(key(local, remote));
-    if (RECENT.size() > MOST) {
-      RECENT.remove(RECENT.iterator().next());
+  /** Records a connected socket of a proxy. */
+  public static synchronized void add(Socket socket) {
+    var added = new Upstream(key(socket.getLocalPort(), socket.getPort()), socket);
+    COUNTS.merge(added.key, 1, Integer::sum);
+    OPEN.add(added);
+    // Checking two for each new one finds the closed sockets faster than they accumulate.
+    for (int i = 0; i < 2 && !OPEN.isEmpty(); i++) {
+      Upstream oldest = OPEN.remove();
+      if (oldest.socket.isClosed()) {
+        CLOSED.add(oldest.key);
+      } else {
+        OPEN.add(oldest);
+      }
+    }
+    while (CLOSED.size() > MAX_CLOSED) {
+      COUNTS.computeIfPresent(CLOSED.remove(), (key, count) -> count > 1 ? count - 1 : null);
     }
   }
 
-  /** Returns whether a proxy has recently connected from a local port to a remote one. */
+  /**
+   * Returns whether a proxy is or was recently connected from a local port to a remote one, or to
+   * any if that is 0.
+   */
   public static synchronized boolean contains(int local, int remote) {
-    return RECENT.contains(key(local, remote));
+    return remote == 0
+        ? !COUNTS.subMap(key(local, 0), key(local + 1, 0)).isEmpty()
+        : COUNTS.containsKey(key(local, remote));
   }
 
-  private static int key(int local, int remote) {
+  private static long key(long local, int remote) {
     return local << Short.SIZE | remote;
   }
 }

@@ -1,0 +1,26 @@
+package dev.ordeal.harness.internal.run.configure;
+
+import dev.ordeal.checkers.verdict.internal.shared.Waivers;
+import dev.ordeal.results.Settings;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The waivers of {@code -Dordeal.waive}, for findings that depend on the machine. */
+public final class ConfiguredWaivers {
+  private ConfiguredWaivers() {}
+
+  /**
+   * Returns a trial's own waivers and the configured ones.
+   *
+   * @throws IllegalArgumentException if a code cannot be waived
+   */
+  public static List<String> addedTo(List<String> own) {
+    var configured =
+        Settings.find("ordeal.waive").stream()
+            .flatMap(codes -> Stream.of(codes.split(",", -1)))
+            .map(String::strip)
+            .toList();
+    configured.forEach(Waivers::requireWaivable);
+    return Stream.concat(own.stream(), configured.stream()).toList();
+  }
+}

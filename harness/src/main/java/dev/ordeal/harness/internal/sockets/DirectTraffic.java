@@ -1,0 +1,171 @@
+package dev.ordeal.harness.internal.sockets;
+
+import dev.ordeal.harness.internal.sockets.DirectUse.Kind;
+import dev.ordeal.harness.internal.sockets.SocketSample.Connection;
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/** Finds the {@link DirectUse}s in the kernel's reports on sockets. */
+final class DirectTraffic {
+  /** How many connections are remembered after they have closed. */
+  private static final int MEMORY = 8_192;
+
+  private final BiPredicate<Integer, Integer> isOfProxy;
+
+  /** The connections whose client's end was in a sample, which shows whether a node owns it. */
+  private final Set<Connection> sampled = Collections.newSetFromMap(bounded());
+
+  /** The time of the last request of each closed connection, which both ends may report. */
+  private final Map<Connection, Interval> closed = bounded();
+
+  /** The segments of each direct connection of the test's JVM. */
+  private final Map<Connection, Long> ofTestJvm = new HashMap<>();
+
+  private final Map<String, Long> unmapped = new HashMap<>();
+
+  /**
+   * Creates a finder.
+   *
+   * @param isOfProxy see {@link ProxiedLinks#isOfProxy}
+   */
+  DirectTraffic(BiPredicate<Integer, Integer> isOfProxy) {
+    this.isOfProxy = isOfProxy;
+  }
+
+  private static <V> Map<Connection, V> bounded() {
+    return new LinkedHashMap<>(16, 0.75f, true) {
+      @Override
+      protected boolean removeEldestEntry(Map.Entry<Connection, V> eldest) {
+        return size() > MEMORY;
+      }
+    };
+  }
+
+  /** Takes note of the connections whose owners a new sample shows. */
+  void add(SocketSample sample) {
+    directOf(sample.local().all(), sample).forEach(sampled::add);
+    directOf(sample.local().ofThisJvm().sockets(), sample)
+        .forEach(one -> ofTestJvm.putIfAbsent(one, 0L));
+  }
+
+  private Stream<Connection> directOf(List<TcpSocket> sockets, SocketSample sample) {
+    return sockets.stream()
+        .filter(socket -> socket.key() != 0 && !sample.local().listensAt(socket.local()))
+        .map(Connection::openedBy)
+        .filter(one -> !isOfProxy(one) && sample.nodeAt(one.server()).isPresent());
+  }
+
+  private boolean isOfProxy(Connection connection) {
+    return isOfProxy.test(connection.client().getPort(), connection.server().getPort());
+  }
+
+  /** Returns whether reports on open sockets can show a use. */
+  boolean hasLastingConnections() {
+    return !ofTestJvm.isEmpty();
+  }
+
+  /** Returns the connections to a container's own address, less those to its published ports. */
+  long beyondPortMapper(String node) {
+    return unmapped.getOrDefault(node, 0L);
+  }
+
+  /** Returns the uses that a report shows. */
+  Stream<DirectUse> in(SocketReport report, Interval reported, SocketSample sample) {
+    if (!report.isTcp()) {
+      return datagrams(report, reported, sample);
+    }
+    var brief = report.isClosed() ? brief(report, reported, sample) : Optional.<DirectUse>empty();
+    return Stream.concat(brief.stream(), lasting(report, reported, sample).stream());
+  }
+
+  private static Stream<DirectUse> datagrams(
+      SocketReport report, Interval time, SocketSample sample) {
+    boolean isConnected = report.remote().getPort() != 0;
+    return sample.nodes().entrySet().stream()
+        .filter(any -> report.local().getPort() != 0)
+        .flatMap(
+            node ->
+                node.getValue()
+                    .others()
+                    .udpServers()
+                    .filter(
+                        server ->
+                            !isConnected
+                                || sample.local().leadsTo(report.remote(), server)
+                                || sample
+                                    .nodeAt(report.remote())
+                                    .filter(node.getKey()::equals)
+                                    .isPresent())
+                    .filter(server -> server.getPort() != report.local().getPort())
+                    .limit(1)
+                    .map(
+                        server ->
+                            new DirectUse(
+                                node.getKey(), Kind.SHORT, "UDP port " + server.getPort(), time)));
+  }
+
+  private Optional<DirectUse> lasting(SocketReport report, Interval reported, SocketSample sample) {
+    var connection = new Connection(report.local(), report.remote());
+    Long before =
+        report.isClosed()
+            ? ofTestJvm.remove(connection)
+            : ofTestJvm.replace(connection, report.segments());
+    if (before == null || before >= report.segments() || isOfProxy(connection)) {
+      return Optional.empty();
+    }
+    var time = reported.minus(Collections.min(List.of(report.sinceSent(), report.sinceReceived())));
+    return sample
+        .nodeAt(connection.server())
+        .map(node -> new DirectUse(node, Kind.TEST_JVM, target(connection), time));
+  }
+
+  /**
+   * A socket that resets its connection loses its peer's port and its counts. The other end then
+   * reports them, unless it is on another host, which its address identifies.
+   */
+  private Optional<DirectUse> brief(SocketReport report, Interval reported, SocketSample sample) {
+    boolean isServer =
+        sample.local().listensAt(report.local()) || sample.nodeAt(report.local()).isPresent();
+    var connection =
+        isServer
+            ? new Connection(report.remote(), report.local())
+            : new Connection(report.local(), report.remote());
+    boolean isAborted = connection.server().getPort() == 0;
+    var node =
+        isAborted
+            ? sample.nodeOn(connection.server().getAddress())
+            : sample.nodeAt(connection.server());
+    if (node.isEmpty() || (report.segments() == 0 && !isAborted)) {
+      return Optional.empty();
+    }
+    var time = reported.minus(isServer ? report.sinceReceived() : report.sinceSent());
+    Interval ofOtherEnd = closed.put(connection, time);
+    if (ofOtherEnd != null && ofOtherEnd.overlaps(time)) {
+      return Optional.empty();
+    }
+    boolean isToContainer =
+        sample.nodeAt(new InetSocketAddress(connection.server().getAddress(), 0)).isPresent();
+    unmapped.merge(node.get(), isToContainer ? 1L : -1L, Long::sum);
+    return sampled.contains(connection) || isOfProxy(connection)
+        ? Optional.empty()
+        : Optional.of(
+            new DirectUse(
+                node.get(),
+                isToContainer ? Kind.SHORT_TO_CONTAINER : Kind.SHORT,
+                target(connection),
+                time));
+  }
+
+  private static String target(Connection connection) {
+    int port = connection.server().getPort();
+    return port == 0 ? "own IP address" : "port " + port;
+  }
+}
