@@ -17,12 +17,12 @@ public final class Agent extends Thread {
   private boolean hasPoints;
   private boolean hasClock;
 
-  private Agent(Link link, Instrumentation instrumentation) {
+  private Agent(Link link, Instrumentation instrumentation) throws ReflectiveOperationException {
     super("ordeal-agent");
     setDaemon(true);
     this.link = link;
     this.gate = new Gate(link);
-    this.points = new Points(link, gate);
+    this.points = new Points(link, gate, new OpenFile.Reader());
     this.transformer = new Transformer(instrumentation, points, link);
   }
 
@@ -31,7 +31,8 @@ public final class Agent extends Thread {
       throws IOException, ReflectiveOperationException {
     var link = Link.to(Path.of(folder, Protocol.SOCKET));
     try {
-      new Agent(link, instrumentation).install(new Bridge(instrumentation));
+      var bridge = new Bridge(instrumentation);
+      new Agent(link, instrumentation).install(bridge);
     } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError failure) {
       link.close();
       throw failure;
@@ -86,12 +87,12 @@ public final class Agent extends Thread {
       }
       case Protocol.DISCOVER -> {
         points.discover(List.of(Arrays.copyOfRange(command, 1, command.length)));
-        points.beginAudit(isAlive());
+        points.beginAudit();
       }
       case Protocol.PLACE -> {
         points.place(
             new DataFolder(command[1]), new Peers(List.of(command).subList(2, command.length)));
-        points.beginAudit(isAlive());
+        points.beginAudit();
       }
       case Protocol.AUDIT -> points.audit(command[1]);
       case Protocol.METHOD -> transformer.addMethod(command[1]);

@@ -22,8 +22,9 @@ final class Bridge {
   private final Class<?> hooks;
 
   Bridge(Instrumentation instrumentation) throws IOException, IllegalAccessException {
-    // This opens the package only to the agent's own class loader.
-    var opens = Map.of("java.lang", Set.of(Bridge.class.getModule()));
+    // This opens the packages only to the agent's own class loader.
+    var agent = Set.of(Bridge.class.getModule());
+    var opens = Map.of("java.lang", agent, "java.io", agent, "sun.nio.ch", agent);
     instrumentation.redefineModule(
         Object.class.getModule(), Set.of(), Map.of(), opens, Set.of(), Map.of());
     try (var template = Objects.requireNonNull(Bridge.class.getResourceAsStream("Hook.class"))) {

@@ -8,113 +8,243 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the changes in the node's data folder with the writes that the hooks saw. It reads only
- * sizes and times, because closing a file would release the node's locks on it. The hooks may call
- * from any thread; one thread audits.
+ * Finds the files in the node's data folder that change outside the calls that the hooks see. It
+ * records the version of a file after each such call, and compares it before the next one and at
+ * each audit, unless a call on that file is in flight.
+ *
+ * <p>It reads only attributes, because closing a file would release the node's locks on it. It
+ * reads them under its lock, so that no call begins or ends between a read and its comparison.
  */
 final class DataFolder {
-  private static final long IN_FLIGHT = Long.MAX_VALUE;
+
+  /** The state of a file. The identity is its inode, or its name if the platform has none. */
+  private record Version(Object identity, long size, FileTime time) {
+    boolean matches(@Nullable Version other) {
+      return other != null && size == other.size && time.equals(other.time);
+    }
+  }
+
+  /** A call in flight. It may change the file with the identity, and all files under the names. */
+  private record Change(
+      Thread thread, HookedMethod method, @Nullable Object identity, List<Path> names) {}
 
   private final Path root;
+  private final Map<Path, Object> identities = new HashMap<>();
 
-  /** The period in which each file was last written. A period ends with an audit. */
-  private final Map<String, Long> written = new ConcurrentHashMap<>();
+  /** The expected version for each identity. A file without one may have any version. */
+  private final Map<Object, Version> versions = new HashMap<>();
 
-  private final Set<String> placed = ConcurrentHashMap.newKeySet();
-  private final Set<String> mapped = ConcurrentHashMap.newKeySet();
-  private Map<Path, String> versions = Map.of();
-  private boolean hasMissedStart;
-  private volatile long period;
+  private final List<Change> inFlight = new ArrayList<>();
+
+  /** The identities of the files that seen calls have changed since the last audit. */
+  private final Set<Object> seen = new HashSet<>();
+
+  private final Set<Path> unseen = new HashSet<>();
+  private boolean hasBegun;
 
   DataFolder(String folder) {
     root = real(folder);
   }
 
   /** Ignores all earlier changes, which a running node may have made. */
-  void begin(boolean isRunning) {
-    hasMissedStart = isRunning;
-    versions = scan();
+  synchronized void begin() {
+    accept(root);
+    seen.clear();
+    hasBegun = true;
   }
 
-  void noteWrite(String file, boolean hasEnded) {
-    written.put(file, hasEnded ? period : IN_FLIGHT);
+  /**
+   * Notes that the current thread begins a call.
+   *
+   * @param file an {@link OpenFile}, or the name of a file or folder
+   * @param detail the new name in a rename; other values are ignored
+   */
+  synchronized void enter(HookedMethod method, Object file, @Nullable Object detail) {
+    Object identity = null;
+    if (file instanceof OpenFile open) {
+      Version now = version(open.path());
+      identity = now == null ? null : now.identity;
+      if (now != null && !now.matches(versions.get(identity)) && !isChanging(now, null)) {
+        compare(real(open.path()));
+      }
+    }
+    List<Path> names = names(file, detail);
+    for (Path name : names) {
+      for (Path one : list(name)) {
+        compare(one);
+        // A call by name also changes the other hard links of its file.
+        identity = identity == null ? identities.get(name) : identity;
+      }
+    }
+    inFlight.add(new Change(Thread.currentThread(), method, identity, names));
   }
 
-  /** Notes the target of a rename, copy or link. Later writes may still use the old name. */
-  void notePlaced(String fileOrFolder) {
-    placed.add(fileOrFolder);
+  /** Notes that a call has returned or thrown. It takes the same arguments as {@link #enter}. */
+  synchronized void exit(HookedMethod method, Object file, @Nullable Object detail) {
+    Change change = null;
+    for (int at = inFlight.size() - 1; at >= 0 && change == null; at--) {
+      Change one = inFlight.get(at);
+      if (one.thread.equals(Thread.currentThread()) && one.method.equals(method)) {
+        change = inFlight.remove(at);
+      }
+    }
+    if (file instanceof OpenFile open) {
+      Version now = version(open.path());
+      if (change == null) {
+        // The call began before the hooks were turned on, so its effect may have looked unseen.
+        unseen.remove(real(open.path()));
+      }
+      if (now != null && (change == null || now.identity.equals(change.identity))) {
+        accept(now);
+      } else if (change != null) {
+        // An interrupt or another thread has closed the file.
+        versions.remove(change.identity);
+      }
+    }
+    for (Path name : names(file, detail)) {
+      accept(name);
+      if (change != null
+          && method.call() == Call.FILE_CREATE
+          && !Objects.equals(change.identity, identities.get(name))) {
+        // Another thread may have renamed the file while this call truncated it.
+        versions.remove(change.identity);
+      }
+    }
   }
 
   /** Notes a writable mapping, whose stores pass no hook and need not change the file's time. */
-  void noteMapped(String file) {
-    mapped.add(file);
+  synchronized void noteMapped(OpenFile file) {
+    Path name = real(file.path());
+    if (name.startsWith(root)) {
+      unseen.add(name);
+    }
   }
 
   /** Returns the fields of {@link Protocol#AUDITED} after its number. */
   List<Object> audit() {
-    long ended = period;
-    period = ended + 1;
-    Map<Path, String> before = versions;
-    versions = scan();
-    Set<Path> seen = real(placed);
-    boolean mayBeRenamed = false;
-    for (Map.Entry<String, Long> write : written.entrySet()) {
-      if (write.getValue() >= ended) {
-        Path file = real(write.getKey());
-        seen.add(file);
-        // An open file may have got another name before the hooks were turned on.
-        mayBeRenamed |= hasMissedStart && file.startsWith(root) && !Files.exists(file);
-      } else {
-        written.remove(write.getKey(), write.getValue());
-      }
+    Set<Path> files = list(root);
+    for (Path file : files) {
+      compare(file);
     }
-    Set<Path> stored = real(mapped);
     var fields = new ArrayList<Object>();
-    boolean hasChanges = false;
-    for (Map.Entry<Path, String> version : versions.entrySet()) {
-      Path file = version.getKey();
-      boolean isChanged = !version.getValue().equals(before.get(file));
-      boolean isSeen = isIn(seen, file) || (mayBeRenamed && before.containsKey(file));
-      hasChanges |= isChanged && isSeen;
-      if (stored.contains(file) || (isChanged && !isSeen && !isOutputOfJvm(file))) {
+    List<Path> found;
+    synchronized (this) {
+      for (Path name : List.copyOf(identities.keySet())) {
+        if (!files.contains(name) && Files.notExists(name)) {
+          identities.remove(name);
+        }
+      }
+      versions.keySet().retainAll(new HashSet<>(identities.values()));
+      fields.add(!Collections.disjoint(seen, identities.values()));
+      found = List.copyOf(unseen);
+      seen.clear();
+      unseen.clear();
+    }
+    for (Path file : found) {
+      if (!isOutputOfJvm(file)) {
         fields.add(root.relativize(file));
       }
     }
-    fields.add(0, hasChanges);
     return fields;
   }
 
-  private static boolean isIn(Set<Path> filesAndFolders, Path file) {
-    for (Path path = file; path != null; path = path.getParent()) {
-      if (filesAndFolders.contains(path)) {
+  private synchronized void compare(Path file) {
+    Version now = hasBegun && file.startsWith(root) ? version(file) : null;
+    if (now == null || isChanging(now, file)) {
+      return;
+    }
+    boolean isNew = !now.identity.equals(identities.put(file, now.identity));
+    Version old = versions.put(now.identity, now);
+    // A file that stays empty, such as a lock file, holds no data.
+    if (isNew ? now.size > 0 : old != null && !now.matches(old) && now.size + old.size > 0) {
+      unseen.add(file);
+    }
+  }
+
+  private boolean isChanging(Version version, @Nullable Path file) {
+    for (Change change : inFlight) {
+      if (version.identity.equals(change.identity)) {
         return true;
+      }
+      for (Path name : change.names) {
+        if (file != null && file.startsWith(name)) {
+          return true;
+        }
       }
     }
     return false;
   }
 
-  /** Returns the size and time of each file that has content. */
-  private Map<Path, String> scan() {
-    var found = new TreeMap<Path, String>();
+  /** Records the current versions as the expected ones. */
+  private void accept(Path fileOrFolder) {
+    identities.remove(fileOrFolder);
+    for (Path file : list(fileOrFolder)) {
+      Version now = version(file);
+      if (now != null) {
+        identities.put(file, now.identity);
+        accept(now);
+      }
+    }
+  }
+
+  private void accept(Version now) {
+    if (!now.matches(versions.put(now.identity, now)) && now.size > 0) {
+      seen.add(now.identity);
+    }
+  }
+
+  /** Returns the names under which a call may change files. */
+  private List<Path> names(Object file, @Nullable Object detail) {
+    if (file instanceof OpenFile open) {
+      // An open file that has lost its name may now be any file of the folder.
+      boolean isLost = !OpenFile.FOLLOWS_RENAMES && version(open.path()) == null;
+      return isLost && real(open.name()).startsWith(root) ? List.of(root) : List.of();
+    }
+    return detail instanceof Path || detail instanceof File
+        ? List.of(real(file), real(detail))
+        : List.of(real(file));
+  }
+
+  /** Returns null unless the path leads to a regular file. */
+  private static @Nullable Version version(Path file) {
+    try {
+      var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+      Object key = attributes.fileKey();
+      return attributes.isRegularFile()
+          ? new Version(
+              key == null ? real(file) : key, attributes.size(), attributes.lastModifiedTime())
+          : null;
+    } catch (IOException | SecurityException unreadable) {
+      return null;
+    }
+  }
+
+  /** Returns the regular files at or under a path, or none if it is outside the data folder. */
+  private Set<Path> list(Path fileOrFolder) {
+    if (!fileOrFolder.startsWith(root)) {
+      return Set.of();
+    }
+    var found = new HashSet<Path>();
     try {
       Files.walkFileTree(
-          root,
+          fileOrFolder,
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-              if (attributes.isRegularFile() && attributes.size() > 0) {
-                var time = attributes.lastModifiedTime().toInstant();
-                found.put(
-                    file, attributes.size() + " " + time.getEpochSecond() + " " + time.getNano());
+              if (attributes.isRegularFile()) {
+                found.add(file);
               }
               return FileVisitResult.CONTINUE;
             }
@@ -124,8 +254,8 @@ final class DataFolder {
               return FileVisitResult.CONTINUE;
             }
           });
-    } catch (IOException deletedMeanwhile) {
-      found.putAll(versions);
+    } catch (IOException | SecurityException unreadable) {
+      // The next audit compares the remaining files.
     }
     return found;
   }
@@ -147,18 +277,10 @@ final class DataFolder {
     return false;
   }
 
-  private static Set<Path> real(Set<String> files) {
-    var paths = new HashSet<Path>();
-    for (String file : files) {
-      paths.add(real(file));
-    }
-    return paths;
-  }
-
-  private static Path real(String file) {
+  private static Path real(Object file) {
     try {
-      return new File(file).getCanonicalFile().toPath();
-    } catch (IOException | IllegalArgumentException malformed) {
+      return new File(file.toString()).getCanonicalFile().toPath();
+    } catch (IOException | IllegalArgumentException | SecurityException unusable) {
       return Path.of("");
     }
   }

@@ -22,11 +22,22 @@ final class HookedMethod {
   /** The value of {@code RandomAccessFile.O_RDONLY}. */
   private static final int READ_ONLY = 1;
 
-  /** The hooks in the JDK. None of these methods calls another, so each call has one point. */
+  /** The target of {@code transferTo}, which follows two {@code long} parameters. */
+  private static final String TARGET = "5";
+
+  /** The methods that are hooked only because they can change the size or time of a file. */
+  private static final List<String> WITHOUT_POINTS =
+      List.of("map(", "setLastModified(", "setLastModifiedTime(", "setTimes(");
+
+  /** A method that is native on Java 17, so that {@link ReplacedCalls} calls its hooks. */
+  static final HookedMethod SET_LENGTH =
+      new HookedMethod("java/io/RandomAccessFile", "setLength(", Call.FILE_WRITE, FIRST, -1);
+
+  /** The hooks in the JDK. A transfer may call a write, whose points then have the same names. */
   static final List<HookedMethod> OF_JDK = ofJdk();
 
-  /** The hooks in Netty's native transports. No version needs to have all of these methods. */
-  static final List<HookedMethod> OF_NETTY = ofNetty();
+  /** The hooks that a JVM may lack: those in Netty's native transports and the Unix file system. */
+  static final List<HookedMethod> OPTIONAL = optional();
 
   private final String owner;
   private final String signature;
@@ -34,12 +45,14 @@ final class HookedMethod {
   private final String subject;
   private final int detail;
   private final String words;
+  private final boolean hasPoints;
 
   /**
    * Describes a method.
    *
    * @param signature the beginning of the name and descriptor, which may match several overloads
-   * @param subject the socket or path of the call: the number of a local variable, or a field
+   * @param subject the socket, open file or path of the call: the number of a local variable, or a
+   *     field
    * @param detail the local variable with the mode in which a file is opened or mapped, its new
    *     name, or the address to connect to; otherwise -1
    */
@@ -51,6 +64,7 @@ final class HookedMethod {
     this.subject = subject;
     this.detail = detail;
     this.words = call == null ? name(owner, signature) : call.words();
+    this.hasPoints = call == null || !WITHOUT_POINTS.contains(signature);
   }
 
   /** Returns all overloads of a method of the application, such as {@code shop.Orders.confirm}. */
@@ -70,19 +84,23 @@ final class HookedMethod {
     add(all, channel, Call.SOCKET_WRITE, FIRST, "write(", "blockingWriteFully(");
     add(all, channel, Call.SOCKET_READ, FIRST, "read(", "blockingRead(");
     add(all, "java/io/FileOutputStream", Call.FILE_CREATE, SECOND, "open(");
-    add(all, "java/io/FileOutputStream", Call.FILE_WRITE, PATH, "write(I)", "write([B");
-    add(all, "java/io/RandomAccessFile", Call.FILE_WRITE, PATH, "write(", "writeChars(");
-    add(all, "java/io/RandomAccessFile", Call.FILE_WRITE, PATH, "writeBytes(Ljava/lang/String;");
+    add(all, "java/io/FileOutputStream", Call.FILE_WRITE, FIRST, "write(I)", "write([B");
+    add(all, "java/io/RandomAccessFile", Call.FILE_WRITE, FIRST, "write(", "writeChars(");
+    add(all, "java/io/RandomAccessFile", Call.FILE_WRITE, FIRST, "writeBytes(Ljava/lang/String;");
     add(all, "java/io/File", Call.FILE_CREATE, FIRST, "createNewFile(");
     add(all, "java/io/File", Call.FILE_RENAME, FIRST, 1, "renameTo(");
     add(all, "java/io/File", Call.FILE_DELETE, FIRST, "delete(");
     String path = "Ljava/nio/file/Path;";
-    add(all, "java/nio/file/Files", Call.FILE_CREATE, SECOND, 1, "copy(" + path + path);
-    add(all, "java/nio/file/Files", Call.FILE_CREATE, FIRST, 0, "createLink(");
+    add(all, "java/nio/file/Files", Call.FILE_CREATE, SECOND, "copy(" + path + path);
+    add(all, "java/nio/file/Files", Call.FILE_CREATE, FIRST, "createLink(");
     add(all, "java/nio/file/Files", Call.FILE_RENAME, FIRST, 1, "move(");
     add(all, "java/nio/file/Files", Call.FILE_DELETE, FIRST, "delete(", "deleteIfExists(");
-    add(all, "sun/nio/ch/FileChannelImpl", Call.FILE_WRITE, PATH, "write(", "truncate(");
-    add(all, "sun/nio/ch/FileChannelImpl", Call.FILE_WRITE, PATH, 1, "map(");
+    add(all, "sun/nio/ch/FileChannelImpl", Call.FILE_WRITE, FIRST, "write(", "truncate(");
+    add(all, "sun/nio/ch/FileChannelImpl", Call.FILE_WRITE, FIRST, 1, "map(");
+    add(all, "sun/nio/ch/FileChannelImpl", Call.FILE_WRITE, FIRST, "transferFrom(");
+    add(all, "sun/nio/ch/FileChannelImpl", Call.FILE_WRITE, TARGET, "transferTo(");
+    add(all, "java/io/File", Call.FILE_WRITE, FIRST, "setLastModified(");
+    add(all, "java/nio/file/Files", Call.FILE_WRITE, FIRST, "setLastModifiedTime(");
     add(all, "sun/nio/ch/FileChannelImpl", Call.FILE_SYNC, PATH, "force(");
     add(all, "java/nio/MappedByteBuffer", Call.FILE_SYNC, FIRST, "force(II");
     String options = "(Ljava/nio/file/Path;Ljava/util/Set;";
@@ -93,7 +111,7 @@ final class HookedMethod {
     return all;
   }
 
-  private static List<HookedMethod> ofNetty() {
+  private static List<HookedMethod> optional() {
     var all = new ArrayList<HookedMethod>();
     add(all, NativeSocket.SOCKET, Call.SOCKET_CONNECT, FIRST, 1, "connect(Ljava/net/");
     add(all, NativeSocket.SOCKET, Call.SOCKET_WRITE, FIRST, "send(", "sendAddress(");
@@ -101,6 +119,8 @@ final class HookedMethod {
     add(all, NativeSocket.DESCRIPTOR, Call.SOCKET_WRITE, FIRST, "write(", "writeAddress(");
     add(all, NativeSocket.DESCRIPTOR, Call.SOCKET_WRITE, FIRST, "writev(", "writevAddresses(");
     add(all, NativeSocket.DESCRIPTOR, Call.SOCKET_READ, FIRST, "read(", "readAddress(");
+    String file = "file:Lsun/nio/fs/UnixPath;";
+    add(all, "sun/nio/fs/UnixFileAttributeViews$Basic", Call.FILE_WRITE, file, "setTimes(");
     return all;
   }
 
@@ -139,6 +159,14 @@ final class HookedMethod {
   /** Returns the kind of call, or null for a method of the application. */
   @Nullable Call call() {
     return call;
+  }
+
+  boolean hasPoints() {
+    return hasPoints;
+  }
+
+  boolean changesFiles() {
+    return call != null && !call.isOfSocket() && call != Call.FILE_SYNC;
   }
 
   String subject() {

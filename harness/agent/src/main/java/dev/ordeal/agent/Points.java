@@ -1,9 +1,8 @@
 package dev.ordeal.agent;
 
 import dev.ordeal.agent.Protocol.Failure;
-import java.io.File;
+import java.io.Closeable;
 import java.nio.channels.FileChannel.MapMode;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +20,7 @@ final class Points
     implements Function<Integer, BiConsumer<@Nullable Object, @Nullable Object>>, Consumer<String> {
   private final Link link;
   private final Gate gate;
+  private final OpenFile.Reader openFiles;
   private final Sightings sightings;
   private final Sampler sampler = new Sampler();
   private final List<BiConsumer<@Nullable Object, @Nullable Object>> handlers =
@@ -46,6 +46,18 @@ final class Points
   /** Whether the hooks must call their handlers. An idle hook reads only this. */
   final AtomicBoolean active = new AtomicBoolean(true);
 
+  /** The places in a method that have hooks. Only a method that changes files has the last. */
+  enum Edge {
+    ENTRY,
+    RETURN,
+    THROW;
+
+    @SuppressWarnings("EnumOrdinal") // The handlers are registered in this order.
+    int id(int method) {
+      return method + ordinal();
+    }
+  }
+
   /** What the agent knows about one thread. */
   static final class ThreadState {
     final Sampler.Quota quota = new Sampler.Quota();
@@ -60,9 +72,10 @@ final class Points
     @Nullable Set<Object> passed;
   }
 
-  Points(Link link, Gate gate) {
+  Points(Link link, Gate gate, OpenFile.Reader openFiles) {
     this.link = link;
     this.gate = gate;
+    this.openFiles = openFiles;
     this.sightings = new Sightings(link);
   }
 
@@ -71,10 +84,13 @@ final class Points
     return handlers.get(id);
   }
 
-  /** Returns the id with which the entry of a hooked method calls. Its exits use the next one. */
+  /** Returns the id of a hooked method, from which {@link Edge#id} derives those of its hooks. */
   synchronized int register(HookedMethod method) {
-    handlers.addAll(List.of(new Handler(method, false), new Handler(method, true)));
-    return handlers.size() - 2;
+    int id = handlers.size();
+    for (Edge edge : Edge.values()) {
+      handlers.add(new Handler(method, edge));
+    }
+    return id;
   }
 
   void discover(List<String> packages) {
@@ -98,10 +114,10 @@ final class Points
     peers = addresses;
   }
 
-  void beginAudit(boolean isRunning) {
+  void beginAudit() {
     DataFolder data = folder;
     if (data != null && isDiscovering) {
-      data.begin(isRunning);
+      data.begin();
     }
   }
 
@@ -148,11 +164,13 @@ final class Points
 
   private final class Handler implements BiConsumer<@Nullable Object, @Nullable Object> {
     private final HookedMethod method;
+    private final Edge edge;
     private final boolean isAfter;
 
-    Handler(HookedMethod method, boolean isAfter) {
+    Handler(HookedMethod method, Edge edge) {
       this.method = method;
-      this.isAfter = isAfter;
+      this.edge = edge;
+      this.isAfter = edge != Edge.ENTRY;
     }
 
     @Override
@@ -189,20 +207,28 @@ final class Points
       }
     }
 
-    private void useFile(ThreadState thread, Object file, @Nullable Object detail) {
-      if (!(detail instanceof MapMode)) {
+    private void useFile(ThreadState thread, Object subject, @Nullable Object detail) {
+      Object file = subject instanceof Closeable ? openFiles.read(subject) : subject;
+      if (file == null) {
+        return;
+      }
+      // A call is not in flight while it waits at one of its points.
+      if (edge == Edge.ENTRY && method.hasPoints()) {
         pass(thread, Target.FILES, file);
       }
       DataFolder data = folder;
-      if (data == null || !isDiscovering) {
-        return;
+      if (data != null && isDiscovering && method.changesFiles()) {
+        if (isAfter) {
+          data.exit(method, file, detail);
+        } else {
+          data.enter(method, file, detail);
+        }
+        if (MapMode.READ_WRITE.equals(detail) && file instanceof OpenFile open) {
+          data.noteMapped(open);
+        }
       }
-      if (MapMode.READ_WRITE.equals(detail)) {
-        data.noteMapped(file.toString());
-      } else if (detail instanceof Path || detail instanceof File) {
-        data.notePlaced(detail.toString());
-      } else if (detail == null && method.call() == Call.FILE_WRITE) {
-        data.noteWrite(file.toString(), isAfter);
+      if (edge == Edge.RETURN && method.hasPoints()) {
+        pass(thread, Target.FILES, file);
       }
     }
 

@@ -1,18 +1,21 @@
 package dev.ordeal.agent;
 
+import dev.ordeal.agent.Points.Edge;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Handle;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Inserts the hooks into a class. It adds no branch, so that the stack map frames stay valid and no
- * other class needs to be loaded.
+ * Inserts the hooks into a class. It adds no branch into existing code, so that the stack map
+ * frames stay valid and no other class needs to be loaded.
  */
 final class Rewriter extends ClassVisitor {
   static final String CLOCK = "java/time/Clock";
@@ -116,7 +119,7 @@ final class Rewriter extends ClassVisitor {
     }
     for (Entry entry : entries) {
       if ((access & Opcodes.ACC_BRIDGE) == 0 && entry.method.matches(name, descriptor)) {
-        visitor = new EntryAndExits(visitor, entry, descriptor);
+        visitor = new EntryAndExits(visitor, entry, access, descriptor);
       }
     }
     if (reportsMain
@@ -139,28 +142,34 @@ final class Rewriter extends ClassVisitor {
   private final class EntryAndExits extends MethodVisitor {
     private final Entry entry;
     private final boolean hasIntDetail;
+    private final boolean isStatic;
+    private final String descriptor;
+    private final Label body = new Label();
 
-    EntryAndExits(MethodVisitor next, Entry entry, String descriptor) {
+    EntryAndExits(MethodVisitor next, Entry entry, int access, String descriptor) {
       super(Opcodes.ASM9, next);
       this.entry = entry;
+      this.isStatic = (access & Opcodes.ACC_STATIC) != 0;
+      this.descriptor = descriptor;
       this.hasIntDetail = entry.method.call() == Call.FILE_CREATE && descriptor.contains("I)");
     }
 
     @Override
     public void visitCode() {
       super.visitCode();
-      point(entry.id);
+      point(Edge.ENTRY);
+      mv.visitLabel(body);
     }
 
     @Override
     public void visitInsn(int opcode) {
       if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
-        point(entry.id + 1);
+        point(Edge.RETURN);
       }
       super.visitInsn(opcode);
     }
 
-    private void point(int id) {
+    private void point(Edge edge) {
       String subject = entry.method.subject();
       int colon = subject.indexOf(':');
       if (subject.isEmpty()) {
@@ -180,13 +189,38 @@ final class Rewriter extends ClassVisitor {
       } else {
         mv.visitVarInsn(Opcodes.ALOAD, entry.method.detail());
       }
-      mv.visitLdcInsn(id);
+      mv.visitLdcInsn(edge.id(entry.id));
       callHook(mv, "point", "(" + OBJECT + OBJECT + "I)V");
     }
 
     @Override
     public void visitMaxs(int stack, int locals) {
+      if (entry.method.changesFiles()) {
+        // This handler comes last, so the method's own handlers take precedence.
+        var handler = new Label();
+        mv.visitTryCatchBlock(body, handler, handler, null);
+        mv.visitLabel(handler);
+        Object[] types = parameters();
+        mv.visitFrame(Opcodes.F_FULL, types.length, types, 1, new Object[] {"java/lang/Throwable"});
+        point(Edge.THROW);
+        mv.visitInsn(Opcodes.ATHROW);
+      }
       super.visitMaxs(stack + STACK, locals);
+    }
+
+    /** Returns the types of the parameters, as a stack map frame lists them. */
+    private Object[] parameters() {
+      var types = new ArrayList<Object>(isStatic ? List.of() : List.of(owner));
+      for (Type type : Type.getArgumentTypes(descriptor)) {
+        types.add(
+            switch (type.getSort()) {
+              case Type.OBJECT, Type.ARRAY -> type.getInternalName();
+              case Type.LONG -> Opcodes.LONG;
+              case Type.INT, Type.BOOLEAN -> Opcodes.INTEGER;
+              default -> throw new IllegalArgumentException("unsupported parameter type " + type);
+            });
+      }
+      return types.toArray();
     }
   }
 
@@ -237,6 +271,9 @@ final class Rewriter extends ClassVisitor {
     private void replace(int id, String descriptor) {
       if (descriptor.contains(";I)")) {
         box(mv);
+      } else if (descriptor.startsWith("(J)")) {
+        mv.visitMethodInsn(
+            Opcodes.INVOKESTATIC, "java/lang/Long", "valueOf", "(J)Ljava/lang/Long;", false);
       }
       mv.visitLdcInsn(id);
       callHook(

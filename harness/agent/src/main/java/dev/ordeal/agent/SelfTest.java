@@ -118,7 +118,11 @@ final class SelfTest extends Thread {
         random.write(0);
         random.writeBytes("0");
         random.writeChars("0");
+        random.getChannel().transferTo(0, 0, stream.getChannel());
+        stream.getChannel().transferFrom(random.getChannel(), 0, 0);
       }
+      file.setLastModified(0);
+      Files.setLastModifiedTime(first, Files.getLastModifiedTime(first));
       file.renameTo(second.toFile());
       second.toFile().delete();
       Files.newOutputStream(first).close();

@@ -47,7 +47,7 @@ final class Transformer implements ClassFileTransformer {
     hasPoints = withPoints;
     hasClock = withClock;
     if (withPoints) {
-      for (List<HookedMethod> some : List.of(HookedMethod.OF_JDK, HookedMethod.OF_NETTY)) {
+      for (List<HookedMethod> some : List.of(HookedMethod.OF_JDK, HookedMethod.OPTIONAL)) {
         for (HookedMethod method : some) {
           add(method);
         }

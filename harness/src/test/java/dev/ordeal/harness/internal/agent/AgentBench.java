@@ -57,6 +57,7 @@ final class AgentBench {
       agents.add(node.name(), true, true);
     }
     if (variant == Variant.DISCOVERY) {
+      agents.place(node.name(), folder.resolve(node.name()).toString(), List.of());
       agents.points().discover(List.of(node), List.of(), List.of(), point -> {});
     }
     return node;

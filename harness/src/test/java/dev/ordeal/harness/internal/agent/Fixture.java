@@ -133,6 +133,10 @@ final class Fixture {
     return kept(new RandomAccessFile(absent().toFile(), "rw"));
   }
 
+  FileChannel source() throws IOException {
+    return kept(FileChannel.open(present()));
+  }
+
   MappedByteBuffer mapped() throws IOException {
     return random().getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 1);
   }

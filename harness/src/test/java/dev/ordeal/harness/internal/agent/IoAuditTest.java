@@ -153,14 +153,28 @@ class IoAuditTest {
 
   @Test
   void only_the_files_that_change_without_a_hook_are_unseen() throws IOException {
-    for (String command : List.of("rename", "append")) {
+    for (String command :
+        List.of("rename", "append", "plain append dot overwrite replace delete resize log")) {
       assertThat(on.send(command)).isEqualTo("ok");
       assertThat(audit(Kind.FILE)).as(command).containsExactly("app/ SEEN");
     }
 
-    assertThat(on.send("hide")).isEqualTo("ok");
+    for (String command :
+        List.of(
+            "hide",
+            "failed append throw async",
+            "mixed append async append",
+            "renamed replace async")) {
+      assertThat(on.send(command)).isEqualTo("ok");
+    }
 
-    assertThat(audit(Kind.FILE)).containsExactly("app/mapped UNSEEN", "app/segment-N UNSEEN");
+    assertThat(audit(Kind.FILE))
+        .containsExactly(
+            "app/failed UNSEEN",
+            "app/mapped UNSEEN",
+            "app/mixed UNSEEN",
+            "app/renamed UNSEEN",
+            "app/segment-N UNSEEN");
   }
 
   @Test

@@ -24,7 +24,8 @@ import java.util.concurrent.ExecutionException;
 
 /**
  * A node with I/O that is hard or impossible for the agent to see. Its arguments are its own
- * address and those of two HTTP services. It takes commands like an {@link AgentNode}.
+ * address and those of two HTTP services. It takes commands like an {@link AgentNode}, including
+ * those of a {@link FileNode}.
  */
 public final class IoNode {
   private final HttpClient http = HttpClient.newHttpClient();
@@ -72,7 +73,9 @@ public final class IoNode {
         case "rename" -> rename();
         case "append" -> open.write(1);
         case "hide" -> hideWrites();
-        default -> throw new IllegalArgumentException(command);
+        default -> {
+          return FileNode.respond(".", command.split(" "));
+        }
       }
       return "ok";
     } catch (IOException failure) {

@@ -48,6 +48,7 @@ enum SampleCall {
   RANDOM_WRITE_LONG(Kind.WRITE, f -> f.random().writeLong(1)),
   RANDOM_WRITE_BYTES(Kind.WRITE, f -> f.random().writeBytes("text")),
   RANDOM_WRITE_CHARS(Kind.WRITE, f -> f.random().writeChars("text")),
+  RANDOM_SET_LENGTH(Kind.WRITE, f -> f.random().setLength(2)),
   FILE_CREATE(Kind.CREATE, f -> f.absent().toFile().createNewFile()),
   FILE_RENAME(Kind.RENAME_OR_FALSE, f -> f.present().toFile().renameTo(f.absent().toFile())),
   FILE_DELETE(Kind.DELETE_OR_FALSE, f -> f.present().toFile().delete()),
@@ -63,12 +64,15 @@ enum SampleCall {
   NIO_WRITE(Kind.WRITE, f -> f.random().getChannel().write(bytes())),
   NIO_WRITE_AT(Kind.WRITE, f -> f.stream().getChannel().write(bytes(), 3)),
   NIO_TRUNCATE(Kind.WRITE, f -> f.random().getChannel().truncate(0)),
+  NIO_TRANSFER_TO(Kind.WRITE, f -> f.source().transferTo(0, 1, f.stream().getChannel())),
+  NIO_TRANSFER_FROM(Kind.WRITE, f -> f.stream().getChannel().transferFrom(f.source(), 0, 1)),
   NIO_FORCE(Kind.SYNC, f -> f.random().getChannel().force(false)),
   MAPPED_FORCE(Kind.SYNC_MAPPED, f -> f.mapped().force()),
 
   READ_RANDOM(Kind.NONE, f -> new RandomAccessFile(f.present().toFile(), "r").close()),
   READ_ALL(Kind.NONE, f -> Files.readAllBytes(f.present())),
   OPEN_EXISTING(Kind.NONE, f -> FileChannel.open(f.present(), WRITE).close()),
+  SET_TIME(Kind.NONE, f -> f.present().toFile().setLastModified(0)),
   PRINT(Kind.NONE, f -> System.out.println(f.absent())),
 
   QUERY(Kind.QUERY, f -> f.statement().executeQuery("select 1").next()),
