@@ -52,6 +52,8 @@ class TidyTest {
           "the module results cannot depend on the harness",
           "NamespaceKeeper.java",
           "passes the platform's PATH to a shell",
+          "OpenFile.java",
+          "the agent cannot depend on the harness",
           "ContainerClocks.java",
           "names a path in a container");
 

@@ -17,12 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the files in the node's data folder that change outside the calls that the hooks see. It
  * records the version of a file after each such call, and compares it before the next one and at
  * each audit, unless a call on that file is in flight.
+ *
+ * <p>A file outside the folder is included once the node has been found to have it open for
+ * writing.
  *
  * <p>It reads only attributes, because closing a file would release the node's locks on it. It
  * reads them under its lock, so that no call begins or ends between a read and its comparison.
@@ -41,6 +45,7 @@ final class DataFolder {
       Thread thread, HookedMethod method, @Nullable Object identity, List<Path> names) {}
 
   private final Path root;
+  private final Set<Path> outside = ConcurrentHashMap.newKeySet();
   private final Map<Path, Object> identities = new HashMap<>();
 
   /** The expected version for each identity. A file without one may have any version. */
@@ -61,8 +66,25 @@ final class DataFolder {
   /** Ignores all earlier changes, which a running node may have made. */
   synchronized void begin() {
     accept(root);
+    outside.clear();
+    watchOpenFiles();
     seen.clear();
     hasBegun = true;
+  }
+
+  private void watchOpenFiles() {
+    for (Path file : OpenFile.allWritable()) {
+      synchronized (this) {
+        if (!file.startsWith(root) && outside.add(file)) {
+          accept(file);
+          seen.remove(identities.get(file));
+        }
+      }
+    }
+  }
+
+  private boolean isWatched(Path file) {
+    return file.startsWith(root) || outside.contains(file);
   }
 
   /**
@@ -127,14 +149,16 @@ final class DataFolder {
   /** Notes a writable mapping, whose stores pass no hook and need not change the file's time. */
   synchronized void noteMapped(OpenFile file) {
     Path name = real(file.path());
-    if (name.startsWith(root)) {
+    if (name.startsWith(root) || Files.isRegularFile(name)) {
       unseen.add(name);
     }
   }
 
   /** Returns the fields of {@link Protocol#AUDITED} after its number. */
   List<Object> audit() {
+    watchOpenFiles();
     Set<Path> files = list(root);
+    files.addAll(outside);
     for (Path file : files) {
       compare(file);
     }
@@ -154,14 +178,14 @@ final class DataFolder {
     }
     for (Path file : found) {
       if (!isOutputOfJvm(file)) {
-        fields.add(root.relativize(file));
+        fields.add(file.startsWith(root) ? root.relativize(file) : "../" + file.getFileName());
       }
     }
     return fields;
   }
 
   private synchronized void compare(Path file) {
-    Version now = hasBegun && file.startsWith(root) ? version(file) : null;
+    Version now = hasBegun && isWatched(file) ? version(file) : null;
     if (now == null || isChanging(now, file)) {
       return;
     }
@@ -231,9 +255,9 @@ final class DataFolder {
     }
   }
 
-  /** Returns the regular files at or under a path, or none if it is outside the data folder. */
+  /** Returns the regular files at or under a path, or none if it is not watched. */
   private Set<Path> list(Path fileOrFolder) {
-    if (!fileOrFolder.startsWith(root)) {
+    if (!isWatched(fileOrFolder)) {
       return Set.of();
     }
     var found = new HashSet<Path>();
@@ -260,9 +284,12 @@ final class DataFolder {
     return found;
   }
 
-  /** Returns whether a file is a redirected standard stream, or a log of {@code -Xlog}. */
+  /** Returns whether a file is a redirected standard stream, or holds diagnostics of the JVM. */
   private static boolean isOutputOfJvm(Path file) {
-    if (file.equals(real("/dev/stdout")) || file.equals(real("/dev/stderr"))) {
+    if (file.equals(real("/dev/stdout"))
+        || file.equals(real("/dev/stderr"))
+        || file.toString().contains("hsperfdata_")
+        || file.toString().endsWith(".jfr")) {
       return true;
     } else if (ModuleLayer.boot().findModule("java.management").isEmpty()) {
       return false;

@@ -3,11 +3,16 @@ package dev.ordeal.agent;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +28,24 @@ record OpenFile(String name, int descriptor) {
 
   Path path() {
     return Path.of(FOLLOWS_RENAMES ? DESCRIPTORS.concat(Integer.toString(descriptor)) : name);
+  }
+
+  /** Returns what this process has open for writing, also in native code; nothing without Linux. */
+  static List<Path> allWritable() {
+    var files = new ArrayList<Path>();
+    for (File link : Objects.requireNonNullElse(new File(DESCRIPTORS).listFiles(), new File[0])) {
+      try {
+        // The permissions of the link are the mode of the descriptor.
+        if (link.isFile()
+            && Files.getPosixFilePermissions(link.toPath(), LinkOption.NOFOLLOW_LINKS)
+                .contains(PosixFilePermission.OWNER_WRITE)) {
+          files.add(link.toPath().toRealPath());
+        }
+      } catch (IOException closedOrDeleted) {
+        // No crash can damage it through this descriptor.
+      }
+    }
+    return files;
   }
 
   /** Reads the private fields of the JDK's classes, whose packages the {@link Bridge} opens. */

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -83,6 +84,20 @@ class FileAuditTrial {
     assertThat(on.send(file + " " + steps)).isEqualTo("ok");
 
     assertThat(unseen()).contains("n1/" + file);
+  }
+
+  @Test
+  void an_open_file_outside_the_data_folder_is_compared_too(@TempDir Path other)
+      throws IOException {
+    String file = other.resolve("elsewhere").toString();
+    for (String steps : List.of(" append hold", " append rotate replace append")) {
+      assertThat(on.send(file + steps)).isEqualTo("ok");
+      assertThat(unseen()).noneMatch(name -> name.contains(".."));
+    }
+
+    assertThat(on.send(file + " async")).isEqualTo("ok");
+
+    assertThat(unseen()).contains("n1/../elsewhere");
   }
 
   @ParameterizedTest

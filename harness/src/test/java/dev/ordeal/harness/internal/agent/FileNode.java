@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.logging.FileHandler;
@@ -37,6 +38,7 @@ import java.util.logging.LogRecord;
  */
 public final class FileNode {
   private static final int ROUNDS = 25;
+  private static final List<FileChannel> HELD = new ArrayList<>();
 
   private FileNode() {}
 
@@ -61,7 +63,7 @@ public final class FileNode {
   static String respond(String folder, String[] command) {
     try {
       for (int at = 1; at < command.length; at++) {
-        apply(command[at], Path.of(folder, command[0]));
+        apply(command[at], Path.of(folder).resolve(command[0]));
       }
       return "ok";
     } catch (Exception failure) {
@@ -74,6 +76,7 @@ public final class FileNode {
     switch (step) {
       case "append" -> Files.write(file, new byte[1], CREATE, APPEND);
       case "overwrite" -> Files.write(file, new byte[2]);
+      case "hold" -> HELD.add(FileChannel.open(file, WRITE));
       case "delete" -> Files.delete(file);
       case "rename" -> Files.move(file, other);
       case "replace" -> Files.move(Files.write(other, new byte[3]), file, ATOMIC_MOVE);
