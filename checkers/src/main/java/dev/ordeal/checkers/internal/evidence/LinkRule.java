@@ -144,11 +144,18 @@ public final class LinkRule {
       notApplicable(subject, "no fault took effect on it");
     } else {
       long requests = subject.uses.stream().mapToLong(LinkUse::requests).sum();
+      long strays =
+          subject.uses.stream()
+              .filter(LinkUse::isUsed)
+              .mapToLong(use -> use.strays().count())
+              .max()
+              .orElse(0);
+      String direct = strays == 0 ? "no bypass seen" : strays + " direct from an unknown sender";
       settled.add(
           Obligation.open(Kind.LINK, subject.name)
               .met(
                   "%d of %d faults confirmed".formatted(confirmed, faults.size())
-                      + (requests == 0 ? "" : ", " + requests + " requests, no bypass seen")));
+                      + (requests == 0 ? "" : ", " + requests + " requests, " + direct)));
     }
   }
 

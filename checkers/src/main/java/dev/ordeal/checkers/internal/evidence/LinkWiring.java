@@ -126,12 +126,19 @@ record LinkWiring(LinkFacts links, long successes) {
 
   private static Optional<String> strays(List<LinkUse> targeted) {
     String text =
-        "%s was used directly at its %s at least %d times that no observer or probe explains. Does"
-            + " it advertise its own address? If only test code connects directly, waive this";
+        "%s was used directly at its %s about %d times, outside the calls of observers and probes."
+            + " If %s does that, let it use only the link's address. If a background thread of the"
+            + " test does, move that work into the observer, or waive this";
     return targeted.stream()
         .filter(use -> use.strays().recurs())
         .findFirst()
-        .map(use -> text.formatted(use.to(), use.strays().target(), use.strays().count()));
+        .map(
+            use ->
+                text.formatted(
+                    use.to(),
+                    use.strays().target(),
+                    use.strays().count(),
+                    use.from().equals(LinkFacts.CLIENTS) ? "a client" : use.from()));
   }
 
   /** A dependency has a proxy to its dependent as well, but is not expected to connect. */

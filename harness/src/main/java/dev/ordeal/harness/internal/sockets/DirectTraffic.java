@@ -118,7 +118,11 @@ final class DirectTraffic {
         report.isClosed()
             ? ofTestJvm.remove(connection)
             : ofTestJvm.replace(connection, report.segments());
-    if (before == null || before >= report.segments() || isOfProxy(connection)) {
+    // The first data of a connection that stays open may be the handshake of an observer's pool.
+    if (before == null
+        || (before == 0 && !report.isClosed())
+        || before >= report.segments()
+        || isOfProxy(connection)) {
       return Optional.empty();
     }
     var time = reported.minus(Collections.min(List.of(report.sinceSent(), report.sinceReceived())));
@@ -154,14 +158,10 @@ final class DirectTraffic {
     boolean isToContainer =
         sample.nodeAt(new InetSocketAddress(connection.server().getAddress(), 0)).isPresent();
     unmapped.merge(node.get(), isToContainer ? 1L : -1L, Long::sum);
-    return sampled.contains(connection) || isOfProxy(connection)
-        ? Optional.empty()
-        : Optional.of(
-            new DirectUse(
-                node.get(),
-                isToContainer ? Kind.SHORT_TO_CONTAINER : Kind.SHORT,
-                target(connection),
-                time));
+    Kind unsampled = isToContainer ? Kind.SHORT_TO_CONTAINER : Kind.SHORT;
+    Kind kind = sampled.contains(connection) ? Kind.SAMPLED : unsampled;
+    return node.filter(any -> !isOfProxy(connection))
+        .map(name -> new DirectUse(name, kind, target(connection), time));
   }
 
   private static String target(Connection connection) {

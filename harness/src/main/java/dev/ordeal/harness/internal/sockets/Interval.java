@@ -8,6 +8,14 @@ record Interval(long start, long end) {
     return new Interval(start - time.toNanos(), end - time.toNanos());
   }
 
+  long length() {
+    return end - start;
+  }
+
+  boolean contains(Interval other) {
+    return start <= other.start && other.end <= end;
+  }
+
   boolean overlaps(Interval other) {
     return start <= other.end && other.start <= end;
   }

@@ -29,7 +29,7 @@ public final class SocketWatch implements AutoCloseable {
 
   private final ProxiedLinks links;
   private final Strays strays;
-  private final TestCalls calls = new TestCalls();
+  private final TestCalls calls;
   private final Map<Link, Tally> tallies = new HashMap<>();
   private final Set<Connection> closedBefore = new HashSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -62,15 +62,20 @@ public final class SocketWatch implements AutoCloseable {
     }
   }
 
-  private SocketWatch(ProxiedLinks links) {
+  private SocketWatch(ProxiedLinks links, Set<String> linkFaults) {
+    this.calls = new TestCalls(linkFaults::contains);
     this.links = links;
     links.requests().forEach((link, count) -> tally(link).earlierRequests = count);
     this.strays = new Strays(links, calls, Platform.current());
   }
 
-  /** Takes the first sample, and continues in the background. */
-  public static SocketWatch start(ProxiedLinks links) {
-    var watch = new SocketWatch(links);
+  /**
+   * Takes the first sample, and continues in the background.
+   *
+   * @param linkFaults the functions of the nemesis that inject or heal faults of links
+   */
+  public static SocketWatch start(ProxiedLinks links, Set<String> linkFaults) {
+    var watch = new SocketWatch(links, linkFaults);
     watch.sample();
     watch.thread.setDaemon(true);
     watch.thread.start();

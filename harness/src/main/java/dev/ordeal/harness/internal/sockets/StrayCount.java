@@ -2,23 +2,28 @@ package dev.ordeal.harness.internal.sockets;
 
 import dev.ordeal.checkers.facts.internal.shared.StrayTraffic;
 import dev.ordeal.harness.internal.sockets.DirectUse.Kind;
-import java.util.EnumMap;
-import java.util.Map;
+import dev.ordeal.harness.internal.sockets.TestCalls.Call;
+import dev.ordeal.harness.internal.sockets.TestCalls.Caller;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Counts the {@link DirectUse}s of one node that the test's own calls do not explain. */
 final class StrayCount {
-  private final TestCalls calls;
-  private final Map<Kind, Tally> tallies = new EnumMap<>(Kind.class);
-  private final long firstLookups;
-  private long lookups;
-  private boolean isLookedUpByClients;
+  /** The most uses to keep in memory. */
+  private static final int MAX_USES = 500_000;
 
-  private static final class Tally {
-    private long all;
-    private long underLoad;
-    private long betweenCalls;
-    private String target = "";
-  }
+  /** If the calls leave less than this share of the load, the uses during them are counted too. */
+  private static final double MIN_PAUSES = 0.25;
+
+  private record Lookups(long count, Interval time) {}
+
+  private final TestCalls calls;
+  private final List<DirectUse> uses = new ArrayList<>();
+  private final List<Lookups> lookups = new ArrayList<>();
+  private long lastTotal;
 
   /**
    * Creates a counter.
@@ -27,46 +32,113 @@ final class StrayCount {
    */
   StrayCount(TestCalls calls, long lookups) {
     this.calls = calls;
-    this.firstLookups = lookups;
-  }
-
-  private Tally tally(Kind kind) {
-    return tallies.computeIfAbsent(kind, any -> new Tally());
+    this.lastTotal = lookups;
   }
 
   void add(DirectUse use) {
-    Tally tally = tally(use.kind());
-    boolean isBetweenCalls = !calls.overlap(use.time());
-    if (isBetweenCalls || tally.betweenCalls == 0) {
-      tally.target = use.target();
+    if (uses.size() < MAX_USES) {
+      uses.add(use);
     }
-    tally.all++;
-    tally.underLoad += calls.isUnderLoad(use.time()) ? 1 : 0;
-    tally.betweenCalls += isBetweenCalls ? 1 : 0;
   }
 
   /** Takes the total of the lookups, the new ones of which were made in the given interval. */
   void addLookups(long total, Interval time) {
-    isLookedUpByClients |= total - firstLookups > lookups && !calls.overlap(time);
-    lookups = total - firstLookups;
+    if (total > lastTotal) {
+      lookups.add(new Lookups(total - lastTotal, time));
+      lastTotal = total;
+    }
   }
 
   /**
-   * Returns the unexplained uses of one kind, but at most a limit.
+   * Estimates the unexplained uses of one kind, but at most a limit. Those between the calls are
+   * extrapolated to the time that the calls hide.
    *
-   * @param hasPauses whether the calls left time between them; otherwise each explains only one use
+   * @param polls the time that each poll assigned to the traffic that it found
    */
-  StrayTraffic of(Kind kind, boolean hasPauses, long limit) {
-    Tally tally = tally(kind);
-    long announced = kind == Kind.TEST_JVM ? 0 : lookups;
-    long count =
-        isLookedUpByClients
-            ? Math.min(tally.betweenCalls, tally.all - announced)
-            : tally.betweenCalls;
-    if (!hasPauses) {
-      count = Math.max(count, tally.underLoad - announced - calls.countUnderLoad());
+  StrayTraffic of(Kind kind, List<Interval> polls, long limit) {
+    var all = uses.stream().filter(use -> use.kind() == kind).toList();
+    if (all.isEmpty()) {
+      return StrayTraffic.NONE;
     }
-    count = Math.min(count, limit);
-    return count > 0 ? new StrayTraffic(count, tally.target, "") : StrayTraffic.NONE;
+    var hiding = explaining(kind).map(Call::time).toList();
+    var hidden = new Periods(hiding.stream());
+    var between = all.stream().filter(use -> !hidden.overlap(use.time())).toList();
+    Interval load = calls.load();
+    double pauses = shareOutside(hidden, polls.stream().filter(load::contains).toList());
+    long seen = kind == Kind.TEST_JVM ? between.size() : withoutLookups(between, all.size());
+    long count = Math.round(seen / Math.max(MIN_PAUSES, pauses));
+    if (pauses < MIN_PAUSES) {
+      count = Math.max(count, surplus(all.stream().map(DirectUse::time).toList(), hiding));
+    }
+    return new StrayTraffic(
+        Math.max(0, Math.min(count, Math.min(limit, all.size()))),
+        (between.isEmpty() ? all : between).get(0).target(),
+        uses.size() < MAX_USES ? "" : "the receiver had more than " + MAX_USES + " direct uses");
+  }
+
+  /** Returns the uses under load, less as many for each call as the calls after the load had. */
+  private long surplus(List<Interval> all, List<Interval> hiding) {
+    Interval load = calls.load();
+    var late = hiding.stream().filter(time -> time.start() > load.end()).toList();
+    double lateUses = all.stream().filter(new Periods(late.stream())::overlap).count();
+    long perCall = Math.max(1, (long) Math.ceil(lateUses / Math.max(1, late.size())));
+    long explained = perCall * hiding.stream().filter(load::overlaps).count();
+    return all.stream().filter(load::contains).count()
+        - Math.max(explained, lookupsIn(load::overlaps));
+  }
+
+  /** Returns the calls that explain all uses of a kind during them. */
+  private Stream<Call> explaining(Kind kind) {
+    var closings =
+        new Periods(uses.stream().filter(use -> use.kind() != Kind.TEST_JVM).map(DirectUse::time));
+    return calls.all().stream()
+        .collect(Collectors.groupingBy(call -> List.of(call.caller(), call.f())))
+        .values()
+        .stream()
+        .filter(
+            ofFunction ->
+                switch (ofFunction.get(0).caller()) {
+                  case OBSERVER -> kind == Kind.TEST_JVM || opensConnections(ofFunction, closings);
+                  case LINK_FAULT -> false;
+                  case OTHER -> true;
+                })
+        .flatMap(List::stream);
+  }
+
+  /** Tells an unpooled observer from a pooled one, if possible by its calls after the load. */
+  private boolean opensConnections(List<Call> observations, Periods closings) {
+    var all = observations.stream().filter(Call::isOk).map(Call::time).toList();
+    var late = all.stream().filter(time -> time.start() > calls.load().end()).toList();
+    var decisive = late.isEmpty() ? all : late;
+    return 2 * decisive.stream().filter(closings::overlap).count() >= decisive.size();
+  }
+
+  /** Each lookup by a link fault or by a client explains one connection. */
+  private long withoutLookups(List<DirectUse> between, long all) {
+    var linkFaults =
+        new Periods(
+            calls.all().stream()
+                .filter(call -> call.caller() == Caller.LINK_FAULT)
+                .map(Call::time));
+    long during = between.stream().map(DirectUse::time).filter(linkFaults::overlap).count();
+    long count = between.size() - Math.min(during, lookupsIn(linkFaults::overlap));
+    var anyCall = new Periods(calls.all().stream().map(Call::time));
+    boolean isLookedUpByClients = lookupsIn(time -> !anyCall.overlap(time)) > 0;
+    return isLookedUpByClients ? Math.min(count, all - lookupsIn(any -> true)) : count;
+  }
+
+  private long lookupsIn(Predicate<Interval> isWanted) {
+    return lookups.stream()
+        .filter(some -> isWanted.test(some.time))
+        .mapToLong(Lookups::count)
+        .sum();
+  }
+
+  private static double shareOutside(Periods hidden, List<Interval> polls) {
+    double all = polls.stream().mapToLong(Interval::length).sum();
+    return all == 0
+        ? 1
+        : polls.stream().filter(poll -> !hidden.overlap(poll)).mapToLong(Interval::length).sum()
+            / all;
   }
 }

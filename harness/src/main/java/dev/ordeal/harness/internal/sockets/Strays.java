@@ -6,7 +6,9 @@ import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.sockets.DirectUse.Kind;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,22 +29,17 @@ final class Strays implements AutoCloseable {
   /** Listing the open sockets takes about a millisecond, so only one in so many polls does. */
   private static final int POLLS_PER_LISTING = 4;
 
-  /** Below this share of the load, the pauses between the test's calls are too short to tell. */
-  private static final double MIN_PAUSES = 0.1;
-
   private final ProxiedLinks links;
   private final TestCalls calls;
   private final Proc proc;
   private final DirectTraffic traffic;
   private final Map<String, StrayCount> counts = new HashMap<>();
   private final Map<String, Map<String, UnixListener>> listeners = new HashMap<>();
+  private final List<Interval> polls = new ArrayList<>();
   private Optional<SockDiag> diag = Optional.empty();
   private @Nullable SocketSample sample;
   private String failure = "";
   private long lastPoll = System.nanoTime();
-  private long polls;
-  private long loadNanos;
-  private long pauseNanos;
 
   Strays(ProxiedLinks links, TestCalls calls, Platform platform) {
     this.links = links;
@@ -93,14 +90,11 @@ final class Strays implements AutoCloseable {
     lastPoll = System.nanoTime();
     try {
       var reports =
-          diag.get().read(traffic.hasLastingConnections() && polls++ % POLLS_PER_LISTING == 0);
+          diag.get().read(traffic.hasLastingConnections() && polls.size() % POLLS_PER_LISTING == 0);
       var time = since(previous);
       reports.stream().flatMap(report -> traffic.in(report, time, latest)).forEach(this::add);
       counts.keySet().forEach(node -> pollNode(node, previous));
-      if (calls.isUnderLoad(time)) {
-        loadNanos += lastPoll - previous;
-        pauseNanos += calls.overlap(time) ? 0 : lastPoll - previous;
-      }
+      polls.add(time);
     } catch (IOException | RuntimeException broken) {
       failure = Objects.requireNonNullElse(broken.getMessage(), broken.toString());
     }
@@ -132,11 +126,10 @@ final class Strays implements AutoCloseable {
   /** Returns the traffic to a node that may come from a local process, or from the test's JVM. */
   StrayTraffic to(String node, boolean isFromTestJvm) {
     StrayCount count = count(node);
-    boolean hasPauses = pauseNanos >= MIN_PAUSES * loadNanos;
     return new StrayTraffic(0, "", failure.isEmpty() ? unmeasurableSocket(node) : failure)
-        .plus(count.of(Kind.SHORT, hasPauses, Long.MAX_VALUE))
-        .plus(count.of(Kind.SHORT_TO_CONTAINER, hasPauses, traffic.beyondPortMapper(node)))
-        .plus(count.of(Kind.TEST_JVM, hasPauses, isFromTestJvm ? Long.MAX_VALUE : 0));
+        .plus(count.of(Kind.SHORT, polls, Long.MAX_VALUE))
+        .plus(count.of(Kind.SHORT_TO_CONTAINER, polls, traffic.beyondPortMapper(node)))
+        .plus(count.of(Kind.TEST_JVM, polls, isFromTestJvm ? Long.MAX_VALUE : 0));
   }
 
   private String unmeasurableSocket(String node) {

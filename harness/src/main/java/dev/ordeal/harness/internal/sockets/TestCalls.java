@@ -3,24 +3,38 @@ package dev.ordeal.harness.internal.sockets;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.FinalHeal;
 import dev.ordeal.history.internal.shared.Observers;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Queue;
+import java.util.function.Predicate;
 
-/**
- * The periods in which the test itself may use the nodes directly: before the first operation, and
- * during each operation of an observer or the nemesis. Thread-safe.
- */
+/** The calls in which the test itself may use the nodes directly. Thread-safe. */
 final class TestCalls {
   private static final long OPEN = Long.MAX_VALUE;
 
-  /** The end of each period, by its start. */
-  private final NavigableMap<Long, Long> periods = new TreeMap<>(Map.of(Long.MIN_VALUE, OPEN));
+  enum Caller {
+    OBSERVER,
+    /** The injection or heal of a link fault, which uses a node only after looking it up. */
+    LINK_FAULT,
+    /** The setup, or another operation of the nemesis. Both may run the user's code. */
+    OTHER
+  }
 
+  record Call(Caller caller, String f, Interval time, boolean isOk) {}
+
+  private record Key(Caller caller, String f, int process) {}
+
+  private final Predicate<String> isLinkFault;
+  private final List<Call> completed = new ArrayList<>();
+  private final Map<Key, Queue<Long>> starts = new HashMap<>();
   private Interval load = new Interval(OPEN, OPEN);
-  private int inFlight;
-  private long underLoad;
+
+  TestCalls(Predicate<String> isLinkFault) {
+    this.isLinkFault = isLinkFault;
+  }
 
   synchronized void record(Op event, long now) {
     if (load.start() == OPEN) {
@@ -28,30 +42,40 @@ final class TestCalls {
     } else if (event.isNemesis() && FinalHeal.isInput(event.value())) {
       load = new Interval(load.start(), Math.min(load.end(), now));
     }
-    if (event.isNemesis() || Observers.isObservation(event.f())) {
-      inFlight += event.type().completes() ? -1 : 1;
-      underLoad += event.type().completes() || load.end() != OPEN ? 0 : 1;
+    if (!event.isNemesis() && !Observers.isObservation(event.f())) {
+      return;
     }
-    var last = periods.lastEntry();
-    if (inFlight > 0 && last.getValue() != OPEN) {
-      periods.put(now, OPEN);
-    } else if (inFlight == 0 && last.getValue() == OPEN) {
-      periods.put(last.getKey(), now);
+    var key = new Key(caller(event), event.f(), event.process());
+    var inFlight = starts.computeIfAbsent(key, any -> new ArrayDeque<>());
+    if (!event.type().completes()) {
+      inFlight.add(now);
+    } else if (!inFlight.isEmpty()) {
+      completed.add(
+          new Call(
+              key.caller, key.f, new Interval(inFlight.remove(), now), event.type() == Op.Type.OK));
     }
   }
 
-  /** Returns whether a call may have been in flight at a time. */
-  synchronized boolean overlap(Interval time) {
-    return Objects.requireNonNull(periods.floorEntry(time.end())).getValue() >= time.start();
+  private Caller caller(Op event) {
+    if (!event.isNemesis()) {
+      return Caller.OBSERVER;
+    }
+    return isLinkFault.test(event.f()) ? Caller.LINK_FAULT : Caller.OTHER;
   }
 
-  /** Returns whether a time lies between the first operation and the final heal. */
-  synchronized boolean isUnderLoad(Interval time) {
-    return load.start() <= time.start() && time.end() <= load.end();
+  /** Returns the calls so far, including those in flight. */
+  synchronized List<Call> all() {
+    var all = new ArrayList<>(completed);
+    all.add(new Call(Caller.OTHER, "setup", new Interval(Long.MIN_VALUE, load.start()), true));
+    starts.forEach(
+        (key, times) ->
+            times.forEach(
+                start -> all.add(new Call(key.caller, key.f, new Interval(start, OPEN), false))));
+    return all;
   }
 
-  /** Returns the number of calls before the final heal. */
-  synchronized long countUnderLoad() {
-    return underLoad;
+  /** Returns the time from the first operation to the final heal. */
+  synchronized Interval load() {
+    return load;
   }
 }

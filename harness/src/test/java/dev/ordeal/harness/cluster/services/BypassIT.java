@@ -9,6 +9,7 @@ import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.history.Op;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +33,7 @@ class BypassIT {
   }
 
   private static SocketWatch watch(Cluster cluster) {
-    return SocketWatch.start(cluster.capability(ProxiedLinks.class).orElseThrow());
+    return SocketWatch.start(cluster.capability(ProxiedLinks.class).orElseThrow(), Set.of());
   }
 
   private static List<String> bypassed(SocketWatch watch) throws InterruptedException {

@@ -41,7 +41,7 @@ class StraysTest {
   private static final InetAddress HOST = InetAddress.getLoopbackAddress();
 
   @TempDir private Path folder;
-  private final TestCalls calls = new TestCalls();
+  private final TestCalls calls = new TestCalls(any -> false);
   private final Strays strays = new Strays(new OwnPorts(), calls, Platform.current());
   private final ServerSocket server = new ServerSocket(0, 10, HOST);
 
@@ -124,7 +124,7 @@ class StraysTest {
       var found = measure(true, () -> client.getOutputStream().write(1));
 
       assertThat(found.target()).isEqualTo("port " + server.getLocalPort());
-      assertThat(strays.to("db", false).target()).isNotEqualTo(found.target());
+      assertThat(strays.to("db", false).count()).isLessThan(found.count());
     }
   }
 

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
  * The direct traffic to a link's receiver that its sender may have sent, and that no observer or
  * probe explains.
  *
- * @param count the short connections, and the polls that found new data on a lasting one
+ * @param count an estimate of the short connections, and the polls that found new data on a lasting
+ *     one
  * @param target one of the receiver's sockets that it reached, such as {@code port 5432}
  * @param unmeasured why there may be more, or empty
  */

@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Declares what a run must show about its links, and measures how the system uses them. */
 final class LinkAudit implements AutoCloseable {
@@ -49,14 +51,22 @@ final class LinkAudit implements AutoCloseable {
             .map(one -> new LinkFacts.Service(one.name(), one.nodes(), one.dependencies()))
             .toList();
     var proxies = cluster.capability(ProxiedLinks.class);
+    var linkFaults =
+        settings.faults().kinds().entrySet().stream()
+            .filter(kind -> LINK_FAULTS.contains(kind.getKey()))
+            .flatMap(kind -> Stream.of(kind.getKey(), kind.getValue()))
+            .collect(Collectors.toSet());
     this.isNeeded =
-        !Collections.disjoint(settings.faults().kinds().keySet(), LINK_FAULTS)
+        !linkFaults.isEmpty()
             && (proxies.isPresent()
                 || !services.isEmpty()
                 || cluster.capability(Traffic.class).filter(Traffic::isAvoidable).isPresent());
     // An exploration must learn of a bypass even from a run that has no link fault.
     boolean hasDependencies = !LinkFacts.declaredBy(services).isEmpty();
-    this.watch = proxies.filter(any -> isNeeded || hasDependencies).map(SocketWatch::start);
+    this.watch =
+        proxies
+            .filter(any -> isNeeded || hasDependencies)
+            .map(links -> SocketWatch.start(links, linkFaults));
   }
 
   /** Returns what the run must show about its links. */
