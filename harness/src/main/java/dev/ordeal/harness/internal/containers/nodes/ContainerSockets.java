@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.containers.nodes;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Frame;
+import com.github.dockerjava.api.model.Ports;
 import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.platform.Proc;
@@ -84,12 +85,17 @@ public final class ContainerSockets {
         .flatMap(ports -> ports.getBindings().values().stream())
         .filter(Objects::nonNull)
         .flatMap(Arrays::stream)
-        .map(binding -> Integer.parseInt(binding.getHostPortSpec()))
-        .forEach(
-            port ->
-                addresses.addAll(
-                    List.of(new InetSocketAddress(host, port), new InetSocketAddress(port))));
+        .forEach(binding -> addresses.addAll(published(binding, host)));
     return addresses;
+  }
+
+  /** An engine may give the number of one container's IPv6 port to another container for IPv4. */
+  static List<InetSocketAddress> published(Ports.Binding binding, String host) {
+    int port = Integer.parseInt(binding.getHostPortSpec());
+    String bound = String.valueOf(binding.getHostIp());
+    return bound.contains(":")
+        ? List.of(new InetSocketAddress(bound.equals("::") ? "::1" : bound, port))
+        : List.of(new InetSocketAddress(host, port), new InetSocketAddress(port));
   }
 
   private static Map<String, String> mounts(InspectContainerResponse container) {
