@@ -27,6 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sums up what the runs of an exploration have exercised. Thread-safe. */
@@ -78,7 +79,8 @@ final class Coverage {
     var crash = Runner.crash(run);
     // The search avoids links without traffic, so no fault may ever select a bypassed one.
     var finding =
-        TrialAccess.bypasses(run, linked).stream().findFirst().or(() -> worstFinding(run));
+        Stream.concat(TrialAccess.bypasses(run, linked).stream(), worstFinding(run).stream())
+            .min(Comparator.comparing(Gap::category));
     synchronized (this) {
       runs++;
       time = time.plus(scenario.time());

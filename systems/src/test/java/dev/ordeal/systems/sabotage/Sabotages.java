@@ -63,7 +63,7 @@ final class Sabotages {
         .forEach(traits::add);
     Trial intact = lossy(traits);
     traits.add(random.nextBoolean() ? Trait.BYPASSES : Trait.BYPASSES_TO_SECOND_PORT);
-    return new Pair(intact, lossy(traits), "link-bypassed:app->ledger");
+    return new Pair(intact, lossy(traits), "link-(bypassed|unverified):app->ledger");
   }
 
   Pair deadObserver() {

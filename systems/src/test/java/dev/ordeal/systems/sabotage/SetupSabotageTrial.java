@@ -14,7 +14,6 @@ import dev.ordeal.systems.links.Forwarders;
 import java.time.Duration;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -48,14 +47,14 @@ class SetupSabotageTrial {
     Seeds.configured(5).list().forEach(seed -> check(part, seed));
   }
 
-  @Test
+  @ParameterizedTest
+  @EnumSource(names = {"LOSSY", "RESETS"})
   @Tag("long")
-  void an_exploration_of_an_application_that_bypasses_its_link() {
-    var trial =
-        Forwarders.trial(Trial.named("bypassed").seed(1).quiet(), Trait.LOSSY, Trait.BYPASSES);
+  void an_exploration_of_an_application_that_bypasses_its_link(Trait trait) {
+    var trial = Forwarders.trial(Trial.named("bypassed").seed(1).quiet(), trait, Trait.BYPASSES);
     var result = Exploration.of(trial).atMostRuns(1).run(Duration.ofSeconds(10));
     assertThat(result.outcome()).as(result.text()).isEqualTo(Outcome.INCONCLUSIVE);
-    assertThat(result.text()).contains("link-bypassed:app->ledger");
+    assertThat(result.text()).containsPattern("link-(bypassed|unverified):app->ledger");
   }
 
   private static void check(Part part, long seed) {

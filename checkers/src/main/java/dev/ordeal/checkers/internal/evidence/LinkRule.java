@@ -74,7 +74,10 @@ public final class LinkRule {
       var bypass = wiring.bypassed(name, timeline.faults(), subject.uses);
       if (bypass.isPresent()) {
         gaps.add(bypass.get());
-      } else if (subject.faults.isEmpty()) {
+        continue;
+      }
+      wiring.suspected(name, timeline.faults(), subject.uses).ifPresent(gaps::add);
+      if (subject.faults.isEmpty()) {
         checkSpared(subject);
       } else {
         checkDisturbed(subject);

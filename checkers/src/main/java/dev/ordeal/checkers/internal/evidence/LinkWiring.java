@@ -2,6 +2,7 @@ package dev.ordeal.checkers.internal.evidence;
 
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Gap.Cause;
+import dev.ordeal.checkers.facts.internal.shared.BypassSigns;
 import dev.ordeal.checkers.facts.internal.shared.LinkFacts;
 import dev.ordeal.checkers.facts.internal.shared.LinkUse;
 import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
@@ -31,19 +32,25 @@ record LinkWiring(LinkFacts links, long successes) {
    * prefer the links with traffic, and so avoid just those that are bypassed.
    */
   Optional<Gap> bypassed(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
-    return LinkFacts.bypass(
-        subject,
-        uses.stream()
-            .filter(use -> !use.directPorts().isEmpty())
-            .filter(
-                use ->
-                    faults.stream()
-                        .anyMatch(
-                            fault ->
-                                !fault.needsNoTraffic()
-                                    && (disturbs(fault, use)
-                                        || fault.maySelect(use.from(), use.to()))))
-            .toList());
+    return LinkFacts.bypass(subject, selectable(faults, uses));
+  }
+
+  /** Returns a finding if such a link had signs of a bypass by an unknown sender. */
+  Optional<Gap> suspected(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
+    return new BypassSigns(links).find(subject, selectable(faults, uses));
+  }
+
+  private static List<LinkUse> selectable(List<AppliedFault> faults, List<LinkUse> uses) {
+    return uses.stream()
+        .filter(use -> faults.stream().anyMatch(fault -> maySelect(fault, use)))
+        .toList();
+  }
+
+  /** Random shapes choose only among the nodes. */
+  private static boolean maySelect(AppliedFault fault, LinkUse use) {
+    boolean isOfNode = !use.from().equals(LinkFacts.CLIENTS);
+    return !fault.needsNoTraffic()
+        && (disturbs(fault, use) || (isOfNode && fault.maySelect(use.from(), use.to())));
   }
 
   private static boolean disturbs(AppliedFault fault, LinkUse use) {
@@ -54,17 +61,8 @@ record LinkWiring(LinkFacts links, long successes) {
 
   /** Returns a finding if traffic may have bypassed the disturbed links of a subject unseen. */
   Optional<Gap> unverified(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
-    var targeted = targeted(faults, uses);
-    return blindness(subject, faults, targeted)
-        .or(() -> sideChannel(targeted))
-        .or(() -> strays(targeted))
-        .map(
-            why ->
-                Gap.of(
-                    Cause.LINK_UNVERIFIED,
-                    subject,
-                    "It was not verified that the real traffic uses %s: %s."
-                        .formatted(LinkFacts.name(subject), why)));
+    return blindness(subject, faults, targeted(faults, uses))
+        .map(why -> BypassSigns.unverified(subject, why));
   }
 
   /**
@@ -89,7 +87,8 @@ record LinkWiring(LinkFacts links, long successes) {
 
   private List<LinkUse> targeted(List<AppliedFault> faults, List<LinkUse> uses) {
     return uses.stream()
-        .filter(use -> isCaller(use) && faults.stream().anyMatch(fault -> disturbs(fault, use)))
+        .filter(
+            use -> links.isCaller(use) && faults.stream().anyMatch(fault -> disturbs(fault, use)))
         .toList();
   }
 
@@ -112,44 +111,5 @@ record LinkWiring(LinkFacts links, long successes) {
             ("the sockets of %s could not be read. A process must run as this user, and a container"
                     + " on a remote engine needs cat")
                 ::formatted);
-  }
-
-  private Optional<String> sideChannel(List<LinkUse> targeted) {
-    String text =
-        "%s may also reach %s at its %s, past the TCP proxies. Use packets(), or waive this if it"
-            + " does not";
-    return targeted.stream()
-        .filter(use -> !use.sideChannel().isEmpty())
-        .findFirst()
-        .map(use -> text.formatted(use.from(), use.to(), use.sideChannel()));
-  }
-
-  private static Optional<String> strays(List<LinkUse> targeted) {
-    String text =
-        "%s was used directly at its %s about %d times, outside the calls of observers and probes."
-            + " If %s does that, let it use only the link's address. If a background thread of the"
-            + " test does, move that work into the observer, or waive this";
-    return targeted.stream()
-        .filter(use -> use.strays().recurs())
-        .findFirst()
-        .map(
-            use ->
-                text.formatted(
-                    use.to(),
-                    use.strays().target(),
-                    use.strays().count(),
-                    use.from().equals(LinkFacts.CLIENTS) ? "a client" : use.from()));
-  }
-
-  /** A dependency has a proxy to its dependent as well, but is not expected to connect. */
-  private boolean isCaller(LinkUse use) {
-    return use.isUsed()
-        || links.services().isEmpty()
-        || links
-            .serviceOf(use.from())
-            .flatMap(
-                from ->
-                    links.serviceOf(use.to()).map(to -> from.dependencies().contains(to.name())))
-            .orElse(false);
   }
 }

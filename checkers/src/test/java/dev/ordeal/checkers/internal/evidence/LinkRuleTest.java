@@ -108,6 +108,21 @@ class LinkRuleTest {
   }
 
   @Test
+  void stray_traffic_counts_on_an_idle_link_that_random_faults_avoid() {
+    var use =
+        new LinkUse("app", "queue", 0, List.of(), new StrayTraffic(50, "port 9092", ""), false, "");
+    var links = new LinkFacts(SERVICES, List.of(use), List.of(), false);
+
+    assertThat(codes("one-pair {db [app]}", use)).isEqualTo("link-unverified:app->queue");
+    assertThat(codes("\"app->db\" {db [app]}", use)).isEmpty();
+    var ofClients = new LinkUse("clients", "queue", 9, List.of(), use.strays(), false, "");
+    assertThat(codes("one-pair {db [app]}", ofClients)).isEmpty();
+    assertThat(links.bypasses(List.of("app", "queue")))
+        .extracting(Gap::code)
+        .containsExactly("link-unverified:app->queue");
+  }
+
+  @Test
   void a_power_loss_of_empty_disks_is_a_finding() {
     var history =
         History.parse(

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.facts.internal.shared;
 
 import dev.ordeal.checkers.Gap;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,12 +109,30 @@ public record LinkFacts(
         .toList();
   }
 
-  /** Returns a finding for each bypassed link among some nodes, with faults or without. */
+  /** Returns a finding for each link among some nodes that was or may have been bypassed. */
   public List<Gap> bypasses(Collection<String> nodes) {
-    return uses.stream()
-        .filter(use -> nodes.contains(use.from()) && nodes.contains(use.to()))
-        .flatMap(use -> bypass(subject(use.from(), use.to()), List.of(use)).stream())
-        .toList();
+    var gaps = new ArrayList<Gap>();
+    for (LinkUse use : uses) {
+      if (nodes.contains(use.from()) && nodes.contains(use.to())) {
+        String subject = subject(use.from(), use.to());
+        bypass(subject, List.of(use))
+            .or(() -> new BypassSigns(this).find(subject, List.of(use)))
+            .ifPresent(gaps::add);
+      }
+    }
+    return gaps;
+  }
+
+  /**
+   * Returns whether a link's sender is expected to connect. A dependency has a proxy too, but is
+   * not.
+   */
+  public boolean isCaller(LinkUse use) {
+    return use.isUsed()
+        || services.isEmpty()
+        || serviceOf(use.from())
+            .flatMap(from -> serviceOf(use.to()).map(to -> from.dependencies().contains(to.name())))
+            .orElse(false);
   }
 
   /** Returns a finding if some of the links of a subject had direct connections. */
