@@ -51,6 +51,10 @@ final class Delivery {
     return action.invocation().index() < end.heal();
   }
 
+  private long loadSize() {
+    return acknowledged.stream().filter(this::isOfLoad).count();
+  }
+
   private boolean isMissing(Action action) {
     return !observer.counts(observer.last()).containsKey(action.id());
   }
@@ -76,7 +80,7 @@ final class Delivery {
    * time, or else the last two of the load and any later ones.
    */
   private boolean isTotal() {
-    long load = acknowledged.stream().filter(this::isOfLoad).count();
+    long load = loadSize();
     return (!finals.isEmpty() || load >= 2)
         && acknowledged.stream().skip(finals.isEmpty() ? load - 2 : load).allMatch(this::isMissing);
   }
@@ -147,11 +151,7 @@ final class Delivery {
             || run.faults().isActive(first.invocation().time(), first.last().time());
     boolean lasts =
         finals.stream()
-            .skip(
-                Math.max(
-                    0,
-                    finals.size()
-                        - Tracers.decisive(acknowledged.stream().filter(this::isOfLoad).count())))
+            .skip(Math.max(0, finals.size() - Tracers.decisive(loadSize())))
             .anyMatch(this::isMissing);
     if (!isTotal && !(hasOnset && lasts)) {
       return Optional.empty();

@@ -63,7 +63,9 @@ final class Sabotages {
         .forEach(traits::add);
     Trial intact = lossy(traits);
     traits.add(random.nextBoolean() ? Trait.BYPASSES : Trait.BYPASSES_TO_SECOND_PORT);
-    return new Pair(intact, lossy(traits), "link-(bypassed|unverified):app->ledger");
+    // The sender of a short connection is known only if a sample happens to see it.
+    String code = traits.contains(Trait.NO_POOL) ? "link-(bypassed|unverified)" : "link-bypassed";
+    return new Pair(intact, lossy(traits), code + ":app->ledger");
   }
 
   Pair deadObserver() {

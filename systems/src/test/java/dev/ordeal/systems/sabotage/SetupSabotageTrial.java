@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a trial of a buggy system never passes because a part of its set-up is broken. */
@@ -48,13 +49,13 @@ class SetupSabotageTrial {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"LOSSY", "RESETS"})
+  @CsvSource({"LOSSY, link-bypassed", "RESETS, link-(bypassed|unverified)"})
   @Tag("long")
-  void an_exploration_of_an_application_that_bypasses_its_link(Trait trait) {
+  void an_exploration_of_an_application_that_bypasses_its_link(Trait trait, String code) {
     var trial = Forwarders.trial(Trial.named("bypassed").seed(1).quiet(), trait, Trait.BYPASSES);
     var result = Exploration.of(trial).atMostRuns(1).run(Duration.ofSeconds(10));
     assertThat(result.outcome()).as(result.text()).isEqualTo(Outcome.INCONCLUSIVE);
-    assertThat(result.text()).containsPattern("link-(bypassed|unverified):app->ledger");
+    assertThat(result.text()).containsPattern(code + ":app->ledger");
   }
 
   private static void check(Part part, long seed) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Finds the {@link DirectUse}s in the kernel's reports on sockets. */
 final class DirectTraffic {
   /** How many connections are remembered after they have closed. */
-  private static final int MEMORY = 8_192;
+  private static final int MAX_CONNECTIONS = 8_192;
 
   private final BiPredicate<Integer, Integer> isOfProxy;
 
@@ -29,7 +29,7 @@ final class DirectTraffic {
   /** The segments of each direct connection of the test's JVM. */
   private final Map<Connection, Long> ofTestJvm = new HashMap<>();
 
-  private final Map<String, Long> unmapped = new HashMap<>();
+  private final Map<String, Long> beyondPortMapper = new HashMap<>();
 
   /**
    * Creates a finder.
@@ -44,7 +44,7 @@ final class DirectTraffic {
     return new LinkedHashMap<>(16, 0.75f, true) {
       @Override
       protected boolean removeEldestEntry(Map.Entry<Connection, V> eldest) {
-        return size() > MEMORY;
+        return size() > MAX_CONNECTIONS;
       }
     };
   }
@@ -74,7 +74,7 @@ final class DirectTraffic {
 
   /** Returns the connections to a container's own address, less those to its published ports. */
   long beyondPortMapper(String node) {
-    return unmapped.getOrDefault(node, 0L);
+    return beyondPortMapper.getOrDefault(node, 0L);
   }
 
   /** Returns the uses that a report shows. */
@@ -88,28 +88,31 @@ final class DirectTraffic {
 
   private static Stream<DirectUse> datagrams(
       SocketReport report, Interval time, SocketSample sample) {
-    boolean isConnected = report.remote().getPort() != 0;
-    return sample.nodes().entrySet().stream()
-        .filter(any -> report.local().getPort() != 0)
-        .flatMap(
-            node ->
-                node.getValue()
-                    .others()
-                    .udpServers()
-                    .filter(
-                        server ->
-                            !isConnected
-                                || sample.local().leadsTo(report.remote(), server)
-                                || sample
-                                    .nodeAt(report.remote())
-                                    .filter(node.getKey()::equals)
-                                    .isPresent())
-                    .filter(server -> server.getPort() != report.local().getPort())
-                    .limit(1)
-                    .map(
-                        server ->
-                            new DirectUse(
-                                node.getKey(), Kind.SHORT, "UDP port " + server.getPort(), time)));
+    if (report.local().getPort() == 0) {
+      return Stream.empty();
+    }
+    var uses = Stream.<DirectUse>builder();
+    for (var node : sample.nodes().entrySet()) {
+      String name = node.getKey();
+      node.getValue()
+          .others()
+          .udpServers()
+          .filter(server -> mayHaveSent(report, name, server, sample))
+          .findFirst()
+          .map(server -> new DirectUse(name, Kind.SHORT, "UDP port " + server.getPort(), time))
+          .ifPresent(uses);
+    }
+    return uses.build();
+  }
+
+  /** An unconnected UDP socket may have sent to any server except itself. */
+  private static boolean mayHaveSent(
+      SocketReport report, String node, InetSocketAddress server, SocketSample sample) {
+    var peer = report.remote();
+    return server.getPort() != report.local().getPort()
+        && (peer.getPort() == 0
+            || sample.local().leadsTo(peer, server)
+            || sample.nodeAt(peer).filter(node::equals).isPresent());
   }
 
   private Optional<DirectUse> lasting(SocketReport report, Interval reported, SocketSample sample) {
@@ -157,7 +160,7 @@ final class DirectTraffic {
     }
     boolean isToContainer =
         sample.nodeAt(new InetSocketAddress(connection.server().getAddress(), 0)).isPresent();
-    unmapped.merge(node.get(), isToContainer ? 1L : -1L, Long::sum);
+    beyondPortMapper.merge(node.get(), isToContainer ? 1L : -1L, Long::sum);
     Kind unsampled = isToContainer ? Kind.SHORT_TO_CONTAINER : Kind.SHORT;
     Kind kind = sampled.contains(connection) ? Kind.SAMPLED : unsampled;
     return node.filter(any -> !isOfProxy(connection))

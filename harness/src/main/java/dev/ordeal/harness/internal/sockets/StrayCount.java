@@ -16,7 +16,7 @@ final class StrayCount {
   private static final int MAX_USES = 500_000;
 
   /** If the calls leave less than this share of the load, the uses during them are counted too. */
-  private static final double MIN_PAUSES = 0.25;
+  private static final double MIN_VISIBLE_SHARE = 0.25;
 
   private record Lookups(long count, Interval time) {}
 
@@ -64,10 +64,10 @@ final class StrayCount {
     var hidden = new Periods(hiding.stream());
     var between = all.stream().filter(use -> !hidden.overlap(use.time())).toList();
     Interval load = calls.load();
-    double pauses = shareOutside(hidden, polls.stream().filter(load::contains).toList());
+    double visibleShare = shareOutside(hidden, polls.stream().filter(load::contains).toList());
     long seen = kind == Kind.TEST_JVM ? between.size() : withoutLookups(between, all.size());
-    long count = Math.round(seen / Math.max(MIN_PAUSES, pauses));
-    if (pauses < MIN_PAUSES) {
+    long count = Math.round(seen / Math.max(MIN_VISIBLE_SHARE, visibleShare));
+    if (visibleShare < MIN_VISIBLE_SHARE) {
       count = Math.max(count, surplus(all.stream().map(DirectUse::time).toList(), hiding));
     }
     return new StrayTraffic(
@@ -76,7 +76,10 @@ final class StrayCount {
         uses.size() < MAX_USES ? "" : "the receiver had more than " + MAX_USES + " direct uses");
   }
 
-  /** Returns the uses under load, less as many for each call as the calls after the load had. */
+  /**
+   * Returns the uses under load that exceed what the calls need. The calls after the load show how
+   * many uses one call needs.
+   */
   private long surplus(List<Interval> all, List<Interval> hiding) {
     Interval load = calls.load();
     var late = hiding.stream().filter(time -> time.start() > load.end()).toList();

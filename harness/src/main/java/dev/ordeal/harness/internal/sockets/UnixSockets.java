@@ -43,7 +43,9 @@ record UnixSockets(List<String> accepted, List<String> listening, List<String> m
   }
 
   /**
-   * Returns the sockets in lines of proc(5) that lie in mounts, which are sources by destination.
+   * Returns a container's listening sockets that lie in its mounts.
+   *
+   * @param mounts the source of each mount, by its path in the container
    */
   static UnixSockets ofContainer(List<String> table, Map<String, String> mounts) {
     var shared = new ArrayList<String>();

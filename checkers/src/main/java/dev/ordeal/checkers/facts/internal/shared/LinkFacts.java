@@ -124,8 +124,8 @@ public record LinkFacts(
   }
 
   /**
-   * Returns whether a link's sender is expected to connect. A dependency has a proxy too, but is
-   * not.
+   * Returns whether a link's sender is expected to connect. A dependency is not expected to connect
+   * to the service that uses it.
    */
   public boolean isCaller(LinkUse use) {
     return use.isUsed()

@@ -19,7 +19,7 @@ public record StrayTraffic(long count, String target, String unmeasured) {
 
   private static final String KEY = "stray-traffic";
 
-  /** An observer that has timed out, or a port scan, can cause so many uses. */
+  /** The number of uses to tolerate, because a late observer or a port scan can cause a few. */
   private static final int MAX_ISOLATED = 2;
 
   /** Returns whether there was more than isolated traffic. */
