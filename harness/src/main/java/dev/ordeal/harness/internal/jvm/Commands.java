@@ -2,7 +2,6 @@ package dev.ordeal.harness.internal.jvm;
 
 import dev.ordeal.harness.internal.Waiting;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
@@ -38,9 +37,5 @@ final class Commands {
   /** Sleeps for one polling interval. */
   static void pause() {
     Waiting.pause(MOMENT);
-  }
-
-  static String text(byte[] bytes, int length) {
-    return new String(bytes, 0, length, StandardCharsets.UTF_8);
   }
 }

@@ -3,12 +3,14 @@ package dev.ordeal.harness.internal.jvm;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a JVM at a safepoint, as a long garbage collection pause does. All threads that run Java
@@ -19,107 +21,101 @@ import java.util.regex.Pattern;
  * log into a full pipe, so the VM thread blocks inside the safepoint until the pipe is drained.
  * (Zhenyun Zhuang and Cuong Tran found that logging to slow disks prolongs pauses in this way:
  * "Eliminating Large JVM GC Pauses Caused by Background IO Traffic", LinkedIn Engineering, 2016.)
- * From JDK 13 on, the safepoint's log line gives its duration.
+ *
+ * <p>The JVM first writes each line to a regular file, which therefore ends with the line at which
+ * it blocks. From JDK 13 on, that file also gives the duration of the safepoint.
  */
 final class SafepointStall {
-  private static final Pattern STOOD = Pattern.compile("At safepoint: +([0-9]+) ns");
-  private static final long PATIENCE = TimeUnit.SECONDS.toNanos(20);
+  private static final Pattern DURATION = Pattern.compile("At safepoint: +([0-9]+) ns");
+  private static final Pattern BEGIN = Pattern.compile("begin VM_Operation .*, mode: safepoint");
+  private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(20);
   private static final double NANOS = 1e9;
   private static final int PAGE = 4096;
 
-  /** Enough bytes for an operation's opening log line, but not for its closing line as well. */
-  private static final int ROOM = 200;
-
-  private static final int FILLS_MAX = 10;
-  private static final int NOT_TO_BE_SEEN = -1;
-
   private final AttachedJvm jvm;
-  private final String inside = "/tmp/ordeal-stall-" + UUID.randomUUID() + ".fifo";
-  private final Path pipePath;
+  private final Output log;
+  private final Output fifo;
   private final RandomAccessFile pipe;
-  private final StringBuilder log = new StringBuilder();
-  private final AttachedJvm.Answer operation;
+  private AttachedJvm.@Nullable Answer operation;
+  private @Nullable String description;
 
-  /** The number of bytes in the pipe before the operation wrote to it. */
-  private final int filled;
-
-  private boolean released;
-  private String said = "";
+  /** A destination of the JVM's log, with its path in the JVM's file system and in this one. */
+  private record Output(String inside, Path path) {}
 
   private SafepointStall(AttachedJvm jvm) throws IOException {
     this.jvm = jvm;
-    this.pipePath = jvm.inside(inside);
-    JvmFiles.announce(pipePath);
-    Commands.require("mkfifo", "-m", "666", pipePath.toString());
-    this.pipe = new RandomAccessFile(pipePath.toFile(), "rw");
-    try {
-      // The JVM must open the pipe while it has room, or it could not respond to this command.
-      jvm.command(
-          "VM.log output=file="
-              + inside
-              + " what=vmoperation=debug,safepoint=info decorators=uptime");
-      this.filled = fillButOneLine() ? readable() : NOT_TO_BE_SEEN;
-      this.operation = jvm.begin("jcmd", "Thread.print");
-    } catch (IOException | RuntimeException failure) {
-      end();
-      throw failure;
-    }
+    String name = "/tmp/ordeal-stall-" + UUID.randomUUID();
+    this.log = announce(jvm, name + ".log");
+    this.fifo = announce(jvm, name + ".fifo");
+    Commands.require("mkfifo", "-m", "666", fifo.path.toString());
+    this.pipe = new RandomAccessFile(fifo.path.toFile(), "rw");
+  }
+
+  private static Output announce(AttachedJvm jvm, String inside) {
+    var output = new Output(inside, jvm.inside(inside));
+    JvmFiles.announce(output.path);
+    return output;
   }
 
   /** Starts the stall, and returns once the threads have stopped. */
   static SafepointStall of(AttachedJvm jvm) {
     try {
       var stall = new SafepointStall(jvm);
-      stall.awaitInForce();
+      try {
+        stall.begin();
+      } catch (IOException | RuntimeException failure) {
+        stall.release();
+        throw failure;
+      }
       return stall;
     } catch (IOException failure) {
       throw new IllegalStateException("cannot stall a JVM: " + failure, failure);
     }
   }
 
-  /**
-   * Fills the pipe except for one line. The arrival of that line shows that the threads have
-   * stopped, and the next line blocks. With larger kernel pages no line fits, which also stalls the
-   * JVM but cannot be observed.
-   *
-   * @return whether there is room for one line
-   */
-  private boolean fillButOneLine() throws IOException {
-    fill(PAGE, Integer.MAX_VALUE);
-    for (int attempt = 0; attempt < FILLS_MAX; attempt++) {
-      take(PAGE);
-      // The block does not fit if the JVM has logged something in between.
-      if (fill(PAGE - ROOM, 1)) {
-        return true;
-      }
+  private void begin() throws IOException {
+    // The JVM must open the pipe while it has room, or it could not respond to the command.
+    select(log, "vmoperation=debug,safepoint=info output_options=filecount=0");
+    select(fifo, "vmoperation=debug");
+    long deadline = System.nanoTime() + TIMEOUT;
+    do {
+      finishOperation();
       fill(PAGE, Integer.MAX_VALUE);
-    }
-    return false;
+      fill(1, PAGE);
+      operation = jvm.begin("jcmd", "Thread.print");
+      // An operation of the JVM's own may block first, and may not be at a safepoint.
+    } while (!BEGIN.matcher(awaitOperationLine(operation, deadline)).find());
   }
 
-  /** Writes blocks until the pipe is full, and returns whether all of them fitted. */
-  private boolean fill(int block, int blocks) {
-    return 0
-        == Commands.run(
-            "dd",
-            "if=/dev/zero",
-            "of=" + pipePath,
-            "bs=" + block,
-            "count=" + blocks,
-            "oflag=nonblock");
+  private void select(Output output, String what) {
+    jvm.command("VM.log output=file=" + output.inside + " decorators=uptime what=" + what);
   }
 
-  private void awaitInForce() throws IOException {
-    long deadline = System.nanoTime() + PATIENCE;
-    while (readable() <= filled) {
-      boolean isOver = operation.isWhole();
+  /** Writes the given number of blocks to the pipe, or as many as fit. */
+  private void fill(int block, int blocks) {
+    Commands.run(
+        "dd",
+        "if=/dev/zero",
+        "of=" + fifo.path,
+        "bs=" + block,
+        "count=" + blocks,
+        "oflag=nonblock");
+  }
+
+  /** Waits until the log ends with a line about an operation, and returns that line. */
+  private String awaitOperationLine(AttachedJvm.Answer requested, long deadline) {
+    while (true) {
+      boolean isOver = requested.isWhole();
       if (isOver || System.nanoTime() - deadline > 0) {
-        release();
         throw new IllegalStateException(
             "cannot stall a JVM: "
                 + (isOver
                     ? "it has ended, or did not block at the safepoint"
                     : "its threads did not reach a safepoint in time"));
+      }
+      String last = logged().lines().reduce("", (earlier, later) -> later);
+      if (last.contains("VM_Operation")) {
+        return last;
       }
       Commands.pause();
     }
@@ -127,72 +123,80 @@ final class SafepointStall {
 
   /** Releases the threads, and returns a description of the pause that the JVM logged. */
   synchronized String release() {
-    if (!released) {
-      released = true;
-      try (operation) {
-        long deadline = System.nanoTime() + PATIENCE;
-        while (!operation.isWhole() && System.nanoTime() - deadline < 0) {
-          drain();
-          Commands.pause();
-        }
+    if (description == null) {
+      description = "";
+      try {
+        finishOperation();
+        turnOff();
+        description = longest();
       } finally {
-        end();
+        remove();
       }
-      said = longest();
     }
-    return said;
+    return description;
   }
 
-  /** Turns off the JVM's logging to the pipe, and removes the pipe. */
-  private void end() {
-    try {
+  private void finishOperation() {
+    try (var requested = operation) {
+      operation = null;
+      long deadline = System.nanoTime() + TIMEOUT;
       drain();
-      jvm.command("VM.log output=file=" + inside + " what=all=off");
+      while (requested != null && !requested.isWhole() && System.nanoTime() - deadline < 0) {
+        Commands.pause();
+        drain();
+      }
+    }
+  }
+
+  private void turnOff() {
+    try {
+      select(fifo, "all=off");
+      select(log, "all=off");
     } catch (IllegalStateException hasEnded) {
-      // The JVM's end of the pipe was closed when it ended.
-    }
-    try {
-      drain();
-      pipe.close();
-      Files.deleteIfExists(pipePath);
-    } catch (IOException failure) {
-      throw new IllegalStateException("cannot remove " + pipePath + ": " + failure, failure);
-    } finally {
-      JvmFiles.forget(pipePath);
+      // The JVM closed both outputs when it ended.
     }
   }
 
-  private int readable() throws IOException {
-    return reading().available();
+  private void remove() {
+    try {
+      pipe.close();
+      Files.deleteIfExists(fifo.path);
+      Files.deleteIfExists(log.path);
+    } catch (IOException failure) {
+      throw new IllegalStateException("cannot remove the files of a stall: " + failure, failure);
+    } finally {
+      JvmFiles.forget(fifo.path);
+      JvmFiles.forget(log.path);
+    }
   }
 
   @SuppressWarnings("resource") // a view of the pipe, which is closed separately
-  private FileInputStream reading() throws IOException {
-    return new FileInputStream(pipe.getFD());
-  }
-
-  private void take(int most) throws IOException {
-    var bytes = new byte[most];
-    int count = reading().read(bytes, 0, Math.min(most, readable()));
-    log.append(Commands.text(bytes, Math.max(0, count)));
-  }
-
   private void drain() {
     try {
-      while (readable() > 0) {
-        take(2 * PAGE);
+      var view = new FileInputStream(pipe.getFD());
+      while (view.available() > 0) {
+        pipe.readFully(new byte[view.available()]);
       }
     } catch (IOException failure) {
-      throw new IllegalStateException("cannot read " + pipePath + ": " + failure, failure);
+      throw new IllegalStateException("cannot read " + fifo.path + ": " + failure, failure);
+    }
+  }
+
+  /** Returns the regular file's text, or none if the JVM's container has ended. */
+  private String logged() {
+    try {
+      return Files.readString(log.path, StandardCharsets.ISO_8859_1);
+    } catch (IOException hasEnded) {
+      return "";
     }
   }
 
   private String longest() {
     double longest =
-        STOOD
-            .matcher(log)
+        DURATION
+            .matcher(logged())
             .results()
-            .mapToDouble(stood -> Long.parseLong(stood.group(1)) / NANOS)
+            .mapToDouble(found -> Long.parseLong(found.group(1)) / NANOS)
             .max()
             .orElse(0);
     return longest == 0

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests stalling a local JVM, and that a process that is not a JVM is left alone, because the
@@ -61,21 +62,25 @@ class LocalJvmsTest {
           .until(() -> jvms.obstacle(Deed.STALL, N1).isEmpty());
       Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> jvms.heap(N1).isPresent());
       var held = jvms.stall(N1);
-      var pipes = openPipes(sleeper.pid());
-      assertThat(pipes).hasSize(1).allMatch(Files::exists);
+      var logs = openLogs(sleeper.pid());
+      assertThat(logs).hasSize(2).allMatch(Files::exists);
       sleeper.destroyForcibly().waitFor();
       held.release();
-      assertThat(pipes).noneMatch(Files::exists);
+      assertThat(logs).noneMatch(Files::exists);
     } finally {
       sleeper.destroyForcibly();
     }
   }
 
-  @Test
-  void a_stalled_jvm_stands_from_the_moment_on_that_it_is_told_so(@TempDir Path folder)
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_jvm_has_stopped_when_the_stall_returns(boolean hasOwnSafepoints, @TempDir Path folder)
       throws Exception {
     var ticks = folder.resolve("ticks");
-    var ticker = java(TICKER, ticks.toString());
+    var ticker =
+        hasOwnSafepoints
+            ? java(TICKER, ticks.toString(), "safepoints")
+            : java(TICKER, ticks.toString());
     try {
       Jvms jvms = new LocalJvms(node -> List.of(ticker.pid()));
       Awaitility.await()
@@ -117,7 +122,7 @@ class LocalJvmsTest {
         .start();
   }
 
-  private static List<Path> openPipes(long pid) throws IOException {
+  private static List<Path> openLogs(long pid) throws IOException {
     try (var open = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
       var links = new ArrayList<Path>();
       for (Path file : open.toList()) {
