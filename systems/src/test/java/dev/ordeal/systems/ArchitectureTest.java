@@ -230,7 +230,18 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAPackage("dev.ordeal.harness.cluster.*..")
-                .and(JavaClass.Predicates.resideOutsideOfPackage("..cluster.internal.shared")))
+                .and(JavaClass.Predicates.resideOutsideOfPackage("..cluster.internal..")))
+        .check(CLASSES);
+  }
+
+  @Test
+  void the_interfaces_of_a_cluster_do_not_depend_on_the_internals_of_the_harness() {
+    ArchRuleDefinition.noClasses()
+        .that()
+        .resideInAnyPackage("dev.ordeal.harness.cluster", "dev.ordeal.harness.cluster.internal..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("dev.ordeal.harness.internal..")
         .check(CLASSES);
   }
 

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.cluster;
 
-import dev.ordeal.harness.internal.Steps;
+import dev.ordeal.harness.cluster.internal.Steps;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;

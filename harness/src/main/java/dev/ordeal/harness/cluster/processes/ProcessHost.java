@@ -11,7 +11,7 @@ import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Storage;
-import dev.ordeal.harness.internal.Steps;
+import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.internal.agent.Agents;
 import dev.ordeal.harness.internal.jvm.LocalJvms;
 import dev.ordeal.harness.internal.jvm.ProcessThreads;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.internal;
+package dev.ordeal.harness.cluster.internal;
 
 import java.util.ArrayList;
 import java.util.Collection;
