@@ -130,14 +130,16 @@ class EarlierRunsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "hung, 0, Silenced connections were still waiting",
-    "bypassed, 2, app sometimes bypasses",
-    "lossy, 1, lost-effect",
-    "register, 1, stale-read"
+    "5, hung, 0, Silenced connections were still waiting",
+    "5, bypassed, 2, app sometimes bypasses",
+    "5, lossy, 1, lost-effect",
+    "5, register, 1, stale-read",
+    "6, valid, 0, partition",
+    "6, bypassed, 2, Direct connections bypassed the link"
   })
-  void a_run_of_format_5_keeps_its_outcome_and_its_link_notes(String trial, int code, String text)
+  void a_run_keeps_its_outcome_and_its_link_notes(int format, String trial, int code, String text)
       throws IOException {
-    Path runs = STORED.resolveSibling("format-5");
+    Path runs = STORED.resolveSibling("format-" + format);
     copy(runs);
     String run = trial + "/" + runs.resolve(trial).toFile().list()[0];
     assertThat(ordeal("show", run)).isEqualTo(code);
