@@ -93,7 +93,7 @@ public final class SweepRule {
               Cause.SWEEP_BLIND,
               subject,
               ("It is unknown whether the sweep saw the I/O of %s, because the agent did not"
-                      + " respond or the proxy server does not report traffic.")
+                      + " respond, or no proxy reports that traffic, as with packets().")
                   .formatted(subject));
       // The rest of an unfinished sweep might have reached the package.
       case UNSEEN ->

@@ -31,6 +31,11 @@ public final class IoAudit {
      */
     Optional<Map<String, Instant>> lastSent(String node);
 
+    /** Returns whether no proxy carries the links from a node to its peers. */
+    default boolean hasDirectPeers(String node) {
+      return false;
+    }
+
     /** Returns the recent connections of a node. */
     default Set<Connection> connections(String node) {
       return Set.of();
@@ -67,6 +72,8 @@ public final class IoAudit {
         }
         if (sent.isEmpty()) {
           all.add(new IoMeasure(Kind.LINK, node + "->any", Result.UNMEASURED));
+        } else if (proxies.hasDirectPeers(node)) {
+          all.add(new IoMeasure(Kind.LINK, node + "->peers", Result.UNMEASURED));
         }
       }
       all.addAll(of(node).measures());

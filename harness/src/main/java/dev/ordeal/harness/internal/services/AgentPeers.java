@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.internal.agent.Agents.Route;
 import dev.ordeal.harness.internal.agent.IoAudit;
 import dev.ordeal.harness.internal.agent.IoAudit.Connection;
+import dev.ordeal.harness.internal.nodes.NodeSettings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,6 +47,12 @@ record AgentPeers(Topology topology, Wiring wiring) implements IoAudit.Proxies {
     var mesh = wiring.mesh();
     return mesh.lastData(true)
         .flatMap(requests -> mesh.lastData(false).map(back -> byPeer(node, requests, back)));
+  }
+
+  @Override
+  public boolean hasDirectPeers(String node) {
+    return topology.nodes().size() > 1
+        && topology.of(node).nodes().has(NodeSettings.Option.PACKETS);
   }
 
   @Override

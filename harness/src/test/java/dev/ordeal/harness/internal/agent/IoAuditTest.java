@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.agent;
 
 import static dev.ordeal.harness.internal.agent.AgentCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.agent.Protocol.Ending;
@@ -11,6 +12,8 @@ import dev.ordeal.checkers.timeline.internal.shared.IoMeasure;
 import dev.ordeal.checkers.timeline.internal.shared.IoMeasure.Kind;
 import dev.ordeal.harness.cluster.internal.shared.JvmPoints.Point;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
+import dev.ordeal.harness.cluster.processes.PacketSupport;
+import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import java.io.IOException;
@@ -135,6 +138,24 @@ class IoAuditTest {
       throws IOException {
     try (var mixed = new AgentCluster(stack(PAY), own)) {
       assertHiddenConnectionsAreNoticed(mixed);
+    }
+  }
+
+  @Test
+  void the_links_between_nodes_with_packets_are_unmeasured(@TempDir Path own) throws IOException {
+    var problem = PacketSupport.problem();
+    assumeTrue(problem.isEmpty(), problem::orElseThrow);
+    var command =
+        JavaCommand.of(FileNode.class)
+            .classPath(AgentCluster.CLASSES.toString())
+            .archived(false)
+            .arguments("${host}", "${port}", "${data}");
+    var backend = ProcessBackend.of(2, command).readyWhenLogged(AgentNode.READY).packets();
+    try (var direct = new AgentCluster(backend, own)) {
+      direct.discover(List.of());
+
+      assertThat(texts(direct.points.audit(List.of(direct.node), List.of()), Kind.LINK))
+          .contains("n1->peers UNMEASURED");
     }
   }
 
