@@ -136,13 +136,24 @@ class LinkObligationsTrial {
     assertThat(codes(run)).containsExactly("connections-hung:app->ledger");
   }
 
-  @Test
-  void a_running_dependency_can_be_bypassed(Trial trial) throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "BYPASSES, link-bypassed:app->ledger",
+    "BYPASSES_TO_SECOND_PORT, link-unverified:app->ledger",
+    "CACHES_PORT, ''"
+  })
+  void a_running_dependency_can_be_bypassed(Trait trait, String expected, Trial trial)
+      throws IOException {
     var ledger = new Ledger(0);
     try {
-      var stack = Stack.of(Forwarders.app(running(ledger), Trait.BYPASSES));
-      assertThat(codes(Forwarders.trial(trial).on(stack).faults(LOSSES).run()))
-          .contains("link-bypassed:app->ledger");
+      var stack = Stack.of(Forwarders.app(running(ledger), trait));
+      Run run = Forwarders.trial(trial).on(stack).faults(LOSSES).time(ofSeconds(5)).run();
+
+      if (expected.isEmpty()) {
+        run.assertValid();
+      } else {
+        assertThat(codes(run)).contains(expected);
+      }
     } finally {
       ledger.stop();
     }
@@ -159,7 +170,8 @@ class LinkObligationsTrial {
         "NO_POOL",
         "BYPASSES CACHES_PORT",
         "BYPASSES NO_POOL",
-        "BYPASSES RARELY"
+        "BYPASSES RARELY",
+        "BYPASSES_TO_SECOND_PORT"
       })
   void an_application_in_this_jvm_is_told_from_a_connected_observer(String names, Trial trial)
       throws IOException {
@@ -180,7 +192,7 @@ class LinkObligationsTrial {
               .run();
       app.stop();
 
-      if (traits.contains(Trait.BYPASSES)) {
+      if (names.startsWith("BYPASSES")) {
         assertThat(codes(run)).contains("link-unverified:app->ledger");
       } else {
         run.assertValid();

@@ -76,7 +76,7 @@ public final class LinkRule {
         gaps.add(bypass.get());
         continue;
       }
-      wiring.suspected(name, timeline.faults(), subject.uses).ifPresent(gaps::add);
+      gaps.addAll(wiring.doubts(name, timeline.faults(), subject.needingTraffic(), subject.uses));
       if (subject.faults.isEmpty()) {
         checkSpared(subject);
       } else {
@@ -89,6 +89,10 @@ public final class LinkRule {
   /** The links that share one obligation, with their faults and their traffic. */
   private record Subject(
       String name, boolean isDeclared, List<AppliedFault> faults, List<LinkUse> uses) {
+    List<AppliedFault> needingTraffic() {
+      return faults.stream().filter(fault -> !fault.needsNoTraffic()).toList();
+    }
+
     boolean isUsed() {
       return uses.stream().anyMatch(LinkUse::isUsed);
     }
@@ -132,13 +136,11 @@ public final class LinkRule {
   }
 
   private void checkDisturbed(Subject subject) {
-    var faults = subject.faults.stream().filter(fault -> !fault.needsNoTraffic()).toList();
+    var faults = subject.needingTraffic();
     if (faults.isEmpty()) {
       notApplicable(subject, "its faults are declared withoutTraffic()");
       return;
     }
-    wiring.unverified(subject.name, faults, subject.uses).ifPresent(gaps::add);
-    wiring.unmeasured(subject.name, faults, subject.uses).ifPresent(gaps::add);
     unconfirmed(subject, faults).ifPresent(gaps::add);
     long confirmed = faults.stream().filter(AppliedFault::isConfirmed).count();
     if (subject.isIdle()) {

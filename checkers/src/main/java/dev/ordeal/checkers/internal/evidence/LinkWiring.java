@@ -12,6 +12,7 @@ import dev.ordeal.history.Op;
 import dev.ordeal.history.internal.shared.Observers;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides whether the real traffic passed through the proxies that some faults disturbed.
@@ -35,9 +36,25 @@ record LinkWiring(LinkFacts links, long successes) {
     return LinkFacts.bypass(subject, selectable(faults, uses));
   }
 
-  /** Returns a finding if such a link had signs of a bypass by an unknown sender. */
-  Optional<Gap> suspected(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
-    return new BypassSigns(links).find(subject, selectable(faults, uses));
+  /**
+   * Returns the findings if such a link had signs of a bypass, or could have been bypassed unseen.
+   *
+   * @param disturbing the faults that selected the subject and need its traffic
+   */
+  List<Gap> doubts(
+      String subject,
+      List<AppliedFault> faults,
+      List<AppliedFault> disturbing,
+      List<LinkUse> uses) {
+    var callers = selectable(faults, uses).stream().filter(links::isCaller).toList();
+    var unverified =
+        new BypassSigns(links)
+            .find(subject, callers)
+            .or(
+                () ->
+                    blindness(subject, disturbing, callers)
+                        .map(why -> BypassSigns.unverified(subject, why)));
+    return Stream.concat(unverified.stream(), unmeasured(subject, callers).stream()).toList();
   }
 
   private static List<LinkUse> selectable(List<AppliedFault> faults, List<LinkUse> uses) {
@@ -59,23 +76,21 @@ record LinkWiring(LinkFacts links, long successes) {
         || disturbed.contains(new Link(use.to(), use.from()));
   }
 
-  /** Returns a finding if traffic may have bypassed the disturbed links of a subject unseen. */
-  Optional<Gap> unverified(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
-    return blindness(subject, faults, targeted(faults, uses))
-        .map(why -> BypassSigns.unverified(subject, why));
-  }
-
   /**
    * Returns a finding if stray traffic could not be measured. For the clients, it is enough that
-   * the proxies carried requests for most operations.
+   * the proxies carried a request for each successful operation.
    */
-  Optional<Gap> unmeasured(String subject, List<AppliedFault> faults, List<LinkUse> uses) {
-    if (subject.equals(LinkFacts.CLIENTS)
-        && 2 * uses.stream().mapToLong(LinkUse::requests).sum() >= successes) {
+  private Optional<Gap> unmeasured(String subject, List<LinkUse> callers) {
+    long requests =
+        links.uses().stream()
+            .filter(use -> use.from().equals(LinkFacts.CLIENTS))
+            .mapToLong(LinkUse::requests)
+            .sum();
+    if (subject.equals(LinkFacts.CLIENTS) && requests >= successes) {
       return Optional.empty();
     }
     String text = "Some direct connections could have bypassed %s unnoticed: %s.";
-    return targeted(faults, uses).stream()
+    return callers.stream()
         .map(use -> use.strays().unmeasured())
         .filter(why -> !why.isEmpty())
         .findFirst()
@@ -85,24 +100,18 @@ record LinkWiring(LinkFacts links, long successes) {
                     Cause.LINK_UNMEASURED, subject, text.formatted(LinkFacts.name(subject), why)));
   }
 
-  private List<LinkUse> targeted(List<AppliedFault> faults, List<LinkUse> uses) {
-    return uses.stream()
-        .filter(
-            use -> links.isCaller(use) && faults.stream().anyMatch(fault -> disturbs(fault, use)))
-        .toList();
-  }
-
   private Optional<String> blindness(
-      String subject, List<AppliedFault> faults, List<LinkUse> targeted) {
+      String subject, List<AppliedFault> faults, List<LinkUse> callers) {
     if (faults.stream().anyMatch(AppliedFault::isTrafficUnverified)) {
       return Optional.of(
           "the proxies do not report traffic. For containers, use ProxyServer.embedded()");
     }
     boolean isBlind =
         !subject.equals(LinkFacts.CLIENTS)
+            && !faults.isEmpty()
             && (links.mayMissBypass()
                 || faults.stream().anyMatch(AppliedFault::isBypassUnverified));
-    return targeted.stream()
+    return callers.stream()
         .filter(LinkUse::isHidden)
         .map(LinkUse::from)
         .findFirst()

@@ -77,12 +77,13 @@ class LinkRuleTest {
     "app, 100, 2, '', false, ''",
     "app, 100, 3, '', false, link-unverified:app->queue",
     "app, 100, 0, '', true, link-unverified:app->queue",
+    "app, 100, 3, '', true, link-unverified:app->queue",
     "app, 100, 0, no perl, false, link-unmeasured:app->queue",
     "app, 100, 0, no perl, true, link-unverified:app->queue link-unmeasured:app->queue",
     "app, 0, 0, '', false, link-untested:app->queue",
     "clients, 100, 3, '', false, link-unverified:clients",
     "clients, 100, 0, no perl, false, ''",
-    "clients, 5, 0, no perl, false, link-unmeasured:clients"
+    "clients, 99, 0, no perl, false, link-unmeasured:clients"
   })
   void a_link_needs_evidence_that_no_traffic_bypassed_it(
       String from,
@@ -120,6 +121,16 @@ class LinkRuleTest {
     assertThat(links.bypasses(List.of("app", "queue")))
         .extracting(Gap::code)
         .containsExactly("link-unverified:app->queue");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"no perl, false, link-unmeasured:app->queue", "'', true, link-unverified:app->queue"})
+  void an_idle_link_that_random_faults_avoid_must_be_measured(
+      String unmeasured, boolean isHidden, String expected) {
+    var strays = new StrayTraffic(0, "", unmeasured);
+    var use = new LinkUse("app", "queue", 0, List.of(), strays, isHidden, "");
+
+    assertThat(codes("one-pair {db [app]}", use)).isEqualTo(expected);
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.internal.sockets.NodeSockets;
 import dev.ordeal.harness.internal.sockets.ProxiedLinks;
 import dev.ordeal.harness.internal.sockets.SocketSample;
+import dev.ordeal.toxiproxy.proxy.internal.shared.ListenPorts;
 import dev.ordeal.toxiproxy.proxy.internal.shared.UpstreamPorts;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,7 @@ record ServiceTraffic(ClusterParts parts, Supervisor supervisor, Traffic proxied
     var local = new LocalSockets(Proc.LOCAL);
     var nodes = new TreeMap<String, NodeSockets>();
     parts.hosts().forEach(host -> nodes.putAll(host.sockets(local)));
-    return new SocketSample(local, nodes);
+    return new SocketSample(local, nodes, ListenPorts::contains);
   }
 
   @Override

@@ -60,7 +60,7 @@ final class DirectTraffic {
     return sockets.stream()
         .filter(socket -> socket.key() != 0 && !sample.local().listensAt(socket.local()))
         .map(Connection::openedBy)
-        .filter(one -> !isOfProxy(one) && sample.nodeAt(one.server()).isPresent());
+        .filter(one -> !isOfProxy(one) && sample.candidatesAt(one.server()).findAny().isPresent());
   }
 
   private boolean isOfProxy(Connection connection) {
@@ -83,7 +83,7 @@ final class DirectTraffic {
       return datagrams(report, reported, sample);
     }
     var brief = report.isClosed() ? brief(report, reported, sample) : Optional.<DirectUse>empty();
-    return Stream.concat(brief.stream(), lasting(report, reported, sample).stream());
+    return Stream.concat(brief.stream(), lasting(report, reported, sample));
   }
 
   private static Stream<DirectUse> datagrams(
@@ -115,7 +115,7 @@ final class DirectTraffic {
             || sample.nodeAt(peer).filter(node::equals).isPresent());
   }
 
-  private Optional<DirectUse> lasting(SocketReport report, Interval reported, SocketSample sample) {
+  private Stream<DirectUse> lasting(SocketReport report, Interval reported, SocketSample sample) {
     var connection = new Connection(report.local(), report.remote());
     Long before =
         report.isClosed()
@@ -126,12 +126,15 @@ final class DirectTraffic {
         || (before == 0 && !report.isClosed())
         || before >= report.segments()
         || isOfProxy(connection)) {
-      return Optional.empty();
+      return Stream.empty();
     }
     var time = reported.minus(Collections.min(List.of(report.sinceSent(), report.sinceReceived())));
+    var server = connection.server();
+    String target =
+        sample.nodeAt(server).isPresent() ? target(connection) : SocketSample.possible(server);
     return sample
-        .nodeAt(connection.server())
-        .map(node -> new DirectUse(node, Kind.TEST_JVM, target(connection), time));
+        .candidatesAt(server)
+        .map(node -> new DirectUse(node, Kind.TEST_JVM, target, time));
   }
 
   /**

@@ -28,7 +28,7 @@ public final class LocalSockets {
   private final Proc proc;
   private final boolean hasProc;
   private final List<TcpSocket> all;
-  private final List<InetSocketAddress> listeners;
+  private final List<TcpSocket> listeners;
   private final List<String> udp;
   private final List<String> unix;
   private final Map<InetAddress, Boolean> isLocal = new HashMap<>();
@@ -39,7 +39,7 @@ public final class LocalSockets {
     this.proc = proc;
     this.hasProc = proc.exists();
     this.all = hasProc ? TcpSocket.parse(TcpSocket.tables(proc, THIS_JVM)) : Lsof.sockets();
-    this.listeners = all.stream().filter(TcpSocket::isListening).map(TcpSocket::local).toList();
+    this.listeners = all.stream().filter(TcpSocket::isListening).toList();
     this.udp = SideChannels.udpTables(proc, THIS_JVM);
     this.unix = proc.lines(THIS_JVM + "/net/unix");
   }
@@ -50,7 +50,7 @@ public final class LocalSockets {
 
   /** Returns whether an address is the server's end of a connection on this machine. */
   boolean listensAt(InetSocketAddress address) {
-    return listeners.stream().anyMatch(listener -> leadsTo(address, listener));
+    return listeners.stream().anyMatch(listener -> leadsTo(address, listener.local()));
   }
 
   /** Returns text that changes whenever a UDP socket of this namespace receives data. */
@@ -96,8 +96,8 @@ public final class LocalSockets {
    */
   public NodeSockets ofServer(InetSocketAddress address, List<Long> earlier) {
     var keys =
-        all.stream()
-            .filter(socket -> socket.isListening() && leadsTo(address, socket.local()))
+        listeners.stream()
+            .filter(socket -> leadsTo(address, socket.local()))
             .map(TcpSocket::key)
             .toList();
     if (keys.isEmpty()) {
@@ -126,7 +126,33 @@ public final class LocalSockets {
         || (address.getPort() == listener.getPort()
             && !address.isUnresolved()
             && listener.getAddress().isAnyLocalAddress()
-            && isLocal.computeIfAbsent(address.getAddress(), LocalSockets::isOfThisMachine));
+            && isLocal(address));
+  }
+
+  /**
+   * Returns whether the server at one address may also be the one at another, judging without
+   * access to its processes: both are remote, or both are in this JVM, or neither is and one user
+   * owns both.
+   */
+  boolean mayAlsoServe(InetSocketAddress known, InetSocketAddress other) {
+    if (!isLocal(known) || !isLocal(other)) {
+      return isLocal(known) == isLocal(other);
+    }
+    var owner = owner(known);
+    return owner.isPresent() && owner.equals(owner(other));
+  }
+
+  private record Owner(long user, boolean isThisJvm) {}
+
+  private Optional<Owner> owner(InetSocketAddress address) {
+    return listeners.stream()
+        .filter(listener -> leadsTo(address, listener.local()))
+        .findFirst()
+        .map(listener -> new Owner(listener.user(), ofThisJvm().sockets().contains(listener)));
+  }
+
+  private boolean isLocal(InetSocketAddress address) {
+    return isLocal.computeIfAbsent(address.getAddress(), LocalSockets::isOfThisMachine);
   }
 
   private static boolean isOfThisMachine(InetAddress host) {

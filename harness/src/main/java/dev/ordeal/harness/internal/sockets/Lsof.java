@@ -40,7 +40,9 @@ final class Lsof {
         pid = Long.parseLong(field.substring(1));
       } else if (field.matches("n\\S+:\\d+")) {
         var ends = field.substring(1).split("->", 2);
-        sockets.add(new TcpSocket(end(ends[0]), end(ends.length > 1 ? ends[1] : "*:0"), pid));
+        sockets.add(
+            new TcpSocket(
+                end(ends[0]), end(ends.length > 1 ? ends[1] : "*:0"), pid, TcpSocket.UNKNOWN_USER));
       }
     }
     return sockets;

@@ -3,6 +3,8 @@ package dev.ordeal.harness.internal.sockets;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +57,28 @@ public record NodeSockets(
     return TcpSocket.parse(table).stream()
         .filter(socket -> !socket.local().getAddress().isLoopbackAddress())
         .toList();
+  }
+
+  /** Returns the ports on which the node listens. */
+  Set<Integer> ports() {
+    return sockets.stream()
+        .filter(TcpSocket::isListening)
+        .map(socket -> socket.local().getPort())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the servers to which the node has a connection open. */
+  Stream<InetSocketAddress> servers() {
+    var ports = ports();
+    return sockets.stream()
+        .filter(socket -> socket.key() != 0 && !ports.contains(socket.local().getPort()))
+        .map(TcpSocket::remote);
+  }
+
+  /** Returns whether the node may have ports besides its known addresses. */
+  boolean hasUnknownPorts() {
+    return (view == View.HIDDEN || view == View.TEST_JVM)
+        && addresses.stream().noneMatch(address -> address.getPort() == 0);
   }
 
   /** Returns a copy that is also reached at the given addresses. */

@@ -18,6 +18,13 @@ import java.util.Objects;
 final class SockDiag implements AutoCloseable {
   private final Process relay;
 
+  /**
+   * The result of one poll.
+   *
+   * @param isComplete false if more sockets were closed than the buffers hold
+   */
+  record Reports(List<SocketReport> sockets, boolean isComplete) {}
+
   private SockDiag(Process relay) {
     this.relay = relay;
   }
@@ -57,7 +64,7 @@ final class SockDiag implements AutoCloseable {
     var loopback = InetAddress.getLoopbackAddress();
     try (var server = new ServerSocket(0, 1, loopback);
         var client = SocketChannel.open(server.getLocalSocketAddress())) {
-      if (!read(true).stream()
+      if (!read(true).sockets().stream()
           .map(SocketReport::local)
           .toList()
           .contains(client.getLocalAddress())) {
@@ -70,14 +77,15 @@ final class SockDiag implements AutoCloseable {
    * Returns the sockets that were closed since the previous call, and optionally the open TCP
    * sockets.
    */
-  List<SocketReport> read(boolean includesOpen) throws IOException {
+  Reports read(boolean includesOpen) throws IOException {
     try {
       relay.getOutputStream().write(includesOpen ? 'o' : 'c');
       relay.getOutputStream().flush();
       var response = new DataInputStream(relay.getInputStream());
+      boolean hasLosses = response.readBoolean();
       var messages = new byte[response.readInt()];
       response.readFully(messages);
-      return SocketReport.parse(messages);
+      return new Reports(SocketReport.parse(messages), !hasLosses);
     } catch (IOException ended) {
       throw new IOException("the Perl process that reads the kernel's sock_diag has failed", ended);
     }

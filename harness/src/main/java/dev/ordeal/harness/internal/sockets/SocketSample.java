@@ -5,13 +5,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The sockets of this machine and of a cluster's nodes at one moment. */
-public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
+/**
+ * The sockets of this machine and of a cluster's nodes at one moment.
+ *
+ * @param isProxyPort whether a port belongs to the proxies of this JVM or to their API
+ */
+public record SocketSample(
+    LocalSockets local, Map<String, NodeSockets> nodes, IntPredicate isProxyPort) {
   /** A TCP connection. */
   record Connection(InetSocketAddress client, InetSocketAddress server) {
     static Connection openedBy(TcpSocket socket) {
@@ -60,6 +67,26 @@ public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
     return Optional.ofNullable(best);
   }
 
+  /** Returns the node at an address, or else the nodes whose unknown ports may include it. */
+  Stream<String> candidatesAt(InetSocketAddress address) {
+    return nodeAt(address)
+        .map(Stream::of)
+        .orElseGet(() -> nodes.keySet().stream().filter(node -> mayBeUnknownPort(address, node)));
+  }
+
+  private boolean mayBeUnknownPort(InetSocketAddress address, String name) {
+    NodeSockets node = Objects.requireNonNull(nodes.get(name));
+    return node.hasUnknownPorts()
+        && !isProxyPort.test(address.getPort())
+        && node.addresses().stream().anyMatch(known -> local.mayAlsoServe(known, address));
+  }
+
+  /** Describes an address that belongs to no known node, as a socket of a candidate. */
+  static String possible(InetSocketAddress address) {
+    return "possible further address %s:%d (declare it if it is another server)"
+        .formatted(address.getHostString(), address.getPort());
+  }
+
   /**
    * Names a socket of a link's receiver that its sender may use, although no proxy carries it.
    *
@@ -72,7 +99,19 @@ public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
       return Optional.empty();
     }
     var sender = from.view() == NodeSockets.View.TEST_JVM ? local.ofThisJvm() : from;
-    return sender.others().to(to.others(), hasDatagrams && to.view() == NodeSockets.View.PROCESSES);
+    return sender
+        .others()
+        .to(to.others(), hasDatagrams && to.view() == NodeSockets.View.PROCESSES)
+        .or(() -> unknownServer(from, link.to()).map(SocketSample::possible));
+  }
+
+  /** A container's neighbours are other containers, such as that of the proxies. */
+  private Optional<InetSocketAddress> unknownServer(NodeSockets sender, String receiver) {
+    return sender
+        .servers()
+        .filter(server -> mayBeUnknownPort(server, receiver) && nodeAt(server).isEmpty())
+        .filter(server -> !sender.others().neighbours().contains(server.getHostString()))
+        .findFirst();
   }
 
   /**
@@ -97,11 +136,7 @@ public record SocketSample(LocalSockets local, Map<String, NodeSockets> nodes) {
     var found = new HashMap<Connection, Link>();
     nodes.forEach(
         (name, node) -> {
-          var ports =
-              node.sockets().stream()
-                  .filter(TcpSocket::isListening)
-                  .map(socket -> socket.local().getPort())
-                  .collect(Collectors.toSet());
+          var ports = node.ports();
           for (TcpSocket socket : node.sockets()) {
             var peer = nodeAt(socket.remote()).filter(other -> !other.equals(name));
             if (peer.isEmpty() || !isWanted.test(socket)) {

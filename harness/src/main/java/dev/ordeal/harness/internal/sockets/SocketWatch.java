@@ -154,6 +154,8 @@ public final class SocketWatch implements AutoCloseable {
     strays.poll();
     sample();
     var uses = new ArrayList<LinkUse>();
+    var ofProcesses = new HashMap<String, StrayTraffic>();
+    var ofTestJvm = new HashMap<String, StrayTraffic>();
     links
         .requests()
         .forEach(
@@ -165,9 +167,13 @@ public final class SocketWatch implements AutoCloseable {
                       link.to(),
                       count - tally.earlierRequests,
                       List.copyOf(tally.directPorts),
-                      tally.sender == View.PROCESSES || tally.sender == View.TEST_JVM
-                          ? strays.to(link.to(), tally.sender == View.TEST_JVM)
-                          : StrayTraffic.NONE,
+                      switch (tally.sender) {
+                        case PROCESSES ->
+                            ofProcesses.computeIfAbsent(link.to(), to -> strays.to(to, false));
+                        case TEST_JVM ->
+                            ofTestJvm.computeIfAbsent(link.to(), to -> strays.to(to, true));
+                        case NAMESPACE, HIDDEN -> StrayTraffic.NONE;
+                      },
                       2 * tally.readSamples < samples,
                       tally.sideChannel(samples)));
             });

@@ -39,6 +39,7 @@ final class Strays implements AutoCloseable {
   private Optional<SockDiag> diag = Optional.empty();
   private @Nullable SocketSample sample;
   private String failure = "";
+  private int incompletePolls;
   private long lastPoll = System.nanoTime();
 
   Strays(ProxiedLinks links, TestCalls calls, Platform platform) {
@@ -92,7 +93,8 @@ final class Strays implements AutoCloseable {
       var reports =
           diag.get().read(traffic.hasLastingConnections() && polls.size() % POLLS_PER_LISTING == 0);
       var time = since(previous);
-      reports.stream().flatMap(report -> traffic.in(report, time, latest)).forEach(this::add);
+      reports.sockets().forEach(report -> traffic.in(report, time, latest).forEach(this::add));
+      incompletePolls += reports.isComplete() ? 0 : 1;
       counts.keySet().forEach(node -> pollNode(node, previous));
       polls.add(time);
     } catch (IOException | RuntimeException broken) {
@@ -126,13 +128,17 @@ final class Strays implements AutoCloseable {
   /** Returns the traffic to a node that may come from a local process, or from the test's JVM. */
   StrayTraffic to(String node, boolean isFromTestJvm) {
     StrayCount count = count(node);
-    return new StrayTraffic(0, "", failure.isEmpty() ? unmeasurableSocket(node) : failure)
+    return new StrayTraffic(0, "", failure.isEmpty() ? whyUnmeasured(node) : failure)
         .plus(count.of(Kind.SHORT, polls, Long.MAX_VALUE))
         .plus(count.of(Kind.SHORT_TO_CONTAINER, polls, traffic.beyondPortMapper(node)))
         .plus(count.of(Kind.TEST_JVM, polls, isFromTestJvm ? Long.MAX_VALUE : 0));
   }
 
-  private String unmeasurableSocket(String node) {
+  /** A burst of closed sockets, as after a kill, cannot hide traffic that recurs. */
+  private String whyUnmeasured(String node) {
+    if (2 * incompletePolls > polls.size()) {
+      return "the kernel dropped reports for most of the run, so raise net.core.rmem_max";
+    }
     return listeners(node).entrySet().stream()
         .filter(one -> !one.getValue().isMeasurable())
         .map(

@@ -12,19 +12,26 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how socket tables are read and matched. */
 class SocketSampleTest {
   private static final String LISTENER = "0: 00000000:1B58 00000000:0000 0A 0:0 0:0 0 0 0 1";
+  private static final int PROXY_PORT = 4;
 
   @TempDir private Path root;
 
-  private LocalSockets local() throws IOException {
+  private LocalSockets local(String... rows) throws IOException {
     Files.createFile(Files.createDirectory(root.resolve("self")).resolve("status"));
     Files.writeString(
         Files.createDirectories(root.resolve(LocalSockets.THIS_JVM + "/net")).resolve("tcp"),
-        LISTENER);
+        LISTENER + "\n" + String.join("\n", rows));
     return new LocalSockets(new Proc(root));
+  }
+
+  private static SocketSample sample(LocalSockets local, Map<String, NodeSockets> nodes) {
+    return new SocketSample(local, nodes, port -> port == PROXY_PORT);
   }
 
   private static NodeSockets container(String host, String... rows) {
@@ -38,7 +45,7 @@ class SocketSampleTest {
     var app =
         container("10.0.0.1", udp, "10.0.0.2 0x1 0x2 02:42:0a * eth0", "10.0.0.3 0x1 0x0 0 * eth0");
     var nodes = Map.of("app", app, "db", container("10.0.0.2"), "mail", container("10.0.0.3"));
-    var sample = new SocketSample(local(), nodes);
+    var sample = sample(local(), nodes);
 
     assertThat(sample.hadContact(new Link("app", "db"))).isTrue();
     assertThat(sample.hadContact(new Link("app", "mail"))).isFalse();
@@ -59,7 +66,7 @@ class SocketSampleTest {
     var app = container("10.0.0.1", "1: 0100007F:9C40 0100007F:1B58 01 0:0 0:0 0 0 0 2");
     var db = container("10.0.0.2", LISTENER).at(List.of(new InetSocketAddress(7000)));
 
-    assertThat(new SocketSample(local(), Map.of("app", app, "db", db)).bypassed()).isEmpty();
+    assertThat(sample(local(), Map.of("app", app, "db", db)).bypassed()).isEmpty();
   }
 
   @Test
@@ -70,11 +77,48 @@ class SocketSampleTest {
             "10.0.0.2",
             LISTENER,
             "1: 0200000A:1B58 0000000000000000FFFF00000100000A:9C41 06 0:0 0:0 0 0 0 0");
-    var sample =
-        new SocketSample(local(), Map.of("app", app, "db", db, "cache", container("10.0.0.3")));
+    var sample = sample(local(), Map.of("app", app, "db", db, "cache", container("10.0.0.3")));
 
     assertThat(sample.direct(any -> true).values())
         .containsExactlyInAnyOrder(new Link("app", "db"), new Link("app", "cache"));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a port of the same user, 127.0.0.1, 127.0.0.1, 2, true",
+    "a port of another user, 127.0.0.1, 127.0.0.1, 3, false",
+    "a proxy, 127.0.0.1, 127.0.0.1, 4, false",
+    "the known port, 127.0.0.1, 127.0.0.1, 1, false",
+    "another machine beside a remote server, 203.0.113.1, 203.0.113.2, 1, true",
+    "another machine beside a local server, 127.0.0.1, 203.0.113.2, 2, false",
+    "a local port beside a remote server, 203.0.113.1, 127.0.0.1, 2, false"
+  })
+  void a_server_that_cannot_be_inspected_may_have_further_addresses(
+      String name, String serverHost, String peerHost, int peerPort, boolean expected)
+      throws IOException {
+    String listener = "0: 0100007F:%04X 00000000:0000 0A 0:0 0:0 0 %d 0 %1$d";
+    var local =
+        local(
+            listener.formatted(1, 5),
+            listener.formatted(2, 5),
+            listener.formatted(3, 6),
+            listener.formatted(PROXY_PORT, 5));
+    var peer = new InetSocketAddress(peerHost, peerPort);
+    var app =
+        new NodeSockets(
+            NodeSockets.View.PROCESSES,
+            List.of(),
+            List.of(new TcpSocket(new InetSocketAddress(40_000), peer, 9, 0)),
+            List.of(),
+            SideChannels.NONE);
+    var db =
+        NodeSockets.unread(NodeSockets.View.HIDDEN)
+            .at(List.of(new InetSocketAddress(serverHost, 1)));
+    var sample = sample(local, Map.of("app", app, "db", db));
+
+    assertThat(sample.sideChannel(new Link("app", "db"), false).isPresent())
+        .as(name)
+        .isEqualTo(expected);
   }
 
   @Test
@@ -82,7 +126,14 @@ class SocketSampleTest {
     assertThat(Lsof.parse(List.of("p7", "f3", "n*:80", "n*:*", "p8", "n[::1]:5000->[::1]:80")))
         .containsExactly(
             new TcpSocket(
-                new InetSocketAddress("0.0.0.0", 80), new InetSocketAddress("0.0.0.0", 0), 7),
-            new TcpSocket(new InetSocketAddress("::1", 5000), new InetSocketAddress("::1", 80), 8));
+                new InetSocketAddress("0.0.0.0", 80),
+                new InetSocketAddress("0.0.0.0", 0),
+                7,
+                TcpSocket.UNKNOWN_USER),
+            new TcpSocket(
+                new InetSocketAddress("::1", 5000),
+                new InetSocketAddress("::1", 80),
+                8,
+                TcpSocket.UNKNOWN_USER));
   }
 }

@@ -53,7 +53,7 @@ class StraysTest {
     @Override
     public SocketSample sample() {
       var local = new LocalSockets(Proc.LOCAL);
-      return new SocketSample(local, Map.of("db", local.ofThisJvm()));
+      return new SocketSample(local, Map.of("db", local.ofThisJvm()), port -> false);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.ordeal.toxiproxy.http;
 
 import dev.ordeal.toxiproxy.loop.EventLoop;
+import dev.ordeal.toxiproxy.proxy.internal.shared.ListenPorts;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -57,6 +58,7 @@ public final class HttpServer implements AutoCloseable {
       socket.close();
       throw e;
     }
+    ListenPorts.add(socket.getLocalPort());
     HttpServer server = new HttpServer(socket, api::answer);
     server.acceptor.start();
     return server;

@@ -2,6 +2,7 @@ package dev.ordeal.toxiproxy.proxy;
 
 import dev.ordeal.toxiproxy.loop.EventLoop;
 import dev.ordeal.toxiproxy.loop.ReadyHandler;
+import dev.ordeal.toxiproxy.proxy.internal.shared.ListenPorts;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -52,6 +53,7 @@ final class Listener implements ReadyHandler {
       channel.configureBlocking(false);
       channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
       channel.bind(address, BACKLOG);
+      ListenPorts.add(channel.socket().getLocalPort());
       return new Listener(loop, channel, accepted);
     } catch (IOException e) {
       EventLoop.closeQuietly(channel);

@@ -64,7 +64,9 @@ class ContainerSocketsIT {
       installCat(nodes);
       assertThat(
               new SocketSample(
-                      new LocalSockets(Proc.LOCAL), ContainerSockets.of(Proc.ABSENT, nodes))
+                      new LocalSockets(Proc.LOCAL),
+                      ContainerSockets.of(Proc.ABSENT, nodes),
+                      port -> false)
                   .bypassed())
           .isEqualTo(direct);
 

@@ -1,5 +1,6 @@
 package dev.ordeal.toxiproxy.internal.shared;
 
+import dev.ordeal.toxiproxy.proxy.internal.shared.ListenPorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -50,6 +51,7 @@ public final class LocalPort {
       throw failure;
     }
     port = server.getLocalPort();
+    ListenPorts.add(port);
     listener = new Listener(server, sockets.accept(server, handler));
   }
 
