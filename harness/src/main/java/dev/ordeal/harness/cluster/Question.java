@@ -83,9 +83,12 @@ public record Question(String says, Optional<String> answer) {
     return saying("GET " + path + " HTTP/1.1\r\nHost: node\r\n\r\n").answered("HTTP/1.");
   }
 
-  /** Returns a probe that sends PING to Redis, Valkey or Sentinel, and expects PONG. */
+  /**
+   * Returns a probe that sends PING to Redis, Valkey or Sentinel. It accepts any reply, such as the
+   * error of a server that requires a password.
+   */
   public static Question redis() {
-    return saying("PING\r\n").answered("PONG");
+    return saying("PING\r\n").answered("\r\n");
   }
 
   /**

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -157,6 +158,22 @@ class TcpProbesTest {
   void any_answer_will_do_unless_one_is_expected() {
     assertThat(ofNode(PING, echo.listen())).isEqualTo(Answer.ANSWERED);
     assertThat(ofNode(PING.answered("+PONG"), echo.listen())).isEqualTo(Answer.SILENT);
+  }
+
+  @Test
+  void a_redis_that_requires_a_password_responds() throws Exception {
+    try (var redis = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
+      var reply =
+          CompletableFuture.supplyAsync(
+              () -> ofNode(Question.redis(), new HostPort("127.0.0.1", redis.getLocalPort())));
+      try (var client = redis.accept()) {
+        client
+            .getOutputStream()
+            .write("-NOAUTH Authentication required.\r\n".getBytes(StandardCharsets.US_ASCII));
+
+        assertThat(reply.join()).isEqualTo(Answer.ANSWERED);
+      }
+    }
   }
 
   @Test
