@@ -54,6 +54,8 @@ class TidyTest {
           "passes the platform's PATH to a shell",
           "OpenFile.java",
           "the agent cannot depend on the harness",
+          "Children.java",
+          "the agent cannot depend on the harness",
           "ContainerClocks.java",
           "names a path in a container");
 

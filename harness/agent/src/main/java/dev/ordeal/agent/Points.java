@@ -22,6 +22,7 @@ final class Points
   private final Gate gate;
   private final OpenFile.Reader openFiles;
   private final Sightings sightings;
+  private final Children children = new Children();
   private final Sampler sampler = new Sampler();
   private final List<BiConsumer<@Nullable Object, @Nullable Object>> handlers =
       new CopyOnWriteArrayList<>();
@@ -122,6 +123,9 @@ final class Points
   }
 
   void audit(String number) {
+    if (children.recur()) {
+      link.send(Protocol.SAW, Protocol.Scope.CHILDREN, "", Protocol.Sight.NAMELESS);
+    }
     DataFolder data = folder;
     var fields = new ArrayList<Object>(List.of(Protocol.AUDITED, number));
     fields.addAll(data == null ? List.of(false) : data.audit());

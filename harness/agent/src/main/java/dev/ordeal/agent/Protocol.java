@@ -88,7 +88,9 @@ public final class Protocol {
     FILES,
     PACKAGE,
     /** An outgoing connection, named by its local port. */
-    CONNECTION
+    CONNECTION,
+    /** The programs that the JVM runs. */
+    CHILDREN
   }
 
   /** What discovery makes of a call, from the least to the most. */

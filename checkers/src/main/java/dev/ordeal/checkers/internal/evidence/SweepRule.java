@@ -113,6 +113,9 @@ public final class SweepRule {
               "The file %s has writes without points, as from native code, a memory mapping, an"
                   + " asynchronous channel or a child process: test it with timed crashes, and"
                   + " waive this.";
+          case PROCESS ->
+              "The node runs child processes (%s), whose I/O has no points: test it with timed"
+                  + " faults, and waive this.";
           case PACKAGE -> "No I/O call came from the package %s: check the name in Sweep.in.";
         };
     return text.formatted(measure.subject());

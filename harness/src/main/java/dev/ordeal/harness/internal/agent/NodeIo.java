@@ -137,6 +137,9 @@ final class NodeIo {
                     periods >= BLIND_PERIODS || hasUnseenConnections(peer)
                         ? Result.UNSEEN
                         : result(Part.ofPeer(peer)))));
+    if (sights.containsKey(new Part(Scope.CHILDREN, ""))) {
+      all.add(new IoMeasure(Kind.PROCESS, node + "->children", Result.UNSEEN));
+    }
     var files = unseenNames();
     files.forEach(file -> all.add(new IoMeasure(Kind.FILE, node + "/" + file, Result.UNSEEN)));
     if (unseenFiles.isEmpty()) {

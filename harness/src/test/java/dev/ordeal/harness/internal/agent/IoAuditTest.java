@@ -28,6 +28,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -138,6 +140,22 @@ class IoAuditTest {
       throws IOException {
     try (var mixed = new AgentCluster(stack(PAY), own)) {
       assertHiddenConnectionsAreNoticed(mixed);
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_child_process_is_unseen_if_it_recurs(@TempDir Path own) throws IOException {
+    try (var parent = new AgentCluster(stack(PAY), own)) {
+      parent.discover(List.of());
+      var results = new ArrayList<List<String>>();
+      for (String command : List.of("send", "spawn", "send", "spawn")) {
+        assertThat(parent.send(command)).isEqualTo("ok");
+        results.add(texts(parent.points.audit(List.of(parent.node), List.of()), Kind.PROCESS));
+      }
+
+      assertThat(results)
+          .containsExactly(List.of(), List.of(), List.of(), List.of("app->children UNSEEN"));
     }
   }
 

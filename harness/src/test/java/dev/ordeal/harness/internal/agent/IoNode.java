@@ -72,6 +72,7 @@ public final class IoNode {
         case "channel" -> useAsynchronousChannel();
         case "rename" -> rename();
         case "append" -> open.write(1);
+        case "spawn" -> new ProcessBuilder("true").start().waitFor();
         case "hide" -> hideWrites();
         default -> {
           return FileNode.respond(".", command.split(" "));

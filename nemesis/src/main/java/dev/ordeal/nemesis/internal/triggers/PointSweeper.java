@@ -164,7 +164,7 @@ public final class PointSweeper implements Condition, Nemesis {
         switch (measure.kind()) {
           case LINK -> hasFaults(Call.SOCKET_WRITE, Failure.NETWORK);
           case FILE -> hasFaults(Call.FILE_WRITE, Failure.DISK);
-          case PACKAGE -> true;
+          case PROCESS, PACKAGE -> true;
         };
     return hasFaults
         ? measure

@@ -21,6 +21,8 @@ public record IoMeasure(Kind kind, String subject, Result result) {
     LINK,
     /** A file or the data folder has changed. */
     FILE,
+    /** The node has run other programs. */
+    PROCESS,
     /** The user has chosen a package. */
     PACKAGE
   }
