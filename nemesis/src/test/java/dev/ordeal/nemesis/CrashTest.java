@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -238,6 +239,15 @@ class CrashTest {
 
     assertThat(run.text())
         .contains("is INCONCLUSIVE", "n1 was not seen to recover: it crashed at 2.000s");
+  }
+
+  @Test
+  void a_crash_that_kept_a_fault_from_its_target_comes_first() {
+    var pause = Fault.pause(Targets.named("n1")).once(ofMillis(100)).after(ofMillis(700));
+
+    assertThat(throwing(ofMillis(500)).faults(pause).run().text().lines().skip(1))
+        .first(InstanceOfAssertFactories.STRING)
+        .contains("cause:", "n1 crashed by itself at 0.500s");
   }
 
   @Test

@@ -124,7 +124,11 @@ final class NodeDiagnosis {
             .map(name -> "\"" + name + "\"")
             .collect(Collectors.joining(", "));
     if (!silent.isEmpty()) {
-      ended.add(new Clue(1, node + " " + silent + ", alive when the run began", List.of()));
+      ended.add(
+          new Clue(
+              1,
+              node + " " + silent + " ended without an exception, as idle pool threads do too",
+              List.of()));
     }
   }
 
@@ -134,7 +138,7 @@ final class NodeDiagnosis {
         .filter(DumpedThread::isAtWork)
         .forEach(one -> byPlace.computeIfAbsent(one.place(), any -> new ArrayList<>()).add(one));
     if (byPlace.isEmpty() && !threads.isEmpty()) {
-      String idle = " is idle; an executor silently stops repeating a task that has thrown";
+      String idle = " is idle; if it has a repeating task, an exception may have cancelled that";
       waiting.add(new Clue(Long.MAX_VALUE, node + idle, List.of()));
     }
     for (List<DumpedThread> alike : byPlace.values()) {

@@ -5,7 +5,6 @@ import dev.ordeal.checkers.timeline.internal.shared.AppliedFault;
 import dev.ordeal.checkers.timeline.internal.shared.FaultTimeline;
 import dev.ordeal.checkers.timeline.internal.shared.PointTable;
 import dev.ordeal.results.internal.shared.ShellSyntax;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -84,11 +83,13 @@ final class PointText {
             name(fault),
             ValueText.escape(String.join(", ", fault.targets().nodes()), WIDTH),
             OpLines.seconds(fault.began().time()).strip(),
-            alternatives(culprit.later()));
+            alternatives(culprit));
   }
 
   /** Names the next fault, which is to blame if the system works on an operation for long. */
-  private static String alternatives(List<AppliedFault> later) {
+  private static String alternatives(Culprit culprit) {
+    var later =
+        culprit.later().stream().filter(one -> !name(one).equals(name(culprit.fault()))).toList();
     if (later.isEmpty()) {
       return "";
     }

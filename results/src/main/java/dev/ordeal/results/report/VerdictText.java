@@ -14,6 +14,7 @@ import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.results.run.RunInfo;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -166,6 +167,7 @@ public final class VerdictText {
             .filter(text -> !verdict.reason().contains(text))
             .distinct()
             .toList();
+    leadingCrash(verdict.evidence()).ifPresent(crash -> screen.cause("cause:       ", crash));
     gaps.stream().limit(GAPS).forEach(gap -> screen.cause("missing:     ", gap));
     if (gaps.size() > GAPS) {
       more(screen, gaps.size() - GAPS);
@@ -175,9 +177,19 @@ public final class VerdictText {
         .forEach(hint -> screen.cause("hint:        ", hint));
   }
 
+  /** Returns the crash that explains why later faults found their target down. */
+  private static Optional<String> leadingCrash(Evidence evidence) {
+    return evidence.causes().stream().anyMatch(gap -> gap.cause() == Gap.Cause.TARGET_DOWN)
+        ? evidence.notes().stream()
+            .filter(note -> evidence.kindOf(note) == NoteKind.CRASH)
+            .findFirst()
+        : Optional.empty();
+  }
+
   /** Shows every note that limits the verdict, and observations up to {@code room} notes in all. */
   private static void notes(Screen screen, Evidence evidence, int room) {
-    List<String> notes = evidence.notes();
+    var notes = new ArrayList<>(evidence.notes());
+    leadingCrash(evidence).ifPresent(notes::remove);
     long important = notes.stream().filter(n -> evidence.kindOf(n) != NoteKind.OBSERVATION).count();
     long most = Math.max(room, important);
     notes.stream().limit(most).forEach(note -> screen.cause("note:        ", note));

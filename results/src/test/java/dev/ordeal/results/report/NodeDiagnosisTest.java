@@ -74,7 +74,7 @@ class NodeDiagnosisTest {
 
     String[] clues = {
       "n1 at 12.000s: java.sql.SQLException: closed",
-      "alive when the run began",
+      "ended without an exception",
       "RUNNABLE at Poller.run(Poller.java:42) in PgStatement.execute"
     };
     assertThat(text()).contains(clues).contains("\"relay\"").doesNotContain("acceptor", "retry");

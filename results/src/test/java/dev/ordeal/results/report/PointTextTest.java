@@ -72,6 +72,25 @@ class PointTextTest {
   }
 
   @Test
+  void a_repetition_of_the_culprit_is_no_other_suspect() {
+    var history =
+        History.parse(
+            """
+            1s p0 invoke read
+            2s nemesis invoke kill
+            2s nemesis info   kill {nodes [n1], bit true, at "before a.B.c"}
+            3s nemesis invoke restart
+            3s nemesis info   restart
+            4s nemesis invoke kill
+            4s nemesis info   kill {nodes [n1], bit true, at "before a.B.c"}
+            5s p0 ok read
+            """);
+
+    assertThat(PointText.culpritLine(timeline(history), SweepSample.anomaly(history, 5000L)))
+        .isEqualTo("crash before a.B.c, on n1 at 2.000s");
+  }
+
+  @Test
   void a_witness_begins_with_the_invocation_of_its_first_completion() {
     assertThat(culprit(6000L)).isEqualTo(SYNC);
   }
