@@ -120,6 +120,12 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
         Kind.RECOVERY,
         "the system is slow, not stuck: lower the rate, or set a longer deadline with"
             + " .recovery(...)"),
+    /** A stall under load ended only when a fault restarted a node. */
+    RECOVERED_BY_RESTART(
+        Category.UNEXERCISED,
+        Kind.RECOVERY,
+        "the restart may have hidden a dead thread or a leak: run the earlier fault alone. If the"
+            + " system is merely slow, raise .recovery(...)"),
     /** No client used a node, so its state was not checked. */
     NODE_UNUSED(Category.UNEXERCISED, Kind.RECOVERY, ""),
     /** The clients do not use the nodes of the trial. */

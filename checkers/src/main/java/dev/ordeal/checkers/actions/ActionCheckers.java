@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
@@ -40,7 +41,11 @@ public final class ActionCheckers {
         .isPresent()) {
       parts.put("quiet", QuietCheck.verdict(run, run.end().orElseThrow()));
     }
-    return Verdict.compose(parts).withEvidence(ReachCheck.evidence(run)).withStats(stats(run));
+    Evidence restarts =
+        run.end().map(end -> new RestartCheck(run, end).evidence()).orElse(Evidence.none());
+    return Verdict.compose(parts)
+        .withEvidence(ReachCheck.evidence(run).and(restarts))
+        .withStats(stats(run));
   }
 
   private static Map<String, Long> stats(ActionHistory run) {

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Describes the faults that were active at some time, for a witness. */
 final class FaultContext {
@@ -17,15 +18,43 @@ final class FaultContext {
 
   private final History history;
   private final List<AppliedFault> faults;
+  private final List<AppliedFault> lasting;
 
   FaultContext(History history) {
     this.history = history;
     faults = FaultTimeline.inferred(history).faults();
+    lasting =
+        faults.stream()
+            .filter(fault -> !fault.kind().equals("fail-call"))
+            .sorted(Comparator.comparingLong(fault -> fault.began().time()))
+            .toList();
   }
 
   /** Returns whether a fault may have been active between two times. */
   boolean isActive(long from, long to) {
     return faults.stream().anyMatch(fault -> fault.overlaps(from, to));
+  }
+
+  /** Returns when the last crash between two times began. */
+  OptionalLong lastRestart(long from, long to) {
+    return faults.stream()
+        .filter(fault -> fault.isCrash() && !fault.isIneffective())
+        .mapToLong(fault -> fault.began().time())
+        .filter(time -> from <= time && time <= to)
+        .max();
+  }
+
+  /** Returns for how long no fault was active between two times. A failed call does not last. */
+  long timeWithoutFaults(long from, long to) {
+    long free = 0;
+    long since = from;
+    for (AppliedFault fault : lasting) {
+      if (fault.overlaps(since, to)) {
+        free += Math.max(0, fault.began().time() - since);
+        since = fault.healed().time();
+      }
+    }
+    return free + Math.max(0, to - since);
   }
 
   /** Returns the partitions that took effect while no node had a fault of its own. */

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.conformance;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Gap;
@@ -15,6 +16,8 @@ import dev.ordeal.workloads.Clients;
 import dev.ordeal.workloads.Effect;
 import dev.ordeal.workloads.Observer;
 import dev.ordeal.workloads.Sets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,6 +32,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the final phase with the default recovery time, which adapts to the system. */
@@ -106,6 +110,50 @@ class StuckOrSlowTest {
   void a_consumer_that_runs_once_a_minute_is_awaited(int firstSecond) {
     relay(150, firstSecond, 60);
     trial(orders(outbox::add).workload()).run().assertValid();
+  }
+
+  /** Runs a workload for 25 s, with a restart at 18 s. */
+  private Run withRestart(Actions actions) {
+    return trial(actions.workload())
+        .time(ofSeconds(25))
+        .faults(new Outage(world, List.of("n2"), ofSeconds(18), ofMillis(500)))
+        .run();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, recovered-by-restart:rows", "12, ''"})
+  void a_restart_must_not_hide_a_dead_consumer(int death, String expected) {
+    Run run =
+        withRestart(
+            orders(
+                id -> {
+                  outbox.add(id);
+                  while ((seconds() < death || seconds() > 18) && !outbox.isEmpty()) {
+                    rows.add(outbox.remove());
+                  }
+                }));
+
+    assertThat(run.verdict().evidence().causes().stream().map(Gap::code).collect(joining()))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void a_restart_must_not_hide_a_leak() {
+    LongConsumer leaking =
+        id -> {
+          if (seconds() > 3 && seconds() < 18.2) {
+            throw new UncheckedIOException(new IOException("the pool is exhausted"));
+          }
+          rows.add(id);
+        };
+
+    assertFinding(withRestart(orders(leaking)), "recovered-by-restart:order");
+  }
+
+  @Test
+  void a_restart_during_the_usual_pause_of_a_consumer_hides_nothing() {
+    relay(5000, 1, 20);
+    withRestart(orders(outbox::add)).assertValid();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.internal.actions;
 
 import dev.ordeal.checkers.actions.internal.shared.Declaration;
+import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
 import dev.ordeal.checkers.actions.internal.shared.Rule;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
@@ -13,10 +14,16 @@ import java.util.List;
 
 /**
  * The main phase: actions at their rates, samples of the invariants that must always hold, and
- * samples of each effect until its {@link Cadence} is known.
+ * samples of each effect, which show its {@link Cadence} and its stalls.
  */
 record Load(Generator schedule, IdSequence ids) implements Generator {
   private static final Duration SAMPLING = Duration.ofMillis(250);
+
+  /** The least pause between the samples of an effect whose cadence is known. */
+  private static final Duration WATCHING = Duration.ofSeconds(2);
+
+  /** The pause for each id in such a sample, which bounds the growth of the history. */
+  private static final Duration PER_ID = Duration.ofMillis(1);
 
   static Generator of(List<ActionKind> kinds, List<Declaration> observers, IdSequence ids) {
     var parts = new ArrayList<Generator>();
@@ -57,9 +64,6 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
       implements Generator {
     @Override
     public Next next(Context context) {
-      if (cadence.isKnown()) {
-        return new Exhausted();
-      }
       if (context.time() < notBefore) {
         return new Pending(notBefore, this);
       }
@@ -77,10 +81,16 @@ record Load(Generator schedule, IdSequence ids) implements Generator {
       if (start < 0 && event.type() == Op.Type.OK && event.f().equals(effect.subject())) {
         return new Timing(effect, cadence, now, now);
       }
-      long due = now + Math.max(SAMPLING.toNanos(), (now - start) / 4);
-      return event.type().completes() && event.f().equals(effect.f())
-          ? new Timing(effect, cadence.after(event), start, due)
-          : this;
+      if (!event.type().completes() || !event.f().equals(effect.f())) {
+        return this;
+      }
+      Cadence next = cadence.after(event);
+      int ids = event.type() == Op.Type.OK ? ObservedIds.items(event.value()).size() : 0;
+      long pause =
+          next.isKnown()
+              ? Math.max(WATCHING.toNanos(), ids * PER_ID.toNanos())
+              : Math.max(SAMPLING.toNanos(), (now - start) / 4);
+      return new Timing(effect, next, start, now + pause);
     }
   }
 

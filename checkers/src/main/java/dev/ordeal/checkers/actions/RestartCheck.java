@@ -1,0 +1,129 @@
+package dev.ordeal.checkers.actions;
+
+import dev.ordeal.checkers.Evidence;
+import dev.ordeal.checkers.Gap;
+import dev.ordeal.checkers.actions.ActionHistory.Action;
+import dev.ordeal.checkers.actions.internal.shared.ObservedIds;
+import dev.ordeal.history.Notation;
+import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.shared.FinalWindow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that no restart ended a stall under load. The final phase cannot show such a stall,
+ * because the restart has replaced the thread that ended, or the pool that leaked.
+ *
+ * <p>As in the final phase, a stall lasts for half of the recovery time without a fault. It also
+ * lasts more than twice as long as any pause that ended by itself.
+ */
+record RestartCheck(ActionHistory run, FinalWindow end) {
+  /**
+   * A time in which work was waiting, but made no progress.
+   *
+   * @param resumed when the next progress was seen
+   */
+  private record Pause(long from, long to, long resumed) {}
+
+  /** Returns a finding for each effect and each kind of action whose stall ended in a restart. */
+  Evidence evidence() {
+    var byKind = run.actions().stream().collect(Collectors.groupingBy(Action::kind));
+    var ofEffects =
+        run.observers().stream()
+            .filter(one -> one.declared().rule().isRequired())
+            .map(
+                one ->
+                    finding(
+                        one.declared().name(),
+                        pauses(one, byKind.getOrDefault(one.declared().subject(), List.of()))));
+    var ofActions =
+        byKind.keySet().stream()
+            .sorted()
+            .map(kind -> finding(kind, pauses(byKind.getOrDefault(kind, List.of()))));
+    return Evidence.missing(Stream.concat(ofEffects, ofActions).flatMap(Optional::stream).toList());
+  }
+
+  /** Returns the pauses in an effect's growth, once it has begun to grow. */
+  private static List<Pause> pauses(Observed effect, List<Action> actions) {
+    var acknowledged = new TreeSet<Long>();
+    actions.stream()
+        .filter(one -> one.outcome() == Op.Type.OK)
+        .forEach(one -> acknowledged.add(one.last().time()));
+    var pauses = new ArrayList<Pause>();
+    int size = Integer.MAX_VALUE;
+    Long waitingSince = null;
+    long previous = 0;
+    for (Op sample : effect.results()) {
+      int now = ObservedIds.items(sample.value()).size();
+      if (now > size) {
+        if (waitingSince != null && waitingSince < previous) {
+          pauses.add(new Pause(waitingSince, previous, sample.time()));
+        }
+        waitingSince = acknowledged.ceiling(sample.time());
+      }
+      size = now;
+      previous = sample.time();
+    }
+    return pauses;
+  }
+
+  /** Returns the times between two successes in which attempts failed. */
+  private static List<Pause> pauses(List<Action> actions) {
+    var pauses = new ArrayList<Pause>();
+    long success = -1;
+    long from = Long.MAX_VALUE;
+    long to = 0;
+    for (Action one :
+        actions.stream().sorted(Comparator.comparingLong(any -> any.last().time())).toList()) {
+      long time = one.last().time();
+      if (one.outcome() != Op.Type.OK) {
+        from = Math.min(from, Math.max(success, one.invocation().time()));
+        to = time;
+        continue;
+      }
+      if (success >= 0 && from < to) {
+        pauses.add(new Pause(from, to, time));
+      }
+      success = time;
+      from = Long.MAX_VALUE;
+    }
+    return pauses;
+  }
+
+  private Optional<Gap> finding(String subject, List<Pause> pauses) {
+    FaultContext faults = run.faults();
+    long usual =
+        pauses.stream()
+            .mapToLong(
+                one ->
+                    faults.timeWithoutFaults(
+                        faults.lastRestart(one.from, one.resumed).orElse(one.from), one.to))
+            .max()
+            .orElse(0);
+    for (Pause pause : pauses) {
+      var restart = faults.lastRestart(pause.from, pause.resumed);
+      if (restart.isPresent()) {
+        long began = restart.getAsLong();
+        long stalled = faults.timeWithoutFaults(pause.from, Math.min(pause.to, began));
+        if (stalled >= end.recovery() / 2 && stalled > 2 * usual) {
+          String text =
+              ("%s made no progress from %s until the restart at %s, although no fault was active"
+                      + " for %s of that time. The stall began %s.")
+                  .formatted(
+                      subject,
+                      Notation.moment(pause.from),
+                      Notation.moment(began),
+                      Notation.moment(stalled),
+                      faults.during(pause.from, pause.from));
+          return Optional.of(Gap.of(Gap.Cause.RECOVERED_BY_RESTART, subject, text));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}
