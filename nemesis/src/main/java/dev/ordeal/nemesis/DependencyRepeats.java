@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the link faults to repeat because they met no traffic, as happens on a link that is used
- * rarely, or on a busy machine. One confirmed fault of each kind on each link is enough.
+ * rarely, or on a busy machine. One confirmed fault of each kind on each link is enough, if no
+ * restart follows it.
  *
  * @param required the faults that must take effect
  */

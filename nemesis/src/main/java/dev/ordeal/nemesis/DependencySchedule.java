@@ -83,6 +83,8 @@ record DependencySchedule(
         DependencyRepeats.of(Stream.concat(stages.opening().stream(), stages.middle().stream()));
     return new Confirmations(
         pass(1, start, end, place),
+        Set.copyOf(
+            words(DependencyStages.faults(stages.crashes().stream(), step -> !step.isAuxiliary()))),
         Set.of(),
         (confirmed, now) ->
             Generators.sequence(
@@ -98,6 +100,7 @@ record DependencySchedule(
     return new Confirmations(
         timed(stage, scale, place.at("stage" + (stages.middle().size() + 1))),
         Set.of(),
+        Set.of(),
         (confirmed, now) ->
             repeat(DependencyRepeats.of(Stream.of(stage)), confirmed, 0, now, place.at("repeat")));
   }
@@ -111,6 +114,7 @@ record DependencySchedule(
             stage ->
                 new Confirmations(
                     timed(stage, 1, place.at(String.valueOf(attempt + 1))),
+                    Set.of(),
                     confirmed,
                     (more, now) ->
                         now - start < REPEAT_SHARE * longest

@@ -144,16 +144,23 @@ final class DependencyStages {
     for (Member dependency : dependencies) {
       Shape link = link(dependency);
       if (dependency.isHttp()) {
-        steps.add(new Step(Fault.httpErrorBefore(link, 429, EACH_STATUS), 1, 4.5));
-        steps.add(new Step(Fault.httpErrorBefore(link, 503, EACH_STATUS), 1, 4.5));
-        steps.add(new Step(Fault.httpErrorAfter(link, 500, EACH_STATUS), 1, 4.5));
-        steps.add(new Step(Fault.httpErrorAfter(link, 503, EACH_STATUS), 1, 4.5));
+        steps.addAll(httpErrors(link, 1, 4.5));
       } else {
         steps.add(new Step(Fault.loseResponses(link, STATEMENT_LOSS), 1, 4.5));
         steps.add(Step.auxiliary(Fault.slow(link, ofMillis(20)), 4, 1.5));
       }
     }
     return new Stage(steps, 6);
+  }
+
+  private static List<Step> httpErrors(Shape link, double from, double lasting) {
+    return Stream.of(
+            Fault.httpErrorBefore(link, 429, EACH_STATUS),
+            Fault.httpErrorBefore(link, 503, EACH_STATUS),
+            Fault.httpErrorAfter(link, 500, EACH_STATUS),
+            Fault.httpErrorAfter(link, 503, EACH_STATUS))
+        .map(fault -> new Step(fault, from, lasting))
+        .toList();
   }
 
   /**
@@ -189,12 +196,16 @@ final class DependencyStages {
     return Fault.kill(Targets.named(node));
   }
 
+  /** The HTTP errors recur, because the restarts have revived any thread that they had ended. */
   private Stage lostResponses() {
     var steps = new ArrayList<Step>();
     for (Member dependency : dependencies) {
       double probability = dependency.isHttp() ? REQUEST_LOSS : STATEMENT_LOSS;
       steps.add(new Step(Fault.loseResponses(link(dependency), probability), 1.5, 6));
     }
+    dependencies.stream()
+        .filter(Member::isHttp)
+        .forEach(api -> steps.addAll(httpErrors(link(api), 4.5, 3)));
     return new Stage(steps, 8);
   }
 

@@ -14,19 +14,17 @@ import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.history.Op;
-import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.run.RunInfo.ServiceInfo;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -36,19 +34,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the plan that is derived from services, and service names in plans, in virtual time. */
+/** Tests the plan that is derived from services, in virtual time. */
 class DependenciesOfTest {
   @TempDir private Path folder;
 
   private Run run(Plan plan, int seconds, Function<World, Cluster> cluster) throws IOException {
-    try (var world = new World(folder.resolve("world"))) {
-      var store = RunStore.at(folder.resolve("runs")).withoutReports();
-      return Rehearsal.in(folder)
-          .trial(plan)
-          .time(ofSeconds(seconds))
-          .on(cluster.apply(world), store.create("plan", Instant.now()))
-          .run();
-    }
+    return SimulatedServices.run(folder, plan, seconds, cluster);
   }
 
   private Run run(String plan, int seconds, int restart) throws IOException {
@@ -88,6 +79,7 @@ class DependenciesOfTest {
     assertThat(times(run, "silence"))
         .hasSize(12)
         .allMatch(at -> at > times(run, "restart").get(kills - 1));
+    assertThat(times(run, "http-error")).anyMatch(at -> at > times(run, "restart").get(kills - 1));
     assertThat(Duration.ofNanos(times(run, "end-silence").get(11)))
         .isBetween(ofSeconds(seconds).multipliedBy(9).dividedBy(10), ofSeconds(seconds));
   }
@@ -155,6 +147,21 @@ class DependenciesOfTest {
             (link, fault) -> link.to().equals("n4") && kind.isInstance(fault));
 
     assertThat(codes(run)).containsExactly("link-untested:app->cache");
+  }
+
+  @Test
+  void a_fault_must_also_take_effect_after_the_last_restart() throws IOException {
+    var haveCrashesBegun = new AtomicBoolean();
+    Run run =
+        sparing(
+            "dependencies-of app",
+            (link, fault) -> {
+              haveCrashesBegun.compareAndSet(false, fault instanceof Network.Disturbance.Severed);
+              return haveCrashesBegun.get() && fault instanceof Network.Disturbance.FailingHttp;
+            });
+
+    assertThat(codes(run)).containsExactly("link-untested:app->pay");
+    assertThat(run.verdict().evidence().gaps().get(0)).contains("after the last restart");
   }
 
   @Test
@@ -317,86 +324,5 @@ class DependenciesOfTest {
     assertThatThrownBy(() -> run(Plan.dependenciesOf("app"), 10, World::cluster))
         .isInstanceOf(SetupFailure.class)
         .hasMessageContaining("requires services");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '!',
-      value = {
-        "kill app, once for 1 s ! n1,n2",
-        "kill all, once for 1 s ! n1,n2,n3,n4",
-        "stall all 1 s, once for 1 s ! n1,n2,n4",
-        "rolling pause app, every 3 s ! n1 n2 n1",
-        "rolling stall all 100 ms, every 2 s ! n1 n2 n4 n1 n2"
-      })
-  void targets_name_services_and_skip_the_nodes_that_cannot_take_the_fault(String plan, String hit)
-      throws IOException {
-    var hits =
-        Rehearsal.hits(run(plan, 10, 0)).stream()
-            .filter(line -> line.matches("\\S+ (kill|stall|pause) .*"))
-            .map(line -> line.split(" ")[2]);
-    assertThat(hits).containsExactly(hit.split(" "));
-  }
-
-  @Test
-  void a_power_loss_only_kills_the_nodes_without_disks() throws IOException {
-    Run mixed = run("power-loss all, once for 1 s", 10, 0);
-    mixed.assertValid();
-    assertThat(Rehearsal.hits(mixed)).contains("0.000 power-loss n1,n2,n3,n4");
-    assertThat(mixed.verdict().evidence().obligations()).asString().doesNotContain("only killed");
-    assertThat(run("power-loss cache, once for 1 s", 10, 0).verdict().evidence().obligations())
-        .asString()
-        .contains("only killed");
-  }
-
-  @Test
-  void failed_restarts_may_be_expected_of_a_service() throws IOException {
-    try (var world = new World(folder.resolve("world"))) {
-      var store = RunStore.at(folder.resolve("runs")).withoutReports();
-      var trial =
-          Rehearsal.in(folder)
-              .trial(Plan.calm())
-              .on(SimulatedServices.of(world, Duration.ZERO), store.create("plan", Instant.now()));
-      trial.expectsFailedRestarts("app").run().assertValid();
-      assertThatThrownBy(trial.expectsFailedRestarts("ap")::run).isInstanceOf(SetupFailure.class);
-    }
-  }
-
-  @Test
-  void everything_spares_exempt_services() throws IOException {
-    assertThat(Rehearsal.hits(run("everything exempting db", 20, 0)))
-        .anyMatch(line -> line.contains("n4"))
-        .noneMatch(line -> line.contains("n3") || line.contains("n5"));
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '!',
-      value = {
-        "app->db ! {n3=[n1, n2]}",
-        "app|db ! {n1=[n3], n2=[n3], n3=[n1, n2]}",
-        "app|app ! {n1=[n2], n2=[n1]}",
-        "app|rest ! {n1=[n3, n4, n5], n2=[n3, n4, n5], n3=[n1, n2], n4=[n1, n2], n5=[n1, n2]}"
-      })
-  void shapes_name_services(String shape, String links) throws IOException {
-    try (var world = new World(folder)) {
-      var cluster = SimulatedServices.of(world, Duration.ZERO);
-      assertThat(Shape.of(shape).grudge(cluster, new SplittableRandom(0)).plain())
-          .hasToString(links);
-    }
-  }
-
-  @Test
-  void a_trigger_follows_the_logs_of_a_service() throws IOException {
-    Run run =
-        run(
-            Plan.parse("when app logs \"leased\": pause it, once for 1 s"),
-            10,
-            world -> {
-              world.logAfter(ofSeconds(1), "n3", "leased");
-              world.logAfter(ofSeconds(2), "n2", "leased");
-              return SimulatedServices.of(world, Duration.ZERO);
-            });
-    assertThat(Rehearsal.hits(run)).contains("2.000 pause n2");
   }
 }

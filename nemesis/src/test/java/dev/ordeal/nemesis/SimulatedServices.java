@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis;
 
+import dev.ordeal.harness.Run;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Grudge.Link;
@@ -10,13 +11,18 @@ import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.Services.Member;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.results.RunStore;
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -106,6 +112,19 @@ final class SimulatedServices {
     @Override
     public void heal() {
       simulated.heal();
+    }
+  }
+
+  /** Runs a plan on a cluster in a new world, and stores the run in the folder. */
+  static Run run(Path folder, Plan plan, int seconds, Function<World, Cluster> cluster)
+      throws IOException {
+    try (var world = new World(folder.resolve("world"))) {
+      var store = RunStore.at(folder.resolve("runs")).withoutReports();
+      return Rehearsal.in(folder)
+          .trial(plan)
+          .time(Duration.ofSeconds(seconds))
+          .on(cluster.apply(world), store.create("plan", Instant.now()))
+          .run();
     }
   }
 }

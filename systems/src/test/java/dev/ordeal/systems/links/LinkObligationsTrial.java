@@ -23,6 +23,7 @@ import dev.ordeal.workloads.Effect;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -154,6 +155,32 @@ class LinkObligationsTrial {
       } else {
         assertThat(codes(run)).contains(expected);
       }
+    } finally {
+      ledger.stop();
+    }
+  }
+
+  @Test
+  void a_plan_for_dependencies_does_not_pass_over_an_undeclared_one(Trial trial)
+      throws IOException {
+    var ledger = new Ledger(0);
+    try {
+      var decoy = Service.java("other", Ledger.class).arguments("${port}").probe(Forwarders.PING);
+      var app =
+          Service.java("app", Forwarder.class)
+              .dependsOn(decoy)
+              .arguments("${port}", "" + ledger.port())
+              .readyAt("/");
+      var orders = Actions.of("order", (http, id) -> http.post("/" + id)).always(() -> List.of());
+      Run run =
+          trial
+              .on(Stack.of(app))
+              .workload(orders)
+              .faults(Plan.dependenciesOf("app"))
+              .time(ofSeconds(15))
+              .run();
+
+      assertThat(codes(run)).contains("link-unplanned:app->undeclared");
     } finally {
       ledger.stop();
     }

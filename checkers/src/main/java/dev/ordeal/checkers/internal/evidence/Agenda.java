@@ -50,6 +50,17 @@ record Agenda(String service, List<String> exempt, List<String> faults, List<Str
     return agendas.stream().anyMatch(agenda -> isAmong(fault, agenda.auxiliary));
   }
 
+  /** Returns whether the plan of a fault later restarted its service, which may hide the damage. */
+  static boolean isUndone(AppliedFault fault, List<Agenda> agendas, FaultTimeline timeline) {
+    return agendas.stream()
+        .filter(agenda -> isAmong(fault, agenda.faults))
+        .anyMatch(
+            agenda ->
+                timeline.ofKind("kill").confirmed().stream()
+                    .filter(kill -> isAmong(kill, agenda.faults))
+                    .anyMatch(kill -> kill.began().time() > fault.applied().time()));
+  }
+
   private static boolean isAmong(AppliedFault fault, List<String> texts) {
     return texts.contains(InjectionId.parse(fault.id()).text());
   }

@@ -83,6 +83,7 @@ public final class LinkRule {
         checkDisturbed(subject);
       }
     }
+    agendas.forEach(agenda -> undeclared(agenda.service()).ifPresent(gaps::add));
     links.silenced().stream().filter(one -> one.hung() > 0).map(this::hung).forEach(gaps::add);
   }
 
@@ -188,7 +189,7 @@ public final class LinkRule {
         .removeIf(
             group ->
                 group.stream().allMatch(this::isReportedByKind)
-                    || (!isUnused && group.stream().anyMatch(AppliedFault::isConfirmed)));
+                    || (!isUnused && group.stream().anyMatch(this::hasLastingEffect)));
     if (groups.isEmpty()) {
       return Optional.empty();
     }
@@ -199,9 +200,15 @@ public final class LinkRule {
             ? "It carried no traffic: is its address in use?"
             : "Last observation: " + last.probe().observation();
     String text =
-        "Never confirmed on %s: %s. %s"
+        "Never confirmed on %s%s: %s. %s"
             .formatted(
                 LinkFacts.name(subject.name),
+                !isUnused
+                        && groups.values().stream()
+                            .flatMap(List::stream)
+                            .anyMatch(AppliedFault::isConfirmed)
+                    ? " after the last restart"
+                    : "",
                 Agenda.listed(List.copyOf(groups.keySet())),
                 FaultNotes.sentence(why));
     // An exploration must test each declared link, but may select any other just once and in vain.
@@ -209,6 +216,10 @@ public final class LinkRule {
         subject.isDeclared
             ? Gap.of(Cause.LINK_UNTESTED, subject.name, text)
             : Gap.of(Cause.FAULT_UNCONFIRMED, last.kind(), text));
+  }
+
+  private boolean hasLastingEffect(AppliedFault fault) {
+    return fault.isConfirmed() && !Agenda.isUndone(fault, agendas, timeline);
   }
 
   /** Returns whether a fault's links join just two services, or two nodes outside a stack. */
@@ -226,6 +237,24 @@ public final class LinkRule {
     return links.services().isEmpty()
         && timeline.faults().stream()
             .noneMatch(one -> one.kind().equals(fault.kind()) && one.isConfirmed());
+  }
+
+  /** A plan for a service's dependencies misses those that the trial does not know. */
+  private Optional<Gap> undeclared(String service) {
+    String text =
+        "%s uses a server at %s, which had no faults: declare it with Service.running and"
+            + " dependsOn.";
+    return links.services().stream()
+        .filter(one -> one.name().equals(service))
+        .flatMap(one -> one.nodes().stream())
+        .flatMap(node -> Stream.ofNullable(links.undeclared().get(node)))
+        .findFirst()
+        .map(
+            address ->
+                Gap.of(
+                    Cause.LINK_UNPLANNED,
+                    service + "->undeclared",
+                    text.formatted(service, address)));
   }
 
   private Gap hung(LinkFacts.Silenced link) {

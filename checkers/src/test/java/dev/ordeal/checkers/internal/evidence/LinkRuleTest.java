@@ -42,7 +42,7 @@ class LinkRuleTest {
                 + "p0 invoke add\np0 ok add\n".repeat(100));
     var declared = List.of(Obligation.open(Obligation.Kind.LINK, "app->queue"));
     var recorded =
-        new LinkFacts(SERVICES, List.of(use), List.of(), false)
+        new LinkFacts(SERVICES, List.of(use), Map.of(), List.of(), false)
             .addedTo(new RecordedFacts(declared, List.of(), List.of(), Map.of(), Optional.empty()));
     var facts =
         new RunFacts(
@@ -112,7 +112,7 @@ class LinkRuleTest {
   void stray_traffic_counts_on_an_idle_link_that_random_faults_avoid() {
     var use =
         new LinkUse("app", "queue", 0, List.of(), new StrayTraffic(50, "port 9092", ""), false, "");
-    var links = new LinkFacts(SERVICES, List.of(use), List.of(), false);
+    var links = new LinkFacts(SERVICES, List.of(use), Map.of(), List.of(), false);
 
     assertThat(codes("one-pair {db [app]}", use)).isEqualTo("link-unverified:app->queue");
     assertThat(codes("\"app->db\" {db [app]}", use)).isEmpty();

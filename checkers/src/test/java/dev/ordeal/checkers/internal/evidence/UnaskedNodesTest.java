@@ -84,6 +84,7 @@ class UnaskedNodesTest {
             List.of(new LinkFacts.Service("app", nodes, List.of())),
             List.of(
                 new LinkUse("clients", "n2", requests, List.of(), StrayTraffic.NONE, false, "")),
+            Map.of(),
             List.of(),
             false);
     var facts =

@@ -83,8 +83,11 @@ public record SocketSample(
 
   /** Describes an address that belongs to no known node, as a socket of a candidate. */
   static String possible(InetSocketAddress address) {
-    return "possible further address %s:%d (declare it if it is another server)"
-        .formatted(address.getHostString(), address.getPort());
+    return "possible further address " + text(address) + " (declare it if it is another server)";
+  }
+
+  static String text(InetSocketAddress address) {
+    return address.getHostString() + ":" + address.getPort();
   }
 
   /**
@@ -102,16 +105,23 @@ public record SocketSample(
     return sender
         .others()
         .to(to.others(), hasDatagrams && to.view() == NodeSockets.View.PROCESSES)
-        .or(() -> unknownServer(from, link.to()).map(SocketSample::possible));
+        .or(
+            () ->
+                undeclaredServers(from)
+                    .filter(server -> mayBeUnknownPort(server, link.to()))
+                    .findFirst()
+                    .map(SocketSample::possible));
   }
 
-  /** A container's neighbours are other containers, such as that of the proxies. */
-  private Optional<InetSocketAddress> unknownServer(NodeSockets sender, String receiver) {
+  /**
+   * Returns the servers other than nodes and proxies to which a node is connected. A container's
+   * neighbours are other containers, such as that of the proxies.
+   */
+  Stream<InetSocketAddress> undeclaredServers(NodeSockets sender) {
     return sender
         .servers()
-        .filter(server -> mayBeUnknownPort(server, receiver) && nodeAt(server).isEmpty())
-        .filter(server -> !sender.others().neighbours().contains(server.getHostString()))
-        .findFirst();
+        .filter(server -> !isProxyPort.test(server.getPort()) && nodeAt(server).isEmpty())
+        .filter(server -> !sender.others().neighbours().contains(server.getHostString()));
   }
 
   /**

@@ -31,6 +31,10 @@ public final class SocketWatch implements AutoCloseable {
   private final Strays strays;
   private final TestCalls calls;
   private final Map<Link, Tally> tallies = new HashMap<>();
+
+  /** The number of samples in which a node was connected to a server outside the trial. */
+  private final Map<Link, Integer> undeclared = new HashMap<>();
+
   private final Set<Connection> closedBefore = new HashSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread = new Thread(this::watch, "ordeal-sockets");
@@ -132,6 +136,15 @@ public final class SocketWatch implements AutoCloseable {
     direct.forEach(
         (connection, link) -> tally(link).directPorts.add(connection.server().getPort()));
     strays.add(sample);
+    sample
+        .nodes()
+        .forEach(
+            (name, node) ->
+                sample
+                    .undeclaredServers(node)
+                    .map(SocketSample::text)
+                    .distinct()
+                    .forEach(server -> undeclared.merge(new Link(name, server), 1, Integer::sum)));
     var counters = sample.local().datagramCounters();
     boolean hasDatagrams = samples > 1 && !counters.equals(datagramCounters);
     datagramCounters = counters;
@@ -178,6 +191,18 @@ public final class SocketWatch implements AutoCloseable {
                       tally.sideChannel(samples)));
             });
     return uses;
+  }
+
+  /** Returns a server outside the trial for each node that used one for most of the run. */
+  public Map<String, String> undeclared() {
+    var servers = new HashMap<String, String>();
+    undeclared.forEach(
+        (link, count) -> {
+          if (2 * count >= samples) {
+            servers.put(link.from(), link.to());
+          }
+        });
+    return servers;
   }
 
   @Override

@@ -15,11 +15,17 @@ import java.util.TreeMap;
  *
  * @param services the services except jobs; empty unless the cluster is a stack
  * @param uses the links that are proxies
+ * @param undeclared for each node that has one, a server outside the trial to which it was
+ *     connected for most of the run
  * @param silenced the requests that waited on silenced connections when the final phase ended
  * @param mayMissBypass whether a backend without proxies reports that it cannot see all connections
  */
 public record LinkFacts(
-    List<Service> services, List<LinkUse> uses, List<Silenced> silenced, boolean mayMissBypass) {
+    List<Service> services,
+    List<LinkUse> uses,
+    Map<String, String> undeclared,
+    List<Silenced> silenced,
+    boolean mayMissBypass) {
   /** The subject that stands for the links of the clients. */
   public static final String CLIENTS = "clients";
 
@@ -27,7 +33,8 @@ public record LinkFacts(
   public static final String NODES = "nodes";
 
   /** The facts of a run whose links were not measured. */
-  public static final LinkFacts NONE = new LinkFacts(List.of(), List.of(), List.of(), false);
+  public static final LinkFacts NONE =
+      new LinkFacts(List.of(), List.of(), Map.of(), List.of(), false);
 
   private static final String KEY = "links";
 
@@ -84,6 +91,7 @@ public record LinkFacts(
                 new LinkFacts(
                     fields.each("services", Service::of),
                     fields.each("uses", LinkUse::of),
+                    PlainFields.of(fields.map().get("undeclared")).texts(),
                     fields.each("silenced", Silenced::of),
                     fields.flag("may-miss-bypass")));
   }
@@ -93,6 +101,7 @@ public record LinkFacts(
     var plain = new LinkedHashMap<String, Object>();
     plain.put("services", services.stream().map(Service::plain).toList());
     plain.put("uses", uses.stream().map(LinkUse::plain).toList());
+    plain.put("undeclared", new TreeMap<>(undeclared));
     plain.put("silenced", silenced.stream().map(Silenced::plain).toList());
     plain.put("may-miss-bypass", mayMissBypass);
     return recorded.with(KEY, plain);

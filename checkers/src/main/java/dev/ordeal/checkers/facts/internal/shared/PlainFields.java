@@ -3,6 +3,7 @@ package dev.ordeal.checkers.facts.internal.shared;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,5 +38,12 @@ public record PlainFields(Map<?, ?> map) {
 
   private List<?> list(String key) {
     return map.get(key) instanceof List<?> list ? list : List.of();
+  }
+
+  /** Returns all fields as text. */
+  Map<String, String> texts() {
+    var all = new TreeMap<String, String>();
+    map.forEach((key, value) -> all.put(String.valueOf(key), String.valueOf(value)));
+    return all;
   }
 }

@@ -102,6 +102,7 @@ final class LinkAudit implements AutoCloseable {
             watch.isPresent()
                 ? watch.get().finish()
                 : traffic.map(LinkAudit::uses).orElse(List.of()),
+            watch.map(SocketWatch::undeclared).orElse(Map.of()),
             traffic.isPresent() ? silenced(traffic.get()) : List.of(),
             watch.isEmpty() && traffic.filter(Traffic::mayMissBypass).isPresent())
         .addedTo(facts);
