@@ -123,7 +123,7 @@ final class Points
   }
 
   void audit(String number) {
-    if (children.recur()) {
+    if (children.haveRunRepeatedly()) {
       link.send(Protocol.SAW, Protocol.Scope.CHILDREN, "", Protocol.Sight.NAMELESS);
     }
     DataFolder data = folder;

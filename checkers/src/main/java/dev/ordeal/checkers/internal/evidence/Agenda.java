@@ -51,7 +51,7 @@ record Agenda(String service, List<String> exempt, List<String> faults, List<Str
   }
 
   /** Returns whether the plan of a fault later restarted its service, which may hide the damage. */
-  static boolean isUndone(AppliedFault fault, List<Agenda> agendas, FaultTimeline timeline) {
+  static boolean precedesRestart(AppliedFault fault, List<Agenda> agendas, FaultTimeline timeline) {
     return agendas.stream()
         .filter(agenda -> isAmong(fault, agenda.faults))
         .anyMatch(

@@ -189,7 +189,7 @@ public final class LinkRule {
         .removeIf(
             group ->
                 group.stream().allMatch(this::isReportedByKind)
-                    || (!isUnused && group.stream().anyMatch(this::hasLastingEffect)));
+                    || (!isUnused && group.stream().anyMatch(this::isConfirmedAfterLastRestart)));
     if (groups.isEmpty()) {
       return Optional.empty();
     }
@@ -199,16 +199,13 @@ public final class LinkRule {
         isUnused
             ? "It carried no traffic: is its address in use?"
             : "Last observation: " + last.probe().observation();
+    boolean wasConfirmedEarlier =
+        groups.values().stream().flatMap(List::stream).anyMatch(AppliedFault::isConfirmed);
     String text =
         "Never confirmed on %s%s: %s. %s"
             .formatted(
                 LinkFacts.name(subject.name),
-                !isUnused
-                        && groups.values().stream()
-                            .flatMap(List::stream)
-                            .anyMatch(AppliedFault::isConfirmed)
-                    ? " after the last restart"
-                    : "",
+                !isUnused && wasConfirmedEarlier ? " after the last restart" : "",
                 Agenda.listed(List.copyOf(groups.keySet())),
                 FaultNotes.sentence(why));
     // An exploration must test each declared link, but may select any other just once and in vain.
@@ -218,8 +215,8 @@ public final class LinkRule {
             : Gap.of(Cause.FAULT_UNCONFIRMED, last.kind(), text));
   }
 
-  private boolean hasLastingEffect(AppliedFault fault) {
-    return fault.isConfirmed() && !Agenda.isUndone(fault, agendas, timeline);
+  private boolean isConfirmedAfterLastRestart(AppliedFault fault) {
+    return fault.isConfirmed() && !Agenda.precedesRestart(fault, agendas, timeline);
   }
 
   /** Returns whether a fault's links join just two services, or two nodes outside a stack. */

@@ -81,12 +81,7 @@ record LinkWiring(LinkFacts links, long successes) {
    * the proxies carried a request for each successful operation.
    */
   private Optional<Gap> unmeasured(String subject, List<LinkUse> callers) {
-    long requests =
-        links.uses().stream()
-            .filter(use -> use.from().equals(LinkFacts.CLIENTS))
-            .mapToLong(LinkUse::requests)
-            .sum();
-    if (subject.equals(LinkFacts.CLIENTS) && requests >= successes) {
+    if (subject.equals(LinkFacts.CLIENTS) && clientRequests() >= successes) {
       return Optional.empty();
     }
     String text = "Some direct connections could have bypassed %s unnoticed: %s.";
@@ -98,6 +93,13 @@ record LinkWiring(LinkFacts links, long successes) {
             why ->
                 Gap.of(
                     Cause.LINK_UNMEASURED, subject, text.formatted(LinkFacts.name(subject), why)));
+  }
+
+  private long clientRequests() {
+    return links.uses().stream()
+        .filter(use -> use.from().equals(LinkFacts.CLIENTS))
+        .mapToLong(LinkUse::requests)
+        .sum();
   }
 
   private Optional<String> blindness(

@@ -63,7 +63,7 @@ final class SafepointStall {
       var stall = new SafepointStall(jvm);
       try {
         stall.begin();
-      } catch (IOException | RuntimeException failure) {
+      } catch (RuntimeException failure) {
         stall.release();
         throw failure;
       }
@@ -73,7 +73,7 @@ final class SafepointStall {
     }
   }
 
-  private void begin() throws IOException {
+  private void begin() {
     // The JVM must open the pipe while it has room, or it could not respond to the command.
     select(log, "vmoperation=debug,safepoint=info output_options=filecount=0");
     select(fifo, "vmoperation=debug");
