@@ -1,5 +1,6 @@
 package dev.ordeal.harness.client;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -10,13 +11,7 @@ import java.util.concurrent.TimeoutException;
 
 /** A dedicated thread that executes the calls of one client. */
 final class OwnThread {
-  private final ExecutorService thread = Executors.newSingleThreadExecutor(OwnThread::daemon);
-
-  private static Thread daemon(Runnable work) {
-    var thread = new Thread(work, "ordeal-client");
-    thread.setDaemon(true);
-    return thread;
-  }
+  private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("ordeal-client"));
 
   /**
    * Executes a call and returns its result. An interrupt of the caller is forwarded to the call.

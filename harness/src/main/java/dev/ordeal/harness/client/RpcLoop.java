@@ -1,5 +1,6 @@
 package dev.ordeal.harness.client;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -28,9 +29,9 @@ final class RpcLoop {
     } catch (IOException failure) {
       throw new UncheckedIOException("cannot open a selector for client connections", failure);
     }
-    timer = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "ordeal-rpc-timer"));
+    timer = new ScheduledThreadPoolExecutor(1, Daemons.named("ordeal-rpc-timer"));
     timer.setRemoveOnCancelPolicy(true);
-    daemon(this::run, "ordeal-rpc").start();
+    Daemons.start("ordeal-rpc", this::run);
   }
 
   private static final class Holder {
@@ -40,12 +41,6 @@ final class RpcLoop {
   /** Returns the shared loop, and starts it on first use. */
   static RpcLoop shared() {
     return Holder.SHARED;
-  }
-
-  private static Thread daemon(Runnable task, String name) {
-    var thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
   }
 
   ScheduledThreadPoolExecutor timer() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.client;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.history.Op;
 import java.io.IOException;
@@ -84,9 +85,7 @@ final class TimedClient implements Client {
     }
     try {
       if (open != null && hangs) {
-        var closing = new Thread(() -> closeHanging(open), "ordeal-close");
-        closing.setDaemon(true);
-        closing.start();
+        Daemons.start("ordeal-close", () -> closeHanging(open));
       } else if (open != null) {
         closeInTime(open);
       }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,19 +27,14 @@ public final class InParallel {
   private static <T> CompletableFuture<Boolean> begin(
       String what, T thing, Consumer<? super T> work) {
     var done = new CompletableFuture<Boolean>();
-    var thread =
-        new Thread(
-            () -> {
+    Daemons.start("ordeal-" + what.replace(' ', '-'), () -> {
               try {
                 work.accept(thing);
                 done.complete(true);
               } catch (RuntimeException | Error failure) {
                 done.completeExceptionally(failure);
               }
-            },
-            "ordeal-" + what.replace(' ', '-'));
-    thread.setDaemon(true);
-    thread.start();
+            });
     return done;
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.interpreter;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.internal.OwnTime;
 import dev.ordeal.history.Op;
@@ -120,8 +121,7 @@ final class VirtualPace implements Pace {
 
   @Override
   public Optional<String> close(Collection<Actor> actors, Collection<Call> open, Duration bound) {
-    var closing = new Thread(() -> actors.forEach(Actor::close), "ordeal-close-clients");
-    closing.setDaemon(true);
+    var closing = Daemons.thread("ordeal-close-clients", () -> actors.forEach(Actor::close));
     closing.start();
     var spent = new OwnTime(closing, bound);
     while (closing.isAlive() && spent.look() < bound.toNanos()) {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.interpreter;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Queue;
@@ -84,12 +85,8 @@ final class Workers {
   }
 
   private final class Worker implements Runnable {
-    private final Thread thread = new Thread(this, "ordeal-worker-" + (all.size() + 1));
+    private final Thread thread = Daemons.thread("ordeal-worker-" + (all.size() + 1), this);
     private volatile boolean awake;
-
-    Worker() {
-      thread.setDaemon(true);
-    }
 
     @Override
     public void run() {

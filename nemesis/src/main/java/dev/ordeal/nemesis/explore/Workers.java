@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.explore;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.HarnessFailure;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.TrialAccess;
@@ -135,9 +136,7 @@ final class Workers {
             done.countDown();
           }
         };
-    var thread = new Thread(guarded, "ordeal-exploration");
-    thread.setDaemon(true);
-    return thread;
+    return Daemons.thread("ordeal-exploration", guarded);
   }
 
   private void look(CountDownLatch done) {

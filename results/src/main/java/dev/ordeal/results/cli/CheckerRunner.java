@@ -1,5 +1,6 @@
 package dev.ordeal.results.cli;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Gap;
@@ -49,9 +50,7 @@ final class CheckerRunner {
   static Verdict by(Checker checker, History history, Duration within, Duration grace) {
     Deadline deadline = Deadlines.in(within);
     var check = new FutureTask<Verdict>(() -> returned(deadline.judge(checker, history)));
-    var thread = new Thread(check, "ordeal-checker");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("ordeal-checker", check);
     try {
       return check.get(within.plus(grace).toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {

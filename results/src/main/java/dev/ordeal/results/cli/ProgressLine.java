@@ -1,5 +1,6 @@
 package dev.ordeal.results.cli;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.Console;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -29,9 +30,7 @@ final class ProgressLine implements AutoCloseable {
   /** Returns a line that appears after a second, if the output is a terminal. */
   static ProgressLine onTerminal(PrintWriter out) {
     var line = new ProgressLine(out);
-    var thread = new Thread(line::repeat, "ordeal-progress");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("ordeal-progress", line::repeat);
     return line;
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.jdbc;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.interpreter.ClientContractException;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * it.
  */
 final class Session implements Client {
-  private static final ExecutorService THREADS = Executors.newCachedThreadPool(Session::daemon);
+  private static final ExecutorService THREADS = Executors.newCachedThreadPool(Daemons.named("ordeal-jdbc"));
 
   /** The implementation of an operation, and whether it is a single autocommit statement. */
   record Work(Transaction transaction, boolean isAutocommit) {}
@@ -41,12 +42,6 @@ final class Session implements Client {
     this.node = node;
     this.settings = settings;
     this.works = works;
-  }
-
-  private static Thread daemon(Runnable task) {
-    var thread = new Thread(task, "ordeal-jdbc");
-    thread.setDaemon(true);
-    return thread;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.client.http;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import java.net.http.HttpClient;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -39,8 +40,6 @@ final class SharedHttpClient {
   }
 
   private static Thread daemon(Runnable task) {
-    var thread = new Thread(task, "ordeal-http-" + THREADS.incrementAndGet());
-    thread.setDaemon(true);
-    return thread;
+    return Daemons.thread("ordeal-http-" + THREADS.incrementAndGet(), task);
   }
 }

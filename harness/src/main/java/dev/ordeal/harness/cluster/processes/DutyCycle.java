@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.processes;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.Waiting;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -27,8 +28,7 @@ final class DutyCycle implements AutoCloseable {
   DutyCycle(NodeProcess process, String name, double share) {
     this.process = process;
     this.runNanos = (long) (share * PERIOD.toNanos());
-    thread = new Thread(this::cycle, "ordeal-starve-" + name);
-    thread.setDaemon(true);
+    thread = Daemons.thread("ordeal-starve-" + name, this::cycle);
     thread.start();
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.processes;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
@@ -34,9 +35,7 @@ final class NamespaceKeeper implements AutoCloseable {
     OrphanSweep.mark(environment);
     process = builder.start();
     shell = new Shell("the shell in the network namespace of " + name, process.getOutputStream());
-    var reader = new Thread(this::read, "ordeal-namespace-" + name);
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.start("ordeal-namespace-" + name, this::read);
   }
 
   private void read() {

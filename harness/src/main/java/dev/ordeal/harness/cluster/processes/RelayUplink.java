@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.processes;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.relay.PortMirror;
 import dev.ordeal.harness.internal.sockets.TcpSocket;
@@ -46,11 +47,7 @@ final class RelayUplink implements Uplink {
   private final Map<String, NamespaceKeeper> nodes = new ConcurrentHashMap<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            var thread = new Thread(task, "ordeal-relay-ports");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Daemons.named("ordeal-relay-ports"));
   private volatile @Nullable PortMirror mirror;
   private @Nullable ServerSocket reservation;
 

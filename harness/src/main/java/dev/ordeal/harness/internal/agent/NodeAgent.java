@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.agent;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.agent.Link;
 import dev.ordeal.agent.Protocol;
 import java.io.IOException;
@@ -43,9 +44,7 @@ final class NodeAgent {
   }
 
   private void start(Runnable work) {
-    var thread = new Thread(work, "ordeal-agent-of-" + name);
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("ordeal-agent-of-" + name, work);
   }
 
   private void accept() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.diagnosis;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.Waiting;
@@ -161,9 +162,7 @@ public final class Diagnostics implements AutoCloseable {
               }
               return true;
             });
-    var thread = new Thread(task, "ordeal-threads-" + node);
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("ordeal-threads-" + node, task);
     return task;
   }
 

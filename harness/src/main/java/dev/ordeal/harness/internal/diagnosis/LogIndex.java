@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.diagnosis;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.results.internal.shared.DiagnosisFiles;
 import java.io.IOException;
@@ -49,9 +50,7 @@ final class LogIndex {
   static LogIndex start(Path directory, List<String> nodes) {
     var index = new LogIndex(directory);
     nodes.forEach(node -> index.logs.put(node, new Growth(directory.resolve(node + ".log"))));
-    var thread = new Thread(index::run, "ordeal-log-index");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("ordeal-log-index", index::run);
     return index;
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.disks;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.disks.fuse.FuseMain;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
@@ -137,8 +138,7 @@ final class FuseMount implements AutoCloseable {
     environment.put("LC_ALL", "C.UTF-8");
     var process = builder.start();
     process.getOutputStream().close();
-    complaints = new Thread(() -> collect(process), "disks-complaints");
-    complaints.setDaemon(true);
+    complaints = Daemons.thread("disks-complaints", () -> collect(process));
     complaints.start();
     return process;
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -23,8 +24,7 @@ final class LogFollower implements AutoCloseable {
     this.file = file;
     this.told = told;
     this.lines = LogLines.fromNowOn(file);
-    this.thread = new Thread(this::run, "ordeal-log-" + name);
-    thread.setDaemon(true);
+    this.thread = Daemons.thread("ordeal-log-" + name, this::run);
   }
 
   void start() {

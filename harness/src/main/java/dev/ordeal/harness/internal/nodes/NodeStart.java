@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.nodes.StartFailure.Kind;
@@ -62,9 +63,7 @@ final class NodeStart {
   }
 
   void begin() {
-    var thread = new Thread(this::run, "ordeal-start-" + node.name());
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("ordeal-start-" + node.name(), this::run);
   }
 
   Node node() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.Waiting;
 import java.util.concurrent.CompletableFuture;
@@ -42,8 +43,7 @@ public final class ReadyQuestion {
    */
   public boolean saysYes(long deadline, BooleanSupplier isMoot) {
     var said = new CompletableFuture<Boolean>();
-    var thread = new Thread(() -> said.complete(ask()), "ordeal-ready-" + node.name());
-    thread.setDaemon(true);
+    var thread = Daemons.thread("ordeal-ready-" + node.name(), () -> said.complete(ask()));
     thread.start();
     try {
       do {

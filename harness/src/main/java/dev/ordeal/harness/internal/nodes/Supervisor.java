@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.nodes;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.LastWords;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
@@ -241,9 +242,7 @@ public final class Supervisor implements Supervision {
    */
   public void restartOnExit() {
     if (nodes.get().stream().map(launchers).anyMatch(Launcher::restartsOnExit)) {
-      var thread = new Thread(this::watchExits, "ordeal-restarts");
-      thread.setDaemon(true);
-      thread.start();
+      Daemons.start("ordeal-restarts", this::watchExits);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.sockets;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.checkers.facts.internal.shared.LinkUse;
 import dev.ordeal.checkers.facts.internal.shared.StrayTraffic;
 import dev.ordeal.harness.cluster.Grudge.Link;
@@ -37,7 +38,7 @@ public final class SocketWatch implements AutoCloseable {
 
   private final Set<Connection> closedBefore = new HashSet<>();
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread = new Thread(this::watch, "ordeal-sockets");
+  private final Thread thread = Daemons.thread("ordeal-sockets", this::watch);
   private List<String> datagramCounters = List.of();
   private int samples;
 
@@ -81,7 +82,6 @@ public final class SocketWatch implements AutoCloseable {
   public static SocketWatch start(ProxiedLinks links, Set<String> linkFaults) {
     var watch = new SocketWatch(links, linkFaults);
     watch.sample();
-    watch.thread.setDaemon(true);
     watch.thread.start();
     return watch;
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.injection;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,8 +26,7 @@ public final class Attempts {
     var tried = new CountDownLatch(steps.size());
     var threads = new ArrayList<Thread>();
     for (Undo.Step step : steps) {
-      var thread = new Thread(() -> insist(step, tried), "ordeal-final-heal");
-      thread.setDaemon(true);
+      var thread = Daemons.thread("ordeal-final-heal", () -> insist(step, tried));
       thread.start();
       threads.add(thread);
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.time;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
 import java.time.Duration;
@@ -50,9 +51,7 @@ public final class BackgroundTask {
       schedule(time.get(), first);
       return;
     }
-    var thread = new Thread(() -> march(first), "ordeal-" + name);
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("ordeal-" + name, () -> march(first));
   }
 
   private void schedule(VirtualTime time, Duration delay) {

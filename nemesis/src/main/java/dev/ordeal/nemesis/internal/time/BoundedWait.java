@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.internal.time;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.VirtualTime;
 import java.time.Duration;
@@ -25,9 +26,7 @@ public final class BoundedWait {
       return;
     }
     var running = new FutureTask<>(task, true);
-    var thread = new Thread(running, "ordeal-" + name);
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("ordeal-" + name, running);
     try {
       running.get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {

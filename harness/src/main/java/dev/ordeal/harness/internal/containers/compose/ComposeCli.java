@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.containers.compose;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.ordeal.harness.cluster.SetupFailure;
@@ -112,9 +113,7 @@ public record ComposeCli(List<Path> files, Map<String, String> environment) {
           }
         },
         task -> {
-          var thread = new Thread(task, "ordeal-compose");
-          thread.setDaemon(true);
-          thread.start();
+          Daemons.start("ordeal-compose", task);
         });
   }
 

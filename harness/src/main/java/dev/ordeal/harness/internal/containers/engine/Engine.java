@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.containers.engine;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.harness.cluster.SetupFailure;
@@ -53,11 +54,7 @@ public final class Engine {
   private volatile @Nullable String lost;
   private final ExecutorService callers =
       Executors.newCachedThreadPool(
-          task -> {
-            var thread = new Thread(task, "ordeal-engine");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Daemons.named("ordeal-engine"));
 
   public Engine(DockerClient client, EngineApi api, String host) {
     this(client, api, host, false);

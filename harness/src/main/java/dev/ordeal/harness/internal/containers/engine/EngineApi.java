@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.containers.engine;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import com.github.dockerjava.transport.SSLConfig;
@@ -77,18 +78,13 @@ public record EngineApi(URI host, @Nullable SSLConfig tls) {
             .sslConfig(tls)
             .connectionTimeout(patience)
             .build()) {
-      var thread =
-          new Thread(
-              () -> {
+      Daemons.start("ordeal-engine-api", () -> {
                 try (var response = transport.execute(request)) {
                   answer.complete(read(response));
                 } catch (IOException | RuntimeException failure) {
                   answer.completeExceptionally(failure);
                 }
-              },
-              "ordeal-engine-api");
-      thread.setDaemon(true);
-      thread.start();
+              });
       return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException interrupt) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.containers.engine;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import com.github.dockerjava.api.async.ResultCallback;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -75,19 +76,14 @@ public final class Transfer {
 
   /** Performs the transfer with a blocking call, in another thread. */
   void run(Runnable call) {
-    var thread =
-        new Thread(
-            () -> {
+    Daemons.start("ordeal-transfer", () -> {
               try {
                 call.run();
                 finish();
               } catch (RuntimeException failure) {
                 fail(failure);
               }
-            },
-            "ordeal-transfer");
-    thread.setDaemon(true);
-    thread.start();
+            });
   }
 
   private void finish() {

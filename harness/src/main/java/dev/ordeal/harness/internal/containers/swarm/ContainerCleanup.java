@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.containers.swarm;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.exception.ConflictException;
@@ -191,8 +192,7 @@ public final class ContainerCleanup implements Cleanup {
     var threads = new ArrayList<Thread>();
     for (String id : ids) {
       var thread =
-          new Thread(
-              () ->
+          Daemons.thread("ordeal-remove", () ->
                   quietly(
                       () ->
                           engine
@@ -200,9 +200,7 @@ public final class ContainerCleanup implements Cleanup {
                               .removeContainerCmd(id)
                               .withForce(true)
                               .withRemoveVolumes(true)
-                              .exec()),
-              "ordeal-remove");
-      thread.setDaemon(true);
+                              .exec()));
       thread.start();
       threads.add(thread);
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.containers.swarm;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.Machines;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,9 +31,7 @@ final class MachineWatch implements AutoCloseable {
   MachineWatch(Collection<Machine> machines) {
     this.machines = List.copyOf(machines);
     for (Machine machine : machines) {
-      var thread = new Thread(() -> watch(machine), "ordeal-watch-" + machine.name());
-      thread.setDaemon(true);
-      thread.start();
+      Daemons.start("ordeal-watch-" + machine.name(), () -> watch(machine));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.OwnTime;
 import java.time.Duration;
 import java.util.Arrays;
@@ -86,8 +87,7 @@ public final class Bounded {
   }
 
   static Thread start(Runnable task) {
-    var thread = new Thread(task, "ordeal-bounded");
-    thread.setDaemon(true);
+    var thread = Daemons.thread("ordeal-bounded", task);
     thread.start();
     return thread;
   }

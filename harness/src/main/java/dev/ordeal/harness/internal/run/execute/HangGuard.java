@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.OwnTime;
 import dev.ordeal.harness.interpreter.Progress;
 import java.time.Duration;
@@ -20,7 +21,7 @@ final class HangGuard implements AutoCloseable {
   private final Duration timeout;
   private final Supplier<Progress> progress;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread = new Thread(this::watch, "ordeal-hang-guard");
+  private final Thread thread = Daemons.thread("ordeal-hang-guard", this::watch);
   private volatile boolean resting;
   private volatile @Nullable String found;
 
@@ -36,7 +37,6 @@ final class HangGuard implements AutoCloseable {
   }
 
   void start() {
-    thread.setDaemon(true);
     thread.start();
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.interpreter.Progress;
 import java.io.Console;
@@ -23,7 +24,7 @@ final class ProgressLine implements AutoCloseable {
   private final PrintStream out;
   private final boolean terminal;
   private final Duration period;
-  private final Thread printer = new Thread(this::print, "ordeal-progress");
+  private final Thread printer = Daemons.thread("ordeal-progress", this::print);
 
   ProgressLine(
       String trial,
@@ -38,7 +39,6 @@ final class ProgressLine implements AutoCloseable {
     this.out = out;
     this.terminal = terminal;
     this.period = period;
-    printer.setDaemon(true);
   }
 
   /** Creates a progress line on standard output. */
