@@ -3,6 +3,7 @@ package dev.ordeal.harness;
 import dev.ordeal.harness.Determinism.TrialFactory;
 import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.harness.internal.classpath.ClassPathWords;
+import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.classpath.ProgramClassPath;
 import java.io.IOException;
 import java.io.NotSerializableException;
@@ -79,7 +80,7 @@ final class SecondJvm {
 
   private static List<String> command(TrialFactory factory, Path folder) {
     var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(HelperJvm.JAVA);
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(INHERITED.asMatchPredicate())
         .forEach(command::add);

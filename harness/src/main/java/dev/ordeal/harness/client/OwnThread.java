@@ -11,7 +11,8 @@ import java.util.concurrent.TimeoutException;
 
 /** A dedicated thread that executes the calls of one client. */
 final class OwnThread {
-  private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("ordeal-client"));
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(Daemons.named("ordeal-client"));
 
   /**
    * Executes a call and returns its result. An interrupt of the caller is forwarded to the call.

@@ -27,14 +27,16 @@ public final class InParallel {
   private static <T> CompletableFuture<Boolean> begin(
       String what, T thing, Consumer<? super T> work) {
     var done = new CompletableFuture<Boolean>();
-    Daemons.start("ordeal-" + what.replace(' ', '-'), () -> {
-              try {
-                work.accept(thing);
-                done.complete(true);
-              } catch (RuntimeException | Error failure) {
-                done.completeExceptionally(failure);
-              }
-            });
+    Daemons.start(
+        "ordeal-" + what.replace(' ', '-'),
+        () -> {
+          try {
+            work.accept(thing);
+            done.complete(true);
+          } catch (RuntimeException | Error failure) {
+            done.completeExceptionally(failure);
+          }
+        });
     return done;
   }
 }

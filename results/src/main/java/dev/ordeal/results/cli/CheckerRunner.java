@@ -1,12 +1,12 @@
 package dev.ordeal.results.cli;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.results.Deadlines;
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.results.run.BrokenChecker;
 import java.time.Duration;
 import java.util.Objects;

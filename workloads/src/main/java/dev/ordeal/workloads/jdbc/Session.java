@@ -1,10 +1,10 @@
 package dev.ordeal.workloads.jdbc;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.interpreter.ClientContractException;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * it.
  */
 final class Session implements Client {
-  private static final ExecutorService THREADS = Executors.newCachedThreadPool(Daemons.named("ordeal-jdbc"));
+  private static final ExecutorService THREADS =
+      Executors.newCachedThreadPool(Daemons.named("ordeal-jdbc"));
 
   /** The implementation of an operation, and whether it is a single autocommit statement. */
   record Work(Transaction transaction, boolean isAutocommit) {}

@@ -6,6 +6,7 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.classpath.ClassPathWords;
+import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
 import java.io.IOException;
@@ -84,7 +85,7 @@ record ClassArchiveTraining(JavaCommand command, ClassArchive wanted, Example li
 
   private void train(NodePlace place, Path archive) throws IOException {
     var program = new ArrayList<String>();
-    program.add(JavaCommand.java().toString());
+    program.add(HelperJvm.JAVA);
     program.addAll(command.flags());
     program.add("-XX:ArchiveClassesAtExit=" + archive);
     program.addAll(ClassPathWords.of(wanted.classPath()));

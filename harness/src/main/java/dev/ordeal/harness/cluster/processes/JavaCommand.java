@@ -4,9 +4,9 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.classpath.ClassPathEntries;
 import dev.ordeal.harness.internal.classpath.ClassPathWords;
+import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.classpath.ProgramClassPath;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,15 +38,6 @@ public record JavaCommand(
     Function<? super NodePlace, ? extends List<String>> arguments,
     boolean archived)
     implements Function<NodePlace, List<String>> {
-  private static final List<String> QUICK =
-      List.of(
-          "-Xmx64m",
-          "-Xss512k",
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          "-Xshare:auto",
-          "-XX:-UsePerfData");
-
   /** Creates a Java command line. The list of JVM flags is copied. */
   public JavaCommand {
     flags = List.copyOf(flags);
@@ -67,7 +58,7 @@ public record JavaCommand(
 
   private static JavaCommand of(String mainClass, @Nullable ClassLoader loader) {
     var classPath = ProgramClassPath.of(mainClass, loader);
-    return new JavaCommand(mainClass, classPath, QUICK, place -> List.of(), true);
+    return new JavaCommand(mainClass, classPath, HelperJvm.SMALL, place -> List.of(), true);
   }
 
   /**
@@ -141,7 +132,7 @@ public record JavaCommand(
     var example = new ClassArchiveTraining.Example(place, environment);
     var archive = archived ? ClassArchive.of(this, example) : Optional.<ClassArchive>empty();
     var command = new ArrayList<String>();
-    command.add(java().toString());
+    command.add(HelperJvm.JAVA);
     command.addAll(flags);
     archive.ifPresent(made -> command.add("-XX:SharedArchiveFile=" + made.file()));
     command.addAll(words(archive.map(ClassArchive::classPath).orElseGet(this::absolute)));
@@ -161,9 +152,5 @@ public record JavaCommand(
   /** Returns the class path with absolute entries, because a node runs in its data folder. */
   private String absolute() {
     return ClassPathEntries.join(ClassPathEntries.of(classPath));
-  }
-
-  static Path java() {
-    return Path.of(System.getProperty("java.home"), "bin", "java");
   }
 }

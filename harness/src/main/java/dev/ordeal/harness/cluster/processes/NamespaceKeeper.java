@@ -1,9 +1,9 @@
 package dev.ordeal.harness.cluster.processes;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

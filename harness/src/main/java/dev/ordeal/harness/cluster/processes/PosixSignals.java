@@ -1,7 +1,7 @@
 package dev.ordeal.harness.cluster.processes;
 
 import dev.ordeal.harness.cluster.Processes.Deed;
-import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -36,10 +36,10 @@ final class PosixSignals {
     var kill = new StringBuilder("kill -").append(signal);
     pids.forEach(pid -> kill.append(' ').append(pid));
     var said = run(List.of(SHELL, "-c", kill.toString()));
-    if (said.exitCode != 0) {
+    if (!said.isSuccess()) {
       var left = pids.stream().filter(pid -> ProcessHandle.of(pid).isPresent()).toList();
       if (left.size() == pids.size()) {
-        throw new IllegalStateException("'" + kill + "' failed: " + said.text);
+        throw new IllegalStateException("'" + kill + "' failed: " + said.text());
       }
       if (!left.isEmpty()) {
         send(signal, left);
@@ -69,7 +69,7 @@ final class PosixSignals {
     }
     var tasks = Proc.LOCAL.of(pid).resolve("task");
     if (!Files.isDirectory(tasks)) {
-      return run(List.of("ps", "-o", "state=", "-p", Long.toString(pid))).text.matches("[TZ].*|");
+      return run(List.of("ps", "-o", "state=", "-p", Long.toString(pid))).text().matches("[TZ].*|");
     }
     try (Stream<Path> threads = Files.list(tasks)) {
       return threads.allMatch(PosixSignals::stopped);
@@ -91,19 +91,11 @@ final class PosixSignals {
     }
   }
 
-  /** The exit code and output of a helper command. */
-  private record Said(int exitCode, String text) {}
-
-  private static Said run(List<String> command) {
+  private static Command.Result run(List<String> command) {
     try {
-      var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      process.getOutputStream().close();
-      var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (!Waiting.uninterruptibly(TimeUnit.SECONDS.toNanos(BOUND_SECONDS), process::waitFor)) {
-        process.destroyForcibly();
-        throw new IllegalStateException(command + " did not finish within " + BOUND_SECONDS + " s");
-      }
-      return new Said(process.exitValue(), text.strip());
+      return Command.run(Duration.ofSeconds(BOUND_SECONDS), command);
+    } catch (Command.TimedOut late) {
+      throw new IllegalStateException(late.getMessage(), late);
     } catch (IOException missing) {
       throw new UnsupportedOperationException(
           "pausing a process requires a POSIX shell and ps, but this machine has no "

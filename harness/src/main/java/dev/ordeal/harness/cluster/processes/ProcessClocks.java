@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.processes;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Question;
+import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.clock.AbandonedClocks;
 import dev.ordeal.harness.internal.clock.Faketime;
 import dev.ordeal.harness.internal.clock.FileClocks;
@@ -11,8 +12,8 @@ import dev.ordeal.harness.internal.clock.SharedState;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
 
 /** Controls the wall clocks of child processes with the libfaketime installed on this machine. */
 final class ProcessClocks extends FileClocks {
+  private static final Duration SHELL_TIMEOUT = Duration.ofSeconds(30);
+
   private final Function<Node, NodeProcess> processes;
   private final String label;
   private final Optional<SharedState> shared;
@@ -82,11 +85,7 @@ final class ProcessClocks extends FileClocks {
   @Override
   protected Optional<String> run(Node node, List<String> command) {
     try {
-      var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      process.getOutputStream().close();
-      try (var output = process.getInputStream()) {
-        return Optional.of(new String(output.readAllBytes(), StandardCharsets.UTF_8));
-      }
+      return Optional.of(Command.run(SHELL_TIMEOUT, command).text());
     } catch (IOException noShell) {
       return Optional.empty();
     }

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.cluster.processes;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.relay.PortMirror;
 import dev.ordeal.harness.internal.sockets.TcpSocket;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -46,8 +46,7 @@ final class RelayUplink implements Uplink {
   private final Platform platform;
   private final Map<String, NamespaceKeeper> nodes = new ConcurrentHashMap<>();
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Daemons.named("ordeal-relay-ports"));
+      Executors.newSingleThreadScheduledExecutor(Daemons.named("ordeal-relay-ports"));
   private volatile @Nullable PortMirror mirror;
   private @Nullable ServerSocket reservation;
 

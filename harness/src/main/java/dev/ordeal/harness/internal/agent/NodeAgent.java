@@ -1,8 +1,8 @@
 package dev.ordeal.harness.internal.agent;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.agent.Link;
 import dev.ordeal.agent.Protocol;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

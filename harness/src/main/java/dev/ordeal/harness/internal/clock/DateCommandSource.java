@@ -1,10 +1,10 @@
 package dev.ordeal.harness.internal.clock;
 
+import dev.ordeal.harness.internal.Command;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Reads the clock of a node that does not report it, by running {@code date} with the node's
@@ -17,7 +17,7 @@ record DateCommandSource(Map<String, String> environment, long pid) implements C
   /** The description of this source in probe results. */
   static final String WHO = "date under the same libfaketime settings";
 
-  private static final long PATIENCE_SECONDS = 5;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   @Override
   public OptionalLong nanos() {
@@ -25,19 +25,8 @@ record DateCommandSource(Map<String, String> environment, long pid) implements C
       var builder = new ProcessBuilder("date", "+%s%N");
       builder.environment().put(Faketime.SHARED_VARIABLE, Faketime.sharedWith(pid));
       builder.environment().putAll(environment);
-      builder.redirectError(ProcessBuilder.Redirect.DISCARD);
-      var process = builder.start();
-      process.getOutputStream().close();
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        return OptionalLong.empty();
-      }
-      var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return parsed(said);
-    } catch (IOException noSuchProgram) {
-      return OptionalLong.empty();
-    } catch (InterruptedException early) {
-      Thread.currentThread().interrupt();
+      return parsed(Command.run(TIMEOUT, builder).output());
+    } catch (IOException unavailable) {
       return OptionalLong.empty();
     }
   }

@@ -1,10 +1,10 @@
 package dev.ordeal.harness.internal.diagnosis;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.results.internal.shared.DiagnosisFiles;
 import dev.ordeal.results.internal.shared.Secrets;
 import dev.ordeal.results.run.Json;

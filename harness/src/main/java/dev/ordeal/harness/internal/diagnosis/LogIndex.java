@@ -1,7 +1,7 @@
 package dev.ordeal.harness.internal.diagnosis;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.results.internal.shared.DiagnosisFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,10 @@
 package dev.ordeal.harness.internal.disks;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.disks.fuse.FuseMain;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,15 +12,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,10 +127,8 @@ final class FuseMount implements AutoCloseable {
     return HexFormat.of().formatHex(bytes);
   }
 
-  private Process launch(List<String> command, String token) throws IOException {
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
+  private Process launch(ProcessBuilder builder, String token) throws IOException {
     var environment = builder.environment();
-    environment.keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
     environment.put(FuseMain.TOKEN, token);
     // Its handling of paths and system error messages must not depend on the user's locale.
     environment.put("LC_ALL", "C.UTF-8");
@@ -143,28 +139,15 @@ final class FuseMount implements AutoCloseable {
     return process;
   }
 
-  private List<String> command(int port, List<String> volumes, long capacityBytes) {
+  private ProcessBuilder command(int port, List<String> volumes, long capacityBytes) {
     long heap = HEAP_MIB + 3 * volumes.size() * capacityBytes / MIB;
-    var command = new ArrayList<>(List.of("/bin/sh", "-c", SCRIPT, "sh", mountPoint));
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xss512k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-Xms16m", "-Xmx" + heap + "m", "-Xshare:auto", "-XX:-UsePerfData"));
-    command.add("-XX:+ExitOnOutOfMemoryError");
-    command.addAll(List.of("-cp", classes(), FuseMain.class.getName()));
-    command.add(mountPoint);
-    command.add(Integer.toString(port));
-    command.add(Long.toString(capacityBytes));
-    command.addAll(volumes);
-    return command;
-  }
-
-  private static String classes() {
-    try {
-      var source = FuseMain.class.getProtectionDomain().getCodeSource();
-      return Path.of(Objects.requireNonNull(source).getLocation().toURI()).toString();
-    } catch (URISyntaxException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    var arguments =
+        new ArrayList<>(List.of(mountPoint, Integer.toString(port), Long.toString(capacityBytes)));
+    arguments.addAll(volumes);
+    return HelperJvm.alone(
+            FuseMain.class, "-Xms16m", "-Xmx" + heap + "m", "-XX:+ExitOnOutOfMemoryError")
+        .process(List.of("/bin/sh", "-c", SCRIPT, "sh", mountPoint), arguments)
+        .redirectErrorStream(true);
   }
 
   /** Sends a command to the server, waits until it is executed, and returns the result. */

@@ -1,13 +1,14 @@
 package dev.ordeal.harness.internal.disks;
 
+import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.harness.internal.reaper.Cleanup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A cleanup task that unmounts one of Ordeal's FUSE file systems, whether or not the process that
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 public final class Unmount implements Cleanup {
   static final String TYPE = "fuse.ordeal";
   private static final Path MOUNTS = Proc.LOCAL.path("self/mounts");
-  private static final int SECONDS = 10;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * Creates the cleanup task. The reaper, the companion process that cleans up after a killed test
@@ -29,10 +30,11 @@ public final class Unmount implements Cleanup {
     // Several mounts may be stacked on the same mount point.
     for (int i = 0; i < 3 && mounted(mountPoint); i++) {
       // Unmount lazily, because a node that is exiting may still have a file open.
-      var said = run(List.of("umount", "-l", mountPoint));
-      if (!said.isEmpty() && mounted(mountPoint)) {
+      var result = Command.run(TIMEOUT, List.of("umount", "-l", mountPoint));
+      if (!result.isSuccess() && mounted(mountPoint)) {
         throw new IOException(
-            "cannot unmount " + mountPoint + ": " + said + "; run umount -l " + mountPoint);
+            "cannot unmount %s: %s (exit %d); run umount -l %s"
+                .formatted(mountPoint, result.text(), result.exitCode(), mountPoint));
       }
     }
   }
@@ -57,17 +59,5 @@ public final class Unmount implements Cleanup {
         .replace(" ", "\\040")
         .replace("\t", "\\011")
         .replace("\n", "\\012");
-  }
-
-  /** Runs a command. Returns an empty string on success, and otherwise the error output. */
-  private static String run(List<String> command) throws IOException, InterruptedException {
-    var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    process.getOutputStream().close();
-    if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-      process.destroyForcibly();
-      return command + " did not finish within " + SECONDS + " s";
-    }
-    var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return process.exitValue() == 0 ? "" : said.strip() + " (exit " + process.exitValue() + ")";
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.jvm;
 
+import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.Waiting;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,16 +10,14 @@ import java.util.List;
 final class Commands {
 
   private static final Duration MOMENT = Duration.ofMillis(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private Commands() {}
 
   /** Runs a command to completion, and returns its exit code. */
   static int run(String... command) {
     try {
-      var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      process.getOutputStream().close();
-      process.getInputStream().readAllBytes();
-      return process.onExit().join().exitValue();
+      return Command.run(TIMEOUT, List.of(command)).exitCode();
     } catch (IOException missing) {
       throw new IllegalStateException(
           "cannot run the required command " + List.of(command).get(0) + ": " + missing, missing);

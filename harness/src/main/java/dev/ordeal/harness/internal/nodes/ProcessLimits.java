@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.harness.cluster.Pressure.Reading;
 import dev.ordeal.harness.cluster.Pressure.Resource;
+import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.platform.Proc;
@@ -179,11 +180,10 @@ public final class ProcessLimits {
     var text = limit == Long.MAX_VALUE ? "unlimited" : Long.toString(limit);
     var command = List.of("prlimit", "--pid", Long.toString(pid), "--" + option + "=" + text + ":");
     try {
-      var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      process.getOutputStream().close();
-      var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (!Waiting.uninterruptibly(BOUND.toNanos(), process::waitFor) || process.exitValue() != 0) {
-        throw new IllegalStateException("'" + String.join(" ", command) + "' failed: " + said);
+      var result = Command.run(BOUND, command);
+      if (!result.isSuccess()) {
+        throw new IllegalStateException(
+            "'" + String.join(" ", command) + "' failed: " + result.text());
       }
     } catch (IOException missing) {
       throw new IllegalStateException("cannot run prlimit: " + missing.getMessage(), missing);

@@ -1,8 +1,8 @@
 package dev.ordeal.harness.internal.nodes;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal.nodes;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.cluster.LastWords;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
@@ -10,6 +9,7 @@ import dev.ordeal.harness.internal.nodes.StartFailure.Kind;
 import dev.ordeal.harness.internal.supervision.Supervision;
 import dev.ordeal.history.internal.shared.FailedStart;
 import dev.ordeal.history.internal.shared.NodeCrash;
+import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.results.internal.shared.Secrets;
 import java.time.Duration;
 import java.time.Instant;

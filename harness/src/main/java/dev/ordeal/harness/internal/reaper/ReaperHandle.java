@@ -1,13 +1,12 @@
 package dev.ordeal.harness.internal.reaper;
 
-import dev.ordeal.harness.internal.classpath.ClassPathWords;
+import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.classpath.ProgramClassPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -105,24 +104,16 @@ public final class ReaperHandle {
    * that a signal to the test's process group does not reach it.
    */
   private static Process launch() {
-    var command = new ArrayList<String>();
-    if (Files.isExecutable(SETSID)) {
-      command.add(SETSID.toString());
-    }
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx64m", "-Xss512k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-Xshare:auto", "-XX:-UsePerfData"));
-    passedOnSettings().forEach(command::add);
     // Pass the whole class path, because a cleanup may need any library.
-    command.addAll(
-        ClassPathWords.of(
-            ProgramClassPath.withTests(Reaper.class.getName(), Reaper.class.getClassLoader())));
-    command.add(Reaper.class.getName());
-    var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
-    var environment = builder.environment();
-    environment.keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+    var classPath =
+        ProgramClassPath.withTests(Reaper.class.getName(), Reaper.class.getClassLoader());
+    var builder =
+        new HelperJvm(Reaper.class, classPath, passedOnSettings().toList())
+            .process(Files.isExecutable(SETSID) ? List.of(SETSID.toString()) : List.of(), List.of())
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    var command = builder.command();
     // The reaper removes containers, and must not start a Ryuk container of its own.
-    environment.put("TESTCONTAINERS_RYUK_DISABLED", "true");
+    builder.environment().put("TESTCONTAINERS_RYUK_DISABLED", "true");
     try {
       var process = builder.start();
       try (var answer = process.getInputStream()) {

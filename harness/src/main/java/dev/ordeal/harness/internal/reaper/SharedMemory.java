@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.reaper;
 
+import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -120,14 +120,7 @@ public final class SharedMemory implements Cleanup {
 
   private static void removeSegment(Segment segment) {
     try {
-      var ipcrm =
-          new ProcessBuilder("ipcrm", "-m", segment.id())
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      if (!Waiting.uninterruptibly(TimeUnit.SECONDS.toNanos(10), ipcrm::waitFor)) {
-        ipcrm.destroyForcibly();
-      }
+      Command.run(Duration.ofSeconds(10), List.of("ipcrm", "-m", segment.id()));
     } catch (IOException failure) {
       LOG.log(Level.WARNING, "cannot remove shared memory " + segment.id() + ": " + failure);
     }

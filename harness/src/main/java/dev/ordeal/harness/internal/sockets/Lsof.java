@@ -1,33 +1,24 @@
 package dev.ordeal.harness.internal.sockets;
 
+import dev.ordeal.harness.internal.Command;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Lists the open TCP sockets on a system without proc(5). The key of a socket is its process. */
 final class Lsof {
-  private static final long TIMEOUT_SECONDS = 10;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private Lsof() {}
 
   /** Returns no sockets if {@code lsof} is missing or fails. */
   static List<TcpSocket> sockets() {
     try {
-      var lsof =
-          new ProcessBuilder("lsof", "-nPw", "-iTCP", "-Fpn")
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-          .execute(lsof::destroyForcibly);
-      try (var output = lsof.inputReader(StandardCharsets.ISO_8859_1)) {
-        return parse(output.lines().toList());
-      }
-    } catch (IOException | UncheckedIOException failure) {
+      var result = Command.run(TIMEOUT, List.of("lsof", "-nPw", "-iTCP", "-Fpn"));
+      return parse(result.output().lines().toList());
+    } catch (IOException failure) {
       return List.of();
     }
   }

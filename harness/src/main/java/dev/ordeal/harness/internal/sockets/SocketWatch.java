@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal.sockets;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.checkers.facts.internal.shared.LinkUse;
 import dev.ordeal.checkers.facts.internal.shared.StrayTraffic;
 import dev.ordeal.harness.cluster.Grudge.Link;
@@ -8,6 +7,7 @@ import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.sockets.NodeSockets.View;
 import dev.ordeal.harness.internal.sockets.SocketSample.Connection;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

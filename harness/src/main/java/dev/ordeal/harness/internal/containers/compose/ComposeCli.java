@@ -1,21 +1,17 @@
 package dev.ordeal.harness.internal.containers.compose;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.internal.Waiting;
+import dev.ordeal.harness.internal.Command;
 import dev.ordeal.results.internal.shared.Secrets;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +24,6 @@ public record ComposeCli(List<Path> files, Map<String, String> environment) {
   private static final Duration QUICK = Duration.ofSeconds(60);
   private static final Duration BUILD = Duration.ofMinutes(30);
   private static final int TAIL_LINES = 20;
-
-  private record Result(boolean isSuccess, String output, String errors) {}
 
   /** Returns the resolved model of the files. */
   JsonObject config() {
@@ -52,7 +46,7 @@ public record ComposeCli(List<Path> files, Map<String, String> environment) {
     command.addAll(List.of(arguments));
     var result = execute(command, limit);
     if (!result.isSuccess()) {
-      var lines = (result.output() + result.errors()).strip().lines().toList();
+      var lines = result.text().lines().toList();
       throw new SetupFailure(
           "docker compose %s failed for %s: %s"
               .formatted(
@@ -79,42 +73,18 @@ public record ComposeCli(List<Path> files, Map<String, String> environment) {
             + " Service.container");
   }
 
-  private Result execute(List<String> command, Duration limit) {
+  private Command.Result execute(List<String> command, Duration limit) {
     var builder = new ProcessBuilder(command);
     builder.environment().putAll(environment);
     Secrets.remember(List.of(), environment);
-    Process process;
     try {
-      process = builder.start();
+      return Command.run(limit, builder);
+    } catch (Command.TimedOut late) {
+      throw new SetupFailure(
+          String.join(" ", command) + " did not end within " + limit.toSeconds() + " s", late);
     } catch (IOException notInstalled) {
-      return new Result(false, "", String.valueOf(notInstalled.getMessage()));
+      return new Command.Result(-1, "", String.valueOf(notInstalled.getMessage()));
     }
-    try {
-      var output = text(process.getInputStream());
-      var errors = text(process.getErrorStream());
-      if (!Waiting.uninterruptibly(limit.toNanos(), process::waitFor)) {
-        throw new SetupFailure(
-            String.join(" ", command) + " did not end within " + limit.toSeconds() + " s");
-      }
-      return new Result(process.exitValue() == 0, output.join(), errors.join());
-    } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
-    }
-  }
-
-  private static CompletableFuture<String> text(InputStream stream) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try (stream) {
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-          } catch (IOException closed) {
-            return "";
-          }
-        },
-        task -> {
-          Daemons.start("ordeal-compose", task);
-        });
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal.containers.engine;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.harness.cluster.SetupFailure;
@@ -9,6 +8,7 @@ import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.platform.Architecture;
 import dev.ordeal.harness.internal.platform.Proc;
 import dev.ordeal.results.Settings;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -53,8 +53,7 @@ public final class Engine {
   private final Set<Future<?>> underWay = ConcurrentHashMap.newKeySet();
   private volatile @Nullable String lost;
   private final ExecutorService callers =
-      Executors.newCachedThreadPool(
-          Daemons.named("ordeal-engine"));
+      Executors.newCachedThreadPool(Daemons.named("ordeal-engine"));
 
   public Engine(DockerClient client, EngineApi api, String host) {
     this(client, api, host, false);

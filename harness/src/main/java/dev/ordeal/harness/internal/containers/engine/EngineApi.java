@@ -1,12 +1,12 @@
 package dev.ordeal.harness.internal.containers.engine;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import com.github.dockerjava.transport.SSLConfig;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -78,13 +78,15 @@ public record EngineApi(URI host, @Nullable SSLConfig tls) {
             .sslConfig(tls)
             .connectionTimeout(patience)
             .build()) {
-      Daemons.start("ordeal-engine-api", () -> {
-                try (var response = transport.execute(request)) {
-                  answer.complete(read(response));
-                } catch (IOException | RuntimeException failure) {
-                  answer.completeExceptionally(failure);
-                }
-              });
+      Daemons.start(
+          "ordeal-engine-api",
+          () -> {
+            try (var response = transport.execute(request)) {
+              answer.complete(read(response));
+            } catch (IOException | RuntimeException failure) {
+              answer.completeExceptionally(failure);
+            }
+          });
       return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException interrupt) {
       Thread.currentThread().interrupt();

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.internal.containers.engine;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import com.github.dockerjava.api.async.ResultCallback;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,14 +76,16 @@ public final class Transfer {
 
   /** Performs the transfer with a blocking call, in another thread. */
   void run(Runnable call) {
-    Daemons.start("ordeal-transfer", () -> {
-              try {
-                call.run();
-                finish();
-              } catch (RuntimeException failure) {
-                fail(failure);
-              }
-            });
+    Daemons.start(
+        "ordeal-transfer",
+        () -> {
+          try {
+            call.run();
+            finish();
+          } catch (RuntimeException failure) {
+            fail(failure);
+          }
+        });
   }
 
   private void finish() {

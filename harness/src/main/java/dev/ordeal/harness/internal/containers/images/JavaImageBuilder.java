@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.containers.images;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.CacheFolder;
 import dev.ordeal.harness.internal.classpath.FolderJar;
+import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Images;
 import dev.ordeal.harness.internal.platform.Platform;
@@ -35,20 +36,13 @@ public record JavaImageBuilder(
   /** Names a dummy registry, because a mirror's prefix would be added to a name without one. */
   private static final String REPOSITORY = "localhost/ordeal/";
 
-  private static final List<String> SMALL =
-      List.of(
-          "-Xmx64m",
-          "-Xss512k",
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          "-XX:-UsePerfData",
-          "-Xshare:auto");
   private static final List<String> MODULES =
       List.of("java.base", "java.instrument", "java.logging", "jdk.unsupported");
 
   /** Returns a builder with the default modules and JVM options. */
   public static JavaImageBuilder of(List<Path> classPath) {
-    return new JavaImageBuilder(classPath, new TreeSet<>(MODULES), Optional.empty(), SMALL);
+    return new JavaImageBuilder(
+        classPath, new TreeSet<>(MODULES), Optional.empty(), HelperJvm.SMALL);
   }
 
   /** Returns the directory or jar from which a class was loaded. */

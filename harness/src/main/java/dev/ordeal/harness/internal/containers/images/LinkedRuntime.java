@@ -1,21 +1,20 @@
 package dev.ordeal.harness.internal.containers.images;
 
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.platform.Architecture;
 import dev.ordeal.harness.internal.platform.Platform;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,7 +32,7 @@ record LinkedRuntime(SortedSet<String> modules) {
   /** The first Java version whose jlink can work without the JDK's {@code jmods} folder. */
   private static final int LINKS_WITHOUT_JMODS = 24;
 
-  private static final int LINK_SECONDS = 300;
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** Matches a line of ldd such as {@code libz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x...)}. */
   private static final Pattern LIBRARY = Pattern.compile("(?m)(?:=>|^)\\s*(/\\S+)\\s+\\(0x");
@@ -147,22 +146,13 @@ record LinkedRuntime(SortedSet<String> modules) {
 
   private static String run(List<String> command) {
     try {
-      var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      process.getOutputStream().close();
-      var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (!process.waitFor(LINK_SECONDS, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw new SetupFailure(cannot(command.get(0) + " did not finish"));
+      var result = Command.run(TIMEOUT, command);
+      if (!result.isSuccess()) {
+        throw new SetupFailure(cannot(String.join(" ", command) + " failed: " + result.text()));
       }
-      if (process.exitValue() != 0) {
-        throw new SetupFailure(cannot(String.join(" ", command) + " failed: " + output.strip()));
-      }
-      return output;
+      return result.output();
     } catch (IOException failure) {
-      throw new UncheckedIOException(cannot(failure.toString()), failure);
-    } catch (InterruptedException interrupt) {
-      Thread.currentThread().interrupt();
-      throw new SetupFailure("interrupted while linking a Java runtime", interrupt);
+      throw new SetupFailure(cannot(String.valueOf(failure.getMessage())), failure);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.containers.sidecars;
 
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Images;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -99,11 +101,8 @@ public record SidecarImage(String dockerfile, SortedMap<String, Path> files) {
       throws IOException {
     var command = new ArrayList<>(List.of(host.program("ldd").orElseThrow().toString()));
     programs.values().forEach(program -> command.add(program.toString()));
-    var ldd = new ProcessBuilder(command).redirectErrorStream(true).start();
-    try (var output = ldd.getInputStream()) {
-      var text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
-      return LIBRARY.matcher(text).results().map(found -> Path.of(found.group(1))).toList();
-    }
+    var text = Command.run(Duration.ofMinutes(1), command).output();
+    return LIBRARY.matcher(text).results().map(found -> Path.of(found.group(1))).toList();
   }
 
   /** Distributions put the extensions into a folder next to libxtables. */

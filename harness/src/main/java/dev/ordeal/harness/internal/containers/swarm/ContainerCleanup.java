@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal.containers.swarm;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.exception.ConflictException;
@@ -15,6 +14,7 @@ import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.internal.reaper.Cleanup;
 import dev.ordeal.harness.internal.reaper.Ownership;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -192,7 +192,9 @@ public final class ContainerCleanup implements Cleanup {
     var threads = new ArrayList<Thread>();
     for (String id : ids) {
       var thread =
-          Daemons.thread("ordeal-remove", () ->
+          Daemons.thread(
+              "ordeal-remove",
+              () ->
                   quietly(
                       () ->
                           engine

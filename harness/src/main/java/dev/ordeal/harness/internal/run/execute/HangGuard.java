@@ -1,8 +1,8 @@
 package dev.ordeal.harness.internal.run.execute;
 
-import dev.ordeal.results.internal.shared.Daemons;
 import dev.ordeal.harness.internal.OwnTime;
 import dev.ordeal.harness.interpreter.Progress;
+import dev.ordeal.results.internal.shared.Daemons;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
