@@ -51,9 +51,11 @@
     <errorprone.version>2.42.0</errorprone.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+    <grpc.version>1.76.0</grpc.version>
     <gson.version>2.15.0</gson.version>
     <h2.version>2.3.232</h2.version>
     <hsqldb.version>2.7.4</hsqldb.version>
+    <httpcore.version>5.4.2</httpcore.version>
     <immutables.version>2.12.3</immutables.version>
     <jedis.version>7.5.3</jedis.version>
     <jgrapht.version>1.5.3</jgrapht.version>
@@ -66,6 +68,7 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <toxiproxy-java.version>2.1.11</toxiproxy-java.version>
     <uplot.version>1.6.30</uplot.version>
+    <wiremock.version>3.13.1</wiremock.version>
 
     <!-- -DskipTests skips all tests; -DskipUnitTests goes straight to the trials. -->
     <skipTests>false</skipTests>
@@ -246,6 +249,24 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-netty-shaded</artifactId>
+        <version>${grpc.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-stub</artifactId>
+        <version>${grpc.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.wiremock</groupId>
+        <artifactId>wiremock-standalone</artifactId>
+        <version>${wiremock.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

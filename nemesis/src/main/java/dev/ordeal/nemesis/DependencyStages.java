@@ -257,7 +257,7 @@ final class DependencyStages {
   private Stage silences(Predicate<Fault> allows) {
     var silenced =
         dependencies.stream()
-            .filter(one -> allows.test(Fault.silence(link(one))))
+            .filter(one -> allows.test(silence(one)))
             .sorted(Comparator.comparing(one -> !one.isHttp()))
             .toList();
     int shares = silenced.stream().mapToInt(DependencyStages::shareOfSilence).sum();
@@ -267,10 +267,16 @@ final class DependencyStages {
       double period =
           Math.max(LEAST_SILENCE, ALL_SILENCES / SILENCES / shares) * shareOfSilence(dependency);
       for (int i = 0; i < SILENCES; i++, from += period) {
-        steps.add(new Step(Fault.silence(link(dependency)), from, 0.8 * period));
+        steps.add(new Step(silence(dependency), from, 0.8 * period));
       }
     }
     return new Stage(steps, from);
+  }
+
+  /** With default settings, HTTP/2 clients give up on a request, but never on its connection. */
+  private Fault silence(Member dependency) {
+    Shape link = link(dependency);
+    return dependency.isHttp() ? Fault.silenceRequests(link) : Fault.silence(link);
   }
 
   /** An HTTP client replaces a connection at once, whereas other pools need time to refill. */

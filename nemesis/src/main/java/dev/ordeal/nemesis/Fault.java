@@ -124,7 +124,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
 
   /**
    * Returns a fault that delivers requests, but loses some of their responses and resets those
-   * connections. It works for any protocol in which the side that connects sends requests.
+   * connections. It works for any protocol in which the side that connects sends requests. HTTP/2
+   * and gRPC lose only the stream of the request.
    *
    * @param probability the share of the responses that are lost; keep it low, such as 0.1, to reach
    *     the last statement of a transaction
@@ -153,8 +154,17 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that responds to plain HTTP/1.1 requests with an error, and does not deliver
-   * them.
+   * Returns a fault like {@link #silence} for HTTP links, after which a request timeout is enough
+   * to recover. An HTTP/2 or gRPC connection loses only its next request, whereas a client escapes
+   * a silent connection only with keep-alive pings.
+   */
+  public static Fault silenceRequests(Shape shape) {
+    return of(ConnectionFaults.SILENCE, shape.word(), "requests");
+  }
+
+  /**
+   * Returns a fault that responds to HTTP requests with an error, and does not deliver them. A gRPC
+   * call gets the corresponding status code, such as {@code UNAVAILABLE} for 503.
    *
    * @param status from 400 to 599
    * @param probability the share of the requests that fail
@@ -164,8 +174,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that delivers plain HTTP/1.1 requests, and replaces their responses with an
-   * error.
+   * Returns a fault that delivers HTTP requests, and replaces their responses with an error. A gRPC
+   * call gets the corresponding status code, such as {@code UNAVAILABLE} for 503.
    *
    * @param status from 400 to 599
    * @param probability the share of the requests that fail

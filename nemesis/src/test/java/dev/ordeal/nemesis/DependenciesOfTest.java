@@ -54,6 +54,10 @@ class DependenciesOfTest {
         .toList();
   }
 
+  private static String silence(String dependency) {
+    return "silence app->" + dependency + (dependency.equals("pay") ? " requests" : "");
+  }
+
   private static List<Long> times(Run run, String f) {
     return Rehearsal.ops(run).stream().filter(op -> op.f().equals(f)).map(Op::time).toList();
   }
@@ -66,7 +70,7 @@ class DependenciesOfTest {
     run.assertValid();
     for (String dependency : List.of("db", "cache", "pay")) {
       assertThat(injected(run))
-          .contains("silence app->" + dependency, "partition app->" + dependency + " refuse")
+          .contains(silence(dependency), "partition app->" + dependency + " refuse")
           .anyMatch(text -> text.startsWith("lose-responses app->" + dependency));
     }
     assertThat(injected(run))
@@ -90,7 +94,7 @@ class DependenciesOfTest {
     assertThat(injected(run).stream().filter(text -> text.startsWith("silence")))
         .containsExactlyElementsOf(
             Stream.of("pay", "db", "cache")
-                .flatMap(name -> Collections.nCopies(4, "silence app->" + name).stream())
+                .flatMap(name -> Collections.nCopies(4, silence(name)).stream())
                 .toList());
     for (int i = 1; i < 12; i++) {
       assertThat(times(run, "silence").get(i)).isGreaterThan(times(run, "end-silence").get(i - 1));

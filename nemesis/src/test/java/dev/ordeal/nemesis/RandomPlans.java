@@ -180,6 +180,7 @@ final class RandomPlans {
     return one(
         List.of(
             Fault.silence(link),
+            Fault.silenceRequests(link),
             Fault.loseResponses(link, probability),
             Fault.loseResponsesSilently(link, probability),
             Fault.httpErrorBefore(link, 429, probability),

@@ -150,9 +150,26 @@ class ArchitectureTest {
         .resideInAnyPackage(
             "dev.ordeal.toxiproxy..",
             "java..",
+            "javax.net.ssl..",
+            "javax.security.auth.x500..",
             "com.google.gson..",
+            "org.apache.hc.core5..",
             "org.apiguardian.api..",
             "org.jspecify.annotations..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void only_the_isolated_adapter_uses_the_http2_library() {
+    ArchRuleDefinition.noClasses()
+        .that()
+        .doNotHaveSimpleName("HttpCoreHpack")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.apache.hc..")
+        .orShould()
+        .dependOnClassesThat()
+        .haveSimpleName("HttpCoreHpack")
         .check(CLASSES);
   }
 

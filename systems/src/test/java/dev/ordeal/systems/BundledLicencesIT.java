@@ -22,8 +22,8 @@ class BundledLicencesIT {
   /** Ordeal's own files and the licence texts. */
   private static final Pattern OWN =
       Pattern.compile(
-          "dev/ordeal/.*|META-INF/(LICENSE|THIRD-PARTY.txt|licenses/.*|services/dev\\.ordeal\\..*"
-              + "|maven/dev\\.ordeal/.*)");
+          "dev/ordeal/.*(?<!\\.jar)|META-INF/(LICENSE|THIRD-PARTY.txt|licenses/.*"
+              + "|services/dev\\.ordeal\\..*|maven/dev\\.ordeal/.*)");
 
   /** A sentence from the text of each licence. */
   private static final Map<String, String> WORDING =

@@ -74,15 +74,25 @@ public interface Network {
     /**
      * Delivers each request, and loses its response with the given probability.
      *
-     * @param silences whether the connection then goes silent, instead of being reset
+     * @param silences whether the connection, or the HTTP/2 stream, then goes silent instead of
+     *     being reset
      */
     record LosingResponses(double probability, boolean silences) implements OfConnections {}
 
-    /** Silences the open connections until their clients close them. New connections work. */
-    record Silencing() implements OfConnections {}
+    /**
+     * Silences the open connections until their clients close them. New connections work.
+     *
+     * @param isOfRequests whether an HTTP/2 connection loses only its next request
+     */
+    record Silencing(boolean isOfRequests) implements OfConnections {
+      /** Creates a silence of whole connections. */
+      public Silencing() {
+        this(false);
+      }
+    }
 
     /**
-     * Responds to each HTTP/1.1 request with an error status, with the given probability.
+     * Responds to each HTTP or gRPC request with an error status, with the given probability.
      *
      * @param isProcessed whether the request still reaches the server
      */
@@ -107,6 +117,14 @@ public interface Network {
      */
     default Map<Link, Long> affected() {
       return Map.of();
+    }
+
+    /**
+     * Returns why a fault of HTTP requests could not affect the traffic on its links, and how to
+     * fix that. It is empty if no such reason was observed, which is the default.
+     */
+    default Optional<String> obstacle() {
+      return Optional.empty();
     }
   }
 

@@ -19,7 +19,7 @@ public record Services(List<Member> all) {
    *     app-2} and so on
    * @param dependencies the names of the services to which it connects
    * @param isExempt whether faults must spare its nodes; the links to them are not exempt
-   * @param isHttp whether its main port serves plain HTTP/1.1
+   * @param isHttp whether its main port serves HTTP or gRPC
    * @param isJob whether it runs once, as a migration does, and ends before its dependents start
    */
   public record Member(

@@ -184,7 +184,7 @@ public record RunInfo(
    * @param kind what ran it: {@code processes}, {@code containers} or {@code running}
    * @param dependencies the names of the services to which it connects
    * @param isExempt whether its nodes were exempt from faults
-   * @param isHttp whether its main port serves plain HTTP/1.1
+   * @param isHttp whether its main port serves HTTP or gRPC
    */
   public record ServiceInfo(
       String name,

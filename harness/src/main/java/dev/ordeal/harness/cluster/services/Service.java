@@ -282,7 +282,10 @@ public final class Service {
     return with(spec.nodes().withProbe(question));
   }
 
-  /** Returns a copy whose main port serves plain HTTP/1.1, so that HTTP errors can be injected. */
+  /**
+   * Returns a copy whose main port serves HTTP/1.1, HTTP/2 or gRPC without TLS, so that {@code
+   * Plan.dependenciesOf} injects error statuses. The link detects the protocol.
+   */
   public Service http() {
     return with(spec.http());
   }

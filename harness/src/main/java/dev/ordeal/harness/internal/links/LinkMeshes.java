@@ -132,6 +132,11 @@ public final class LinkMeshes implements Network, AutoCloseable {
       parts.forEach(part -> all.putAll(part.affected()));
       return all;
     }
+
+    @Override
+    public Optional<String> obstacle() {
+      return parts.stream().flatMap(part -> part.obstacle().stream()).findFirst();
+    }
   }
 
   @Override

@@ -7,10 +7,12 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Network.Imposed;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -56,8 +58,8 @@ final class ProxyFaults {
       body.addProperty("type", failing.isProcessed() ? "http_after" : "http_before");
       body.addProperty("probability", failing.probability());
       body.addProperty("status", failing.status());
-    } else {
-      body.addProperty("type", "silence");
+    } else if (fault instanceof Disturbance.Silencing silencing) {
+      body.addProperty("type", silencing.isOfRequests() ? "silence_requests" : "silence");
     }
     return body;
   }
@@ -98,6 +100,13 @@ final class ProxyFaults {
             ? byLink(control.one("querying a connection fault", () -> api.get(path)))
             : affected;
       }
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+      return ProxyObstacle.of(control, api, byProxy).stream()
+          .min(Comparator.comparing(ProxyObstacle::isVague))
+          .map(ProxyObstacle::text);
     }
 
     private Map<Link, Long> byLink(JsonElement counts) {

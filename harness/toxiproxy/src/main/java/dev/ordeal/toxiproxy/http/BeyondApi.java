@@ -9,14 +9,18 @@ import dev.ordeal.toxiproxy.model.Event;
 import dev.ordeal.toxiproxy.model.Fields;
 import dev.ordeal.toxiproxy.model.FullProxyView;
 import dev.ordeal.toxiproxy.model.LastUse;
+import dev.ordeal.toxiproxy.model.Obstacle;
 import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.proxy.ListenAddress;
 import dev.ordeal.toxiproxy.proxy.Proxies;
 import dev.ordeal.toxiproxy.proxy.ProxyChange;
+import dev.ordeal.toxiproxy.proxy.internal.shared.TlsIdentity;
+import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +39,8 @@ import java.util.function.Supplier;
  *       open connections, with the bytes received, sent and buffered in each direction.
  *   <li>{@code GET /ordeal/recent} also lists the last connections that ended, but no probes.
  *   <li>{@code POST /ordeal/proxies/{p}/reset} resets all connections of a proxy (RST).
+ *   <li>{@code POST /ordeal/tls} gives proxies a certificate with which they decrypt TLS.
+ *   <li>{@code GET /ordeal/obstacles} returns why HTTP faults missed the connections of a proxy.
  *   <li>{@code GET /ordeal/traffic} returns the current time, and when each proxy was last used in
  *       each direction.
  *   <li>{@code POST /ordeal/probes} sets the source ports from which Ordeal's own probes connect.
@@ -67,6 +73,8 @@ final class BeyondApi {
         "DELETE",
         "/ordeal/faults/*",
         (request, names) -> counts(() -> proxies.removeFault(names.get(0))));
+    api.on("POST", "/ordeal/tls", (request, names) -> terminateTls(request));
+    api.on("GET", "/ordeal/obstacles", (request, names) -> obstacles());
     api.on("GET", "/ordeal/traffic", (request, names) -> traffic());
     api.on("POST", "/ordeal/probes", (request, names) -> probes(request));
     api.on("GET", "/ordeal/events", (request, names) -> events(request));
@@ -76,12 +84,48 @@ final class BeyondApi {
     Fields fields = Fields.of("a fault", Json.firstValue(request.body()));
     fields.allowOnly("a fault", List.of("type", "proxies", "probability", "status"));
     ConnectionFault fault = ConnectionFault.of(fields);
-    List<String> on = fields.texts("proxies");
-    if (on.isEmpty()) {
-      throw Refusal.badRequest("missing required field: proxies");
-    }
+    List<String> on = proxyNames(fields);
     calls.run(() -> proxies.addFault(name, on, fault));
     return Response.empty(204);
+  }
+
+  private static List<String> proxyNames(Fields fields) {
+    List<String> names = fields.texts("proxies");
+    if (names.isEmpty()) {
+      throw Refusal.badRequest("missing required field: proxies");
+    }
+    return names;
+  }
+
+  private Response terminateTls(Request request) {
+    Fields fields = Fields.of("the TLS settings", Json.firstValue(request.body()));
+    fields.allowOnly("the TLS settings", List.of("proxies", "certificate", "key"));
+    List<String> on = proxyNames(fields);
+    TlsContexts contexts =
+        contexts(fields.text("certificate").orElse(""), fields.text("key").orElse(""));
+    calls.run(() -> proxies.terminateTls(on, contexts));
+    return Response.empty(204);
+  }
+
+  private static TlsContexts contexts(String certificate, String key) {
+    try {
+      return new TlsContexts(TlsIdentity.ofPem(certificate, key));
+    } catch (IllegalArgumentException unusable) {
+      throw Refusal.badRequest(String.valueOf(unusable.getMessage()));
+    }
+  }
+
+  private Response obstacles() {
+    JsonObject object = new JsonObject();
+    calls.call(proxies::obstacles).forEach((proxy, one) -> object.add(proxy, encode(one)));
+    return Response.json(200, object);
+  }
+
+  private static JsonObject encode(Obstacle obstacle) {
+    JsonObject object = new JsonObject();
+    object.addProperty("kind", obstacle.kind().name().toLowerCase(Locale.ROOT));
+    object.addProperty("error", obstacle.error());
+    return object;
   }
 
   private Response counts(Supplier<Map<String, Long>> byProxy) {

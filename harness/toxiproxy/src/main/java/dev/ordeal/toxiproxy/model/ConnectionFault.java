@@ -18,15 +18,17 @@ public record ConnectionFault(Kind kind, double probability, int status) {
    * @hidden
    */
   public enum Kind {
-    /** Discards a response, and resets its connection. */
+    /** Discards a response, and resets its connection or its HTTP/2 stream. */
     LOSE_AND_RESET,
-    /** Discards a response, and silences its connection. */
+    /** Discards a response, and silences its connection or its HTTP/2 stream. */
     LOSE_AND_SILENCE,
     /** Silences the connections that are open when the fault is added, or else the next one. */
     SILENCE,
-    /** Responds to an HTTP/1.1 request with an error, and does not forward it. */
+    /** Like {@link #SILENCE}, but takes only the next request of an HTTP/2 connection. */
+    SILENCE_REQUESTS,
+    /** Responds to an HTTP or gRPC request with an error, and does not forward it. */
     HTTP_BEFORE,
-    /** Replaces the response to an HTTP/1.1 request with an error. */
+    /** Replaces the response to an HTTP or gRPC request with an error. */
     HTTP_AFTER
   }
 
@@ -48,6 +50,11 @@ public record ConnectionFault(Kind kind, double probability, int status) {
     return new ConnectionFault(kind, probability, (int) status);
   }
 
+  /** Returns whether the fault affects what is open when it is added, rather than at random. */
+  public boolean isSilence() {
+    return kind == Kind.SILENCE || kind == Kind.SILENCE_REQUESTS;
+  }
+
   private static Kind kind(String word) {
     for (Kind kind : Kind.values()) {
       if (kind.name().toLowerCase(Locale.ROOT).equals(word)) {
@@ -55,8 +62,8 @@ public record ConnectionFault(Kind kind, double probability, int status) {
       }
     }
     throw Refusal.badRequest(
-        "type must be one of lose_and_reset, lose_and_silence, silence, http_before, http_after,"
-            + " but was '"
+        "type must be one of lose_and_reset, lose_and_silence, silence, silence_requests,"
+            + " http_before, http_after, but was '"
             + word
             + "'");
   }

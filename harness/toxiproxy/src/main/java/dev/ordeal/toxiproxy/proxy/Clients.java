@@ -7,6 +7,7 @@ import dev.ordeal.toxiproxy.model.ConnectionFault;
 import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.LastUse;
 import dev.ordeal.toxiproxy.model.Stream;
+import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -62,6 +63,7 @@ final class Clients implements Connection.Owner {
   private final Deque<ConnectionView> ended = new ArrayDeque<>();
   private final ConnectionFaults faults;
   private final Use ofAll;
+  private Optional<TlsContexts> tls = Optional.empty();
   private long accepted;
 
   Clients(Resources resources, String proxy, Supplier<Terms> terms) {
@@ -161,11 +163,17 @@ final class Clients implements Connection.Owner {
         now.keepEnds(),
         new LinkBytes(totals(Stream.UPSTREAM, now), use.upstream()),
         new LinkBytes(totals(Stream.DOWNSTREAM, now), use.downstream()),
-        use.equals(ofAll) ? faults : new ConnectionFaults(seed));
+        use.equals(ofAll) ? faults : new ConnectionFaults(seed),
+        tls);
   }
 
   private Traffic.Totals totals(Stream stream, Terms now) {
     return resources.traffic().of(new Traffic.Labels(stream, proxy, now.listen(), now.upstream()));
+  }
+
+  /** Decrypts the TLS of new connections from now on. */
+  void terminateTls(TlsContexts contexts) {
+    tls = Optional.of(contexts);
   }
 
   ConnectionFaults faults() {
@@ -179,10 +187,11 @@ final class Clients implements Connection.Owner {
     }
     ConnectionFaults.Active active = faults.add(name, fault);
     resources.events().add("fault_added", proxy, name + ": " + fault);
-    if (fault.kind() == ConnectionFault.Kind.SILENCE) {
+    if (fault.isSilence()) {
       var open = connections.stream().filter(one -> one.isSubjectTo(faults)).toList();
-      open.forEach(connection -> connection.silence(active::count, false));
-      active.awaitRequest(open.isEmpty());
+      var taken = open.stream().filter(one -> !one.exchanges().isSparedBy(active)).toList();
+      taken.forEach(connection -> connection.silence(active::count, false));
+      active.awaitRequest(open.isEmpty() || taken.size() < open.size());
     }
   }
 
@@ -274,7 +283,10 @@ final class Clients implements Connection.Owner {
 
   /** Returns when a client other than a probe last used the proxy. */
   LastUse lastUse() {
-    var unanswered = silent.stream().flatMap(one -> at(one.firstRequest()).stream()).toList();
+    var waits = new ArrayList<Moment>();
+    silent.forEach(one -> waits.add(one.firstRequest()));
+    connections.forEach(one -> waits.addAll(one.exchanges().unanswered()));
+    var unanswered = waits.stream().flatMap(since -> at(since).stream()).toList();
     return new LastUse(
         proxy, at(ofAll.upstream()), at(ofAll.downstream()), unanswered, ofAll.upstream().count());
   }

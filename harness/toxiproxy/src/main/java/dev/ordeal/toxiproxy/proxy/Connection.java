@@ -1,13 +1,18 @@
 package dev.ordeal.toxiproxy.proxy;
 
+import static dev.ordeal.toxiproxy.model.Obstacle.Kind.SERVER_HANDSHAKE;
+
 import dev.ordeal.toxiproxy.loop.ReadyHandler;
 import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.Stream;
+import dev.ordeal.toxiproxy.proxy.internal.tls.ClientHello;
+import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import dev.ordeal.toxiproxy.toxic.End;
 import dev.ordeal.toxiproxy.toxic.Toxic;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +31,7 @@ final class Connection {
    * @param upstream the counter of bytes to the server
    * @param downstream the counter of bytes to the client
    * @param faults the connection faults that apply to it
+   * @param tls decrypts the connection if the client uses TLS
    */
   record Setup(
       String proxy,
@@ -35,7 +41,8 @@ final class Connection {
       boolean keepEnds,
       LinkBytes upstream,
       LinkBytes downstream,
-      ConnectionFaults faults) {}
+      ConnectionFaults faults,
+      Optional<TlsContexts> tls) {}
 
   /** The owner of a connection. */
   interface Owner {
@@ -54,9 +61,13 @@ final class Connection {
   private final Link upstream;
   private final Link downstream;
   private final Owner owner;
-  private final Exchanges exchanges;
+  private final Exchanges.Parts parts;
   private final String clientAddress;
   private final String serverAddress;
+  private Exchanges exchanges;
+  private @Nullable TlsBridge bridge;
+  private boolean hasClientSent;
+  private boolean hasServerSent;
   private String ending = OPEN;
   private boolean over;
 
@@ -70,7 +81,8 @@ final class Connection {
     this.serverAddress = server.remote();
     this.upstream = link(resources, client, server, setup.upstream());
     this.downstream = link(resources, server, client, setup.downstream());
-    this.exchanges = new Exchanges(setup.faults(), this, upstream, downstream);
+    this.parts = new Exchanges.Parts(resources.loop(), setup.faults(), this, upstream, downstream);
+    this.exchanges = new Exchanges(parts);
   }
 
   private Link link(Resources resources, Peer source, Peer sink, LinkBytes bytes) {
@@ -78,8 +90,46 @@ final class Connection {
   }
 
   void start() {
-    client.start(new Side(client, upstream, downstream, exchanges::fromClient));
-    server.start(new Side(server, downstream, upstream, exchanges::fromServer));
+    client.start(new Side(client, upstream, downstream, this::fromClient));
+    server.start(new Side(server, downstream, upstream, this::fromServer));
+  }
+
+  private void fromClient(ByteBuffer bytes) {
+    if (!hasClientSent && ClientHello.begins(bytes)) {
+      setup.tls().ifPresent(this::decrypt);
+    }
+    hasClientSent = true;
+    if (bridge == null) {
+      exchanges.fromClient(bytes);
+    } else {
+      bridge.fromClient(bytes);
+    }
+  }
+
+  private void decrypt(TlsContexts contexts) {
+    if (hasServerSent) {
+      setup.faults().obstacles().handshakeFailed(SERVER_HANDSHAKE, "the server sent plaintext");
+    } else {
+      bridge = new TlsBridge(contexts, parts);
+      exchanges = bridge.exchanges();
+    }
+  }
+
+  private void fromServer(ByteBuffer bytes) {
+    hasServerSent = true;
+    if (bridge == null) {
+      exchanges.fromServer(bytes);
+    } else {
+      bridge.fromServer(bytes);
+    }
+  }
+
+  Exchanges exchanges() {
+    return exchanges;
+  }
+
+  boolean isOver() {
+    return over;
   }
 
   /** Returns whether the given faults apply to this connection. None apply to a probe. */
@@ -167,6 +217,9 @@ final class Connection {
     }
     boolean up = link == upstream;
     End end = link.ending();
+    if (bridge != null && ending.equals(OPEN)) {
+      bridge.closedBy(up);
+    }
     ended(words(up, end));
     if (end == End.RESET) {
       resetBoth();

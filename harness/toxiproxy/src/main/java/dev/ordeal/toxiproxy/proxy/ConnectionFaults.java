@@ -25,6 +25,11 @@ final class ConnectionFaults {
       return fault.status();
     }
 
+    /** Returns whether this is a silence that takes a request of an HTTP/2 connection, not all. */
+    boolean isOfRequests() {
+      return fault.kind() == Kind.SILENCE_REQUESTS;
+    }
+
     /**
      * Sets whether this silence takes the connection of the next request, if it affects no other.
      */
@@ -38,11 +43,16 @@ final class ConnectionFaults {
   }
 
   private final Map<String, Active> active = new LinkedHashMap<>();
+  private final Obstacles obstacles = new Obstacles();
   private final long seed;
   private long added;
 
   ConnectionFaults(long seed) {
     this.seed = seed;
+  }
+
+  Obstacles obstacles() {
+    return obstacles;
   }
 
   boolean has(String name) {
@@ -75,7 +85,7 @@ final class ConnectionFaults {
 
   /** A client that opens and ends connections during a silence may never use its older ones. */
   void connectionEnded() {
-    active.values().forEach(one -> one.awaitRequest(one.fault.kind() == Kind.SILENCE));
+    active.values().forEach(one -> one.awaitRequest(one.fault.isSilence()));
   }
 
   /** Returns a silence that has affected nothing, because the client does not keep connections. */

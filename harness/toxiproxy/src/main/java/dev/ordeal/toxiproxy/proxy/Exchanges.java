@@ -1,45 +1,111 @@
 package dev.ordeal.toxiproxy.proxy;
 
+import dev.ordeal.toxiproxy.loop.EventLoop;
 import dev.ordeal.toxiproxy.model.ConnectionFault.Kind;
 import dev.ordeal.toxiproxy.proxy.ConnectionFaults.Active;
+import dev.ordeal.toxiproxy.proxy.internal.ByteQueue;
+import dev.ordeal.toxiproxy.proxy.internal.http2.FrameRelay;
+import dev.ordeal.toxiproxy.proxy.internal.tls.ClientHello;
 import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the data of one connection to its links, and loses responses. In any protocol, a response
- * is the first data from the server after data from the client. An interim HTTP response, such as
- * {@code 100 Continue}, does not count, because the request has not arrived yet.
+ * Recognises the protocol of one connection, passes its data on, and loses responses. HTTP/2 loses
+ * them stream by stream. In any other protocol, a response is the first data from the server after
+ * data from the client. An interim HTTP response, such as {@code 100 Continue}, does not count.
  */
 final class Exchanges {
+  /** What the code of each protocol works with. */
+  record Parts(
+      EventLoop loop,
+      ConnectionFaults faults,
+      Connection connection,
+      Outlet upstream,
+      Outlet downstream) {}
+
+  /** More than an HTTP/2 server sends before it has received anything. */
+  private static final int LONGEST_GREETING = 4096;
+
+  private final Parts parts;
   private final ConnectionFaults faults;
-  private final Connection connection;
   private final HttpExchanges http;
+  private final ByteQueue greeting = new ByteQueue();
+  private @Nullable Http2Exchanges http2;
+  private boolean hasClientSent;
+  private boolean isEncrypted;
   private boolean awaitsResponse;
 
-  Exchanges(ConnectionFaults faults, Connection connection, Link upstream, Link downstream) {
-    this.faults = faults;
-    this.connection = connection;
-    this.http = new HttpExchanges(faults, upstream, downstream);
+  Exchanges(Parts parts) {
+    this.parts = parts;
+    this.faults = parts.faults;
+    this.http = new HttpExchanges(parts);
   }
 
   boolean awaitsResponse() {
-    return awaitsResponse;
+    return isMultiplexed() ? http2 != null && http2.awaitsResponse() : awaitsResponse;
+  }
+
+  /** Returns since when each silenced HTTP/2 request has waited. */
+  List<Moment> unanswered() {
+    return http2 == null ? List.of() : http2.unanswered();
+  }
+
+  private boolean isMultiplexed() {
+    return http2 != null && !http2.isForeign();
+  }
+
+  /** Returns whether a silence must leave this connection open, because it may carry HTTP/2. */
+  boolean isSparedBy(Active silence) {
+    return silence.isOfRequests() && (!hasClientSent || isEncrypted || isMultiplexed());
   }
 
   void fromClient(ByteBuffer bytes) {
+    if (!hasClientSent) {
+      recognise(bytes);
+    }
     awaitsResponse = true;
     Active silence = faults.isEmpty() ? null : faults.awaitingRequest();
-    if (silence == null) {
-      http.fromClient(bytes);
-    } else {
-      connection.silence(silence::count, true);
+    if (silence != null && !isSparedBy(silence)) {
+      parts.connection.silence(silence::count, true);
+      return;
+    }
+    // A server may agree to an upgrade before the client has completed its HTTP/1.1 request.
+    ByteBuffer frames = http2 == null || http.isWithinRequest() ? http.fromClient(bytes) : bytes;
+    if (http2 != null) {
+      http2.fromClient(frames);
+    }
+    if (http2 == null ? http.isForeign() : http2.isForeign()) {
+      faults.obstacles().unknownProtocol(isEncrypted);
+    }
+  }
+
+  private void recognise(ByteBuffer first) {
+    hasClientSent = true;
+    isEncrypted = ClientHello.begins(first);
+    ByteBuffer early = greeting.drain();
+    if (FrameRelay.beginsPreface(first) && early.remaining() <= LONGEST_GREETING) {
+      http2 = new Http2Exchanges(parts, early);
     }
   }
 
   void fromServer(ByteBuffer bytes) {
-    boolean mayLose = awaitsResponse && !faults.isEmpty() && !http.isWithinRequest();
+    if (!hasClientSent && greeting.content().remaining() <= LONGEST_GREETING) {
+      greeting.add(
+          bytes.slice(bytes.position(), Math.min(bytes.remaining(), LONGEST_GREETING + 1)));
+    }
+    boolean mayLose =
+        awaitsResponse && !faults.isEmpty() && !isMultiplexed() && !http.isInterim(bytes);
     awaitsResponse = false;
-    if (!mayLose || !lose()) {
-      http.fromServer(bytes);
+    if (mayLose && lose()) {
+      return;
+    }
+    ByteBuffer frames = http2 == null ? http.fromServer(bytes) : bytes;
+    if (http2 == null && http.isUpgraded()) {
+      http2 = Http2Exchanges.upgraded(parts);
+    }
+    if (http2 != null) {
+      http2.fromServer(frames);
     }
   }
 
@@ -47,12 +113,12 @@ final class Exchanges {
     Active resetting = faults.draw(Kind.LOSE_AND_RESET);
     if (resetting != null) {
       resetting.count();
-      connection.reset();
+      parts.connection.reset();
       return true;
     }
     Active silencing = faults.draw(Kind.LOSE_AND_SILENCE);
     if (silencing != null) {
-      connection.silence(silencing::count, true);
+      parts.connection.silence(silencing::count, true);
     }
     return silencing != null;
   }

@@ -16,18 +16,20 @@ import org.jspecify.annotations.Nullable;
  * errors. It follows every connection from its first byte, because a fault may be added later.
  *
  * <p>No byte is ever held back: a message is chosen only if its first read contains its whole start
- * line. Once the connection turns out to carry anything else, all its data passes unchanged.
+ * line. An upgrade to HTTP/2 ends the work of this class. Once the connection turns out to carry
+ * anything else, all its data passes unchanged.
  */
 final class HttpExchanges {
   private static final Pattern REQUEST = Pattern.compile("(?!CONNECT )[A-Z-]+ \\S+ HTTP/1\\.1");
-  private static final Pattern RESPONSE =
-      Pattern.compile("HTTP/1\\.[01] (?!101)[1-5][0-9]{2}(?s: .*)?");
+  private static final Pattern RESPONSE = Pattern.compile("HTTP/1\\.[01] [1-5][0-9]{2}(?s: .*)?");
   private static final int STATUS_AT = "HTTP/1.1 ".length();
   private static final int MOST_PIPELINED = 1024;
+  private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
   private final ConnectionFaults faults;
-  private final Link upstream;
-  private final Link downstream;
+  private final Connection connection;
+  private final Outlet upstream;
+  private final Outlet downstream;
   private final HttpFraming requests = new HttpFraming(REQUEST);
   private final HttpFraming responses = new HttpFraming(RESPONSE);
 
@@ -41,11 +43,31 @@ final class HttpExchanges {
   private @Nullable Active replacing;
 
   private boolean isForeign;
+  private boolean isUpgraded;
 
-  HttpExchanges(ConnectionFaults faults, Link upstream, Link downstream) {
-    this.faults = faults;
-    this.upstream = upstream;
-    this.downstream = downstream;
+  HttpExchanges(Exchanges.Parts parts) {
+    this.faults = parts.faults();
+    this.connection = parts.connection();
+    this.upstream = parts.upstream();
+    this.downstream = parts.downstream();
+  }
+
+  /** Returns whether the connection has turned out to carry another protocol. */
+  boolean isForeign() {
+    return isForeign;
+  }
+
+  /** Returns whether the server has agreed to continue in HTTP/2. */
+  boolean isUpgraded() {
+    return isUpgraded;
+  }
+
+  /** Returns whether these bytes of the server are known to precede the response to a request. */
+  boolean isInterim(ByteBuffer bytes) {
+    return isWithinRequest()
+        || (!isForeign
+            && requests.upgradesToHttp2()
+            && responses.peek(bytes).startsWith("101", STATUS_AT));
   }
 
   /** Returns whether the connection is known to carry HTTP, and the request is still incomplete. */
@@ -53,8 +75,9 @@ final class HttpExchanges {
     return !isForeign && !awaited.isEmpty() && !requests.isBetweenMessages();
   }
 
-  void fromClient(ByteBuffer bytes) {
-    boolean edits = !isForeign && (!faults.isEmpty() || rejecting != null);
+  /** Forwards the client's bytes, and returns those that are already HTTP/2. */
+  ByteBuffer fromClient(ByteBuffer bytes) {
+    boolean edits = !isForeign && (!faults.isEmpty() || rejecting != null || isUpgraded);
     ByteBuffer rest = isForeign ? bytes : bytes.duplicate();
     for (Step step = Step.END; !isForeign && hasMore(step, rest); ) {
       // An error must not overtake the response to a pipelined request.
@@ -67,19 +90,23 @@ final class HttpExchanges {
         upstream.send(rest.slice(from, rest.position() - from));
       }
       afterRequest(step);
+      if (isUpgraded && step == Step.END) {
+        return rest;
+      }
     }
     finish(upstream, edits, bytes, rest);
+    return NOTHING;
   }
 
   private static boolean hasMore(Step last, ByteBuffer rest) {
     return last == Step.HEAD || rest.hasRemaining();
   }
 
-  private static void finish(Link link, boolean edits, ByteBuffer bytes, ByteBuffer rest) {
+  private static void finish(Outlet outlet, boolean edits, ByteBuffer bytes, ByteBuffer rest) {
     if (edits) {
-      link.send(rest);
+      outlet.send(rest);
     } else {
-      link.take(bytes);
+      outlet.take(bytes);
     }
   }
 
@@ -104,8 +131,10 @@ final class HttpExchanges {
     }
   }
 
-  void fromServer(ByteBuffer bytes) {
-    boolean edits = !isForeign && (!faults.isEmpty() || replacing != null);
+  /** Forwards the server's bytes, and returns those that are already HTTP/2. */
+  ByteBuffer fromServer(ByteBuffer bytes) {
+    boolean edits =
+        !isForeign && (!faults.isEmpty() || replacing != null || requests.upgradesToHttp2());
     ByteBuffer rest = isForeign ? bytes : bytes.duplicate();
     for (Step step = Step.END; !isForeign && hasMore(step, rest); ) {
       if (awaited.isEmpty()) {
@@ -122,8 +151,12 @@ final class HttpExchanges {
         downstream.send(rest.slice(from, rest.position() - from));
       }
       afterResponse(step);
+      if (isUpgraded) {
+        return rest;
+      }
     }
     finish(downstream, edits, bytes, rest);
+    return NOTHING;
   }
 
   private static boolean isInterim(String statusLine) {
@@ -134,6 +167,11 @@ final class HttpExchanges {
     String line = responses.startLine();
     if (step == Step.INVALID) {
       giveUp();
+    } else if (step == Step.HEAD && line.startsWith("101", STATUS_AT)) {
+      isUpgraded = requests.upgradesToHttp2() && responses.upgradesToHttp2();
+      if (!isUpgraded) {
+        giveUp();
+      }
     } else if (step == Step.HEAD) {
       boolean isHead = awaited.element();
       boolean hasBody =
@@ -158,7 +196,7 @@ final class HttpExchanges {
   private void giveUp() {
     isForeign = true;
     if (rejecting != null || replacing != null) {
-      upstream.abort(End.RESET);
+      connection.reset();
     }
   }
 

@@ -43,6 +43,7 @@ final class HttpFraming {
   private boolean isChunked;
   private boolean closes;
   private boolean expectsContinue;
+  private boolean upgradesToHttp2;
 
   HttpFraming(Pattern startLines) {
     this.startLines = startLines;
@@ -83,6 +84,11 @@ final class HttpFraming {
 
   boolean expectsContinue() {
     return expectsContinue;
+  }
+
+  /** Returns whether the head offers or accepts an upgrade to HTTP/2. */
+  boolean upgradesToHttp2() {
+    return upgradesToHttp2;
   }
 
   /**
@@ -155,6 +161,7 @@ final class HttpFraming {
     isChunked = false;
     closes = text.startsWith("HTTP/1.0");
     expectsContinue = false;
+    upgradesToHttp2 = false;
     return enter(State.HEADERS, startLines.matcher(text).matches() ? Step.MORE : Step.INVALID);
   }
 
@@ -171,6 +178,7 @@ final class HttpFraming {
       case "transfer-encoding" -> isChunked = value.endsWith("chunked");
       case "connection" -> closes |= value.contains("close");
       case "expect" -> expectsContinue = value.equals("100-continue");
+      case "upgrade" -> upgradesToHttp2 = value.contains("h2c");
       default -> {}
     }
     return Step.MORE;

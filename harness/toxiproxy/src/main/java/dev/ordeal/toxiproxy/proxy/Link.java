@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * does not accept all the data, the link keeps that buffer, and the event loop continues with
  * another buffer.
  */
-final class Link {
+final class Link implements Outlet {
   /** Reads per turn, so that one fast sender does not starve the others. */
   private static final int READS_PER_TURN = 4;
 
@@ -123,8 +123,8 @@ final class Link {
     }
   }
 
-  /** Forwards a copy of the bytes, unless the input has ended. */
-  void send(ByteBuffer piece) {
+  @Override
+  public void send(ByteBuffer piece) {
     if (piece.hasRemaining() && !inputEnded) {
       accepted += piece.remaining();
       chain.inlet().add(copy(piece));
@@ -132,8 +132,9 @@ final class Link {
     }
   }
 
-  /** Forwards the event loop's read buffer, without a copy if possible. */
-  void take(ByteBuffer buffer) {
+  /** The buffer must be the event loop's read buffer. */
+  @Override
+  public void take(ByteBuffer buffer) {
     if (inputEnded) {
       return;
     }
@@ -170,8 +171,8 @@ final class Link {
     }
   }
 
-  /** Marks the end of the input. Buffered data is still delivered. */
-  void endInput(End how) {
+  @Override
+  public void endInput(End how) {
     if (!inputEnded) {
       inputEnded = true;
       chain.inlet().end(how);
@@ -250,7 +251,8 @@ final class Link {
     return true;
   }
 
-  boolean hasRoom() {
+  @Override
+  public boolean hasRoom() {
     return leftover == null && chain.inlet().hasRoom() && holdings.roomForMore();
   }
 

@@ -7,10 +7,12 @@ import dev.ordeal.toxiproxy.model.Event;
 import dev.ordeal.toxiproxy.model.FullProxyView;
 import dev.ordeal.toxiproxy.model.LastUse;
 import dev.ordeal.toxiproxy.model.Names;
+import dev.ordeal.toxiproxy.model.Obstacle;
 import dev.ordeal.toxiproxy.model.ProxyView;
 import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.model.ToxicSpec;
 import dev.ordeal.toxiproxy.model.ToxicView;
+import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import dev.ordeal.toxiproxy.toxic.Toxic;
 import java.time.Instant;
 import java.util.List;
@@ -256,6 +258,24 @@ public final class Proxies {
       resources.events().add("fault_removed", name, fault);
     }
     return affected;
+  }
+
+  /**
+   * Makes all the given proxies decrypt the TLS of new connections, or none.
+   *
+   * @throws Refusal with status 404 if a proxy does not exist
+   */
+  public void terminateTls(List<String> on, TlsContexts contexts) {
+    on.stream().map(this::proxy).toList().forEach(proxy -> proxy.clients().terminateTls(contexts));
+  }
+
+  /** Returns, for each proxy that has one, a reason why HTTP faults missed its connections. */
+  public Map<String, Obstacle> obstacles() {
+    Map<String, Obstacle> all = new TreeMap<>();
+    for (Proxy proxy : proxies.values()) {
+      proxy.clients().faults().obstacles().worst().ifPresent(one -> all.put(proxy.name(), one));
+    }
+    return all;
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.ordeal.nemesis.internal.faults;
 import dev.ordeal.checkers.timeline.internal.shared.Observations;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Grudge;
-import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.nemesis.internal.evidence.LinkTraffic;
@@ -15,7 +14,6 @@ import dev.ordeal.nemesis.internal.injection.Mechanism;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Undo;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -41,12 +39,12 @@ public final class ConnectionFaults {
   /** Silences the open connections for good. Its heal only collects the evidence. */
   public static final FaultKind SILENCE =
       FaultKind.of(
-          "silence shape",
+          "silence shape scope",
           "end-silence",
           () ->
               new Counted(
                   "silence connections",
-                  any -> new Disturbance.Silencing(),
+                  ConnectionFaults::silencing,
                   "connections silenced and then used",
                   "no silenced connection carried data: the links were idle; let the fault last"
                       + " longer"));
@@ -61,8 +59,8 @@ public final class ConnectionFaults {
                   "inject HTTP errors",
                   ConnectionFaults::failing,
                   "errors returned",
-                  "no error was returned: the links carried too few plain HTTP/1.1 requests (TLS"
-                      + " and HTTP/2 pass unchanged)"));
+                  "no error was returned: the links carried too few HTTP requests; raise the"
+                      + " probability, or let the fault last longer"));
 
   private ConnectionFaults() {}
 
@@ -73,6 +71,16 @@ public final class ConnectionFaults {
   private static Disturbance losing(Parameters parameters) {
     return new Disturbance.LosingResponses(
         probability(parameters), parameters.text("then").equals("silence"));
+  }
+
+  private static Disturbance silencing(Parameters parameters) {
+    return new Disturbance.Silencing(
+        parameters.has("scope") && parameters.text("scope").equals("requests"));
+  }
+
+  private static boolean needsHttp(Disturbance fault) {
+    return fault instanceof Disturbance.FailingHttp
+        || fault.equals(new Disturbance.Silencing(/* isOfRequests= */ true));
   }
 
   private static Disturbance failing(Parameters parameters) {
@@ -106,24 +114,26 @@ public final class ConnectionFaults {
       Grudge grudge =
           LinkTraffic.shortlyBefore(cluster, undo.links().sinceStart())
               .firstInUse(parameters.links(cluster));
-      var imposed = network.impose(grudge.links(), disturbance.apply(parameters));
+      Disturbance fault = disturbance.apply(parameters);
+      var imposed = network.impose(grudge.links(), fault);
       undo.add(imposed::lift);
-      undo.probeAtHeal(() -> result(imposed.affected()));
+      undo.probeAtHeal(() -> result(fault, imposed));
       var done = new LinkedHashMap<String, Object>();
       done.put(parameters.text(Parameters.SHAPE), new TreeMap<String, Object>(grudge.plain()));
       done.putAll(parameters.without(Parameters.SHAPE));
       return new Effect(done, new ProbeResult(false, Observations.AT_HEAL));
     }
 
-    private ProbeResult result(Map<Link, Long> affected) {
+    private ProbeResult result(Disturbance fault, Network.Imposed imposed) {
       var counts =
-          affected.entrySet().stream()
+          imposed.affected().entrySet().stream()
               .filter(one -> one.getValue() > 0)
               .map(one -> one.getValue() + " on " + one.getKey().from() + "->" + one.getKey().to())
               .collect(Collectors.joining(", "));
-      return counts.isEmpty()
-          ? new ProbeResult(false, ifNone)
-          : new ProbeResult(true, counted + ": " + counts);
+      if (!counts.isEmpty()) {
+        return new ProbeResult(true, counted + ": " + counts);
+      }
+      return new ProbeResult(false, needsHttp(fault) ? imposed.obstacle().orElse(ifNone) : ifNone);
     }
   }
 }

@@ -24,6 +24,7 @@ public record Key(String name, ValueType type, boolean isRequired, Optional<Stri
       case "mean" -> required(word, ValueType.MEAN_DELAY);
       case "count" -> new Key(word, ValueType.POSITIVE_COUNT, false, Optional.empty());
       case "then" -> new Key(word, ValueType.AFTER_LOSS, false, Optional.of("reset"));
+      case "scope" -> new Key(word, ValueType.SILENCED, false, Optional.empty());
       case "status" -> required(word, ValueType.HTTP_STATUS);
       case "processing" -> new Key(word, ValueType.PROCESSING, false, Optional.of("before"));
       case "width" -> required(word, ValueType.BANDWIDTH);

@@ -39,6 +39,8 @@ public enum ValueType {
   PROBABILITY("a number above 0 and up to 1, or a percentage", "0.1", ValueType::probability),
   /** What happens to a connection that has lost a response. */
   AFTER_LOSS("reset or silence", "reset", text -> matching(text, "reset|silence")),
+  /** What a silence takes of an HTTP/2 connection. */
+  SILENCED("connections or requests", "requests", text -> matching(text, "connections|requests")),
   /** The status of an HTTP error. */
   HTTP_STATUS("an HTTP status from 400 to 599", "503", text -> matching(text, "[45]\\d\\d")),
   /** Whether a request fails before or after the server has processed it. */

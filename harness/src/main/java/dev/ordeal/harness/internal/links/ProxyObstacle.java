@@ -1,0 +1,61 @@
+package dev.ordeal.harness.internal.links;
+
+import com.google.gson.JsonElement;
+import dev.ordeal.harness.cluster.Grudge.Link;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A proxy's report on why HTTP faults could not affect the connections of its link.
+ *
+ * @param kind the kind, as {@code GET /ordeal/obstacles} names it
+ * @param error the message of a failed handshake
+ */
+record ProxyObstacle(Link link, String kind, String error) {
+  /** Returns the obstacles of some proxies, which are given by name. */
+  static List<ProxyObstacle> of(ControlApi control, OrdealApi api, Map<String, Link> proxies) {
+    JsonElement all = control.one("querying the protocols", () -> api.get("/ordeal/obstacles"));
+    var found = new ArrayList<ProxyObstacle>();
+    for (var entry : all.getAsJsonObject().entrySet()) {
+      var link = proxies.get(entry.getKey());
+      var fields = entry.getValue().getAsJsonObject();
+      if (link != null) {
+        found.add(
+            new ProxyObstacle(
+                link, fields.get("kind").getAsString(), fields.get("error").getAsString()));
+      }
+    }
+    return found;
+  }
+
+  /** Returns whether the proxy's own TLS keeps the link from working at all. */
+  boolean breaksLink() {
+    return kind.endsWith("_handshake");
+  }
+
+  /** Returns whether the proxy knows only that the protocol is not HTTP. */
+  boolean isVague() {
+    return kind.equals("not_http");
+  }
+
+  /** Returns the cause and its fix. */
+  String text() {
+    String from = link.from();
+    String to = link.to();
+    return switch (kind) {
+      case "tls" -> "%s->%s carries TLS: declare %s with .https()".formatted(from, to, to);
+      case "client_handshake" ->
+          ("%s never accepted the certificate of its link to %s (%s): make it trust the certificate"
+                  + " with .withTrustStore() or ${trust.pem}, and connect to a host name in it")
+              .formatted(from, to, error);
+      case "server_handshake" ->
+          ("%s never completed a TLS handshake on the link from %s (%s): .https() needs a server"
+                  + " that speaks TLS on its main port and requires no client certificate")
+              .formatted(to, from, error);
+      default ->
+          "%s->%s carries neither HTTP/1.1 nor HTTP/2: do not declare %s with .http()"
+              .formatted(from, to, to);
+    };
+  }
+}

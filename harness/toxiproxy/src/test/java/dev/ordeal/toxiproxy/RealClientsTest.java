@@ -1,0 +1,219 @@
+package dev.ordeal.toxiproxy;
+
+import static dev.ordeal.toxiproxy.ConnectionFaultsTest.add;
+import static dev.ordeal.toxiproxy.ConnectionFaultsTest.remove;
+import static dev.ordeal.toxiproxy.RealApi.BROKEN;
+import static dev.ordeal.toxiproxy.RealApi.OK;
+import static dev.ordeal.toxiproxy.RealApi.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonParser;
+import dev.ordeal.toxiproxy.RealApi.GrpcApi;
+import dev.ordeal.toxiproxy.RealApi.Protocol;
+import eu.rekawek.toxiproxy.model.ToxicDirection;
+import io.grpc.CallOptions;
+import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests the faults of single requests with WireMock, the JDK's client and grpc-java. */
+class RealClientsTest {
+  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final int CALLS = 32;
+
+  private final ExecutorService threads = Executors.newFixedThreadPool(4);
+  private final long seed = System.nanoTime();
+  private Rig rig;
+  private RealApi api;
+
+  @BeforeEach
+  void start() throws IOException {
+    System.out.println("seed " + seed);
+    rig = new Rig(ToxiproxyServer.builder().seed(seed), Rig::echoing);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    threads.shutdownNow();
+    api.close();
+    rig.close();
+  }
+
+  private void connect(Protocol protocol) throws Exception {
+    api = protocol.behind(rig);
+    assertThat(api.call("first", "", LONG)).isEqualTo(OK);
+  }
+
+  private List<Long> connections() {
+    return rig.server.connections().stream().map(connection -> connection.id()).toList();
+  }
+
+  /** The bodies of the discarded messages add up to more than the servers' flow control windows. */
+  @ParameterizedTest
+  @EnumSource
+  void each_concurrent_request_meets_its_own_fault(Protocol protocol) throws Exception {
+    connect(protocol);
+    var before = connections();
+    var random = new SplittableRandom(seed);
+    for (String fault : List.of("http_before 429", "http_after 500", "lose_and_reset 503")) {
+      String type = fault.split(" ")[0];
+      String error = type.startsWith("http") ? fault.split(" ")[1] : BROKEN;
+      add(rig, type, ",\"probability\":0.5,\"status\":" + fault.split(" ")[1]);
+      var calls = new ArrayList<Callable<String>>();
+      for (int i = 0; i < CALLS; i++) {
+        String id = type + i;
+        String body = "x".repeat(i % 2 == 0 ? random.nextInt(50) : random.nextInt(400_000));
+        calls.add(() -> api.call(id, body, LONG));
+      }
+      var results = new ArrayList<String>();
+      for (Future<String> result : threads.invokeAll(calls)) {
+        results.add(result.get());
+      }
+
+      assertThat(results).as(fault).containsOnly(OK, error);
+      assertThat(remove(rig)).isEqualTo("{\"p\":" + Collections.frequency(results, error) + "}");
+      var processed = api.processed();
+      for (int i = 0; i < CALLS; i++) {
+        assertThat(processed.contains(type + i))
+            .as(type + i)
+            .isEqualTo(results.get(i).equals(OK) || !type.equals("http_before"));
+      }
+    }
+    assertThat(api.call("last", "x".repeat(1_000_000), LONG)).isEqualTo(OK);
+    if (protocol != Protocol.HTTPS_1_1) {
+      assertThat(connections()).isEqualTo(before);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void the_first_request_of_a_connection_meets_a_fault_but_its_handshake_does_not(Protocol protocol)
+      throws Exception {
+    for (String type : List.of("http_before", "http_after", "lose_and_reset")) {
+      if (api != null) {
+        api.close();
+      }
+      api = protocol.behind(rig);
+      add(rig, type, "");
+
+      assertThat(api.call(type, "", LONG)).isEqualTo(type.startsWith("http") ? "503" : BROKEN);
+      assertThat(remove(rig)).isEqualTo("{\"p\":1}");
+      assertThat(api.processed().contains(type)).isEqualTo(!type.equals("http_before"));
+      assertThat(api.call("next", "", LONG)).isEqualTo(OK);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "H2C_UPGRADE, silence_requests",
+    "HTTPS_1_1, silence_requests",
+    "GRPC_TLS, silence_requests",
+    "HTTPS_2, lose_and_silence",
+    "GRPC, lose_and_silence"
+  })
+  void a_silenced_request_is_unanswered_and_others_pass(Protocol protocol, String type)
+      throws Exception {
+    connect(protocol);
+    add(rig, type, "");
+    Future<String> waiting = threads.submit(() -> api.call("silenced", "", LONG));
+    await().atMost(LONG).until(() -> unanswered() == 1);
+
+    assertThat(remove(rig)).isEqualTo("{\"p\":1}");
+    assertThat(api.call("next", "body", LONG)).isEqualTo(OK);
+    assertThat(api.processed().contains("silenced")).isEqualTo(type.startsWith("lose"));
+    assertThat(waiting).isNotDone();
+    assertThat(unanswered()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"H2C_UPGRADE", "GRPC"})
+  void a_request_timeout_ends_a_silence_of_requests_but_not_of_connections(Protocol protocol)
+      throws Exception {
+    connect(protocol);
+    var brief = Duration.ofMillis(100);
+    add(rig, "silence_requests", "");
+    await()
+        .atMost(LONG)
+        .until(
+            () ->
+                api.call("lost", "", brief).equals(TIMEOUT)
+                    && rig.wire().get("/ordeal/faults/f").body().contains("1"));
+    remove(rig);
+    await().atMost(LONG).until(() -> unanswered() == 0);
+    assertThat(api.call("next", "", LONG)).isEqualTo(OK);
+
+    add(rig, "silence", "");
+    assertThat(List.of(api.call("a", "", brief), api.call("b", "", brief))).containsOnly(TIMEOUT);
+  }
+
+  private int unanswered() throws IOException {
+    var traffic = JsonParser.parseString(rig.wire().get("/ordeal/traffic").body());
+    var proxy = traffic.getAsJsonObject().getAsJsonArray("proxies").get(0).getAsJsonObject();
+    return proxy.getAsJsonArray("unanswered").size();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http_after, UNAVAILABLE", "lose_and_reset, INTERNAL"})
+  void an_open_grpc_stream_fails_at_its_next_response(String type, Status.Code code)
+      throws Exception {
+    connect(Protocol.GRPC);
+    var received = new LinkedBlockingQueue<Object>();
+    var requests =
+        ClientCalls.asyncBidiStreamingCall(
+            ((GrpcApi) api).channel.newCall(GrpcApi.STREAM, CallOptions.DEFAULT),
+            new StreamObserver<String>() {
+              @Override
+              public void onNext(String response) {
+                received.add(response);
+              }
+
+              @Override
+              public void onError(Throwable failure) {
+                received.add(Status.fromThrowable(failure).getCode());
+              }
+
+              @Override
+              public void onCompleted() {}
+            });
+    requests.onNext("one");
+    assertThat(received.poll(LONG.toSeconds(), TimeUnit.SECONDS)).isEqualTo("one");
+    add(rig, type, "");
+    requests.onNext("two");
+
+    assertThat(received.poll(LONG.toSeconds(), TimeUnit.SECONDS)).isEqualTo(code);
+    await().atMost(LONG).until(() -> api.processed().containsAll(List.of("two", "cancelled")));
+    remove(rig);
+    assertThat(api.call("next", "", LONG)).isEqualTo(OK);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"HTTPS_2", "GRPC_TLS"})
+  void toxics_act_on_the_encrypted_bytes(Protocol protocol) throws Exception {
+    api = protocol.behind(rig);
+    rig.proxy.toxics().slicer("up", ToxicDirection.UPSTREAM, 7, 0);
+    rig.proxy.toxics().slicer("down", ToxicDirection.DOWNSTREAM, 7, 0);
+    assertThat(api.call("sliced", "body", LONG)).isEqualTo(OK);
+
+    rig.proxy.toxics().timeout("cut", ToxicDirection.UPSTREAM, 0);
+    assertThat(api.call("cut", "", Duration.ofMillis(100))).isEqualTo(TIMEOUT);
+    assertThat(api.processed()).containsExactly("sliced");
+  }
+}
