@@ -4,9 +4,11 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.classpath.ClassPathEntries;
 import dev.ordeal.harness.internal.classpath.ClassPathWords;
+import dev.ordeal.harness.internal.classpath.ExecutableJar;
 import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.classpath.ProgramClassPath;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,22 @@ public record JavaCommand(
   private static JavaCommand of(String mainClass, @Nullable ClassLoader loader) {
     var classPath = ProgramClassPath.of(mainClass, loader);
     return new JavaCommand(mainClass, classPath, HelperJvm.SMALL, place -> List.of(), true);
+  }
+
+  /**
+   * Returns a command that runs an executable jar, such as that of a Spring Boot application, with
+   * {@code java -jar}. It uses no class data sharing archive.
+   *
+   * @throws SetupFailure if the jar has not been built, or has no {@code Main-Class}
+   */
+  public static JavaCommand jar(Path jar) {
+    var executable = ExecutableJar.of(jar);
+    return new JavaCommand(
+        executable.mainClass(),
+        executable.file().toString(),
+        HelperJvm.SMALL,
+        place -> List.of(),
+        false);
   }
 
   /**
@@ -130,13 +148,18 @@ public record JavaCommand(
   List<String> apply(
       NodePlace place, Function<? super NodePlace, ? extends Map<String, String>> environment) {
     var example = new ClassArchiveTraining.Example(place, environment);
+    var jar = ExecutableJar.running(mainClass, ClassPathEntries.of(classPath));
     var archive = archived ? ClassArchive.of(this, example) : Optional.<ClassArchive>empty();
     var command = new ArrayList<String>();
     command.add(HelperJvm.JAVA);
     command.addAll(flags);
     archive.ifPresent(made -> command.add("-XX:SharedArchiveFile=" + made.file()));
-    command.addAll(words(archive.map(ClassArchive::classPath).orElseGet(this::absolute)));
-    command.add(mainClass);
+    if (jar.isPresent() && archive.isEmpty()) {
+      command.addAll(List.of("-jar", jar.get().file().toString()));
+    } else {
+      command.addAll(words(archive.map(ClassArchive::classPath).orElseGet(this::absolute)));
+      command.add(mainClass);
+    }
     command.addAll(arguments.apply(place));
     return command;
   }

@@ -20,6 +20,7 @@ import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.internal.ports.PortNames;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +64,14 @@ public final class Service {
     return java(name, JavaCommand.of(mainClass).flags("-Xmx256m", "-Xss1m").archived(false));
   }
 
+  /**
+   * Returns a service that runs an executable jar, such as that of a Spring Boot application, in a
+   * JVM with a 256 MiB heap. The program must listen on {@code ${host}} and {@code ${port}}.
+   */
+  public static Service java(String name, Path jar) {
+    return java(name, JavaCommand.jar(jar).flags("-Xmx256m", "-Xss1m"));
+  }
+
   /** Returns a service that runs a Java program with the given class path and JVM flags. */
   public static Service java(String name, JavaCommand command) {
     return process(name, command);
@@ -84,7 +93,7 @@ public final class Service {
     return of(name, ContainerRunner.service(1, image, ImageSource.named(image)));
   }
 
-  /** Returns a service that runs Java classes in a container; {@link #arguments} name the class. */
+  /** Returns a service that runs a Java program in a container. Declare its {@link #port(int)}. */
   public static Service container(String name, JavaImage image) {
     var source = new ImageSource(engine -> image.build(), container -> {});
     return of(name, ContainerRunner.service(1, "Java classes", source));

@@ -108,7 +108,7 @@ record OwnClassPath(String classPath, Configuration modules, List<String> argume
    * Build tools put a class path that is too long for a command line into the manifest of an empty
    * jar.
    */
-  private static Set<Path> namedBy(Path jar) {
+  static Set<Path> namedBy(Path jar) {
     var named = new LinkedHashSet<Path>();
     if (Files.isRegularFile(jar)) {
       try (var file = new JarFile(jar.toFile())) {

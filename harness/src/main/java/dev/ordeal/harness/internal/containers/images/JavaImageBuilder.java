@@ -2,47 +2,65 @@ package dev.ordeal.harness.internal.containers.images;
 
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.CacheFolder;
-import dev.ordeal.harness.internal.classpath.FolderJar;
+import dev.ordeal.harness.internal.Folders;
 import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.engine.Images;
 import dev.ordeal.harness.internal.platform.Platform;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.module.ModuleFinder;
 import java.net.URISyntaxException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the image that a {@code JavaImage} describes, and names it by a hash of its contents. */
 public record JavaImageBuilder(
-    List<Path> classPath, SortedSet<String> modules, Optional<String> base, List<String> options) {
+    List<Path> classPath,
+    SortedSet<String> modules,
+    Optional<String> base,
+    List<String> options,
+    Optional<String> mainClass) {
   /** Change this whenever the build changes, so that images from older builds are not reused. */
-  private static final String RECIPE = "1";
+  private static final String RECIPE = "2";
 
   /** Names a dummy registry, because a mirror's prefix would be added to a name without one. */
   private static final String REPOSITORY = "localhost/ordeal/";
 
   private static final List<String> MODULES =
       List.of("java.base", "java.instrument", "java.logging", "jdk.unsupported");
+  private static final Pattern TOOLS =
+      Pattern.compile(
+          "jdk\\.(incubator|internal|graal|hotspot|compiler|editpad|jartool|javadoc|jconsole|jdeps|jdi|jlink|jpackage|jshell|jstatd).*");
 
   /** Returns a builder with the default modules and JVM options. */
   public static JavaImageBuilder of(List<Path> classPath) {
     return new JavaImageBuilder(
-        classPath, new TreeSet<>(MODULES), Optional.empty(), HelperJvm.SMALL);
+        classPath, new TreeSet<>(MODULES), Optional.empty(), HelperJvm.SMALL, Optional.empty());
+  }
+
+  /** Returns the modules of the current JDK that are not tools or experiments. */
+  public static SortedSet<String> jreModules() {
+    return ModuleFinder.ofSystem().findAll().stream()
+        .map(module -> module.descriptor().name())
+        .filter(name -> name.matches("(java|jdk)\\..*") && !TOOLS.matcher(name).matches())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns the directory or jar from which a class was loaded. */
@@ -70,13 +88,14 @@ public record JavaImageBuilder(
       var images = new Images(engine);
       var bottom = base.map(images::require).orElseGet(() -> runtime(images, platform, engine));
       try {
-        var jars = jars();
-        var name = REPOSITORY + "program:" + hash(bottom, dockerfile(bottom, jars.size()), jars);
+        var program = ProgramFiles.of(classPath, mainClass);
+        var dockerfile = dockerfile(bottom, program);
+        var name = REPOSITORY + "program:" + hash(dockerfile, program.files());
         makeUnlessThere(
             images,
             name,
             () -> {
-              buildProgram(images, name, dockerfile(bottom, jars.size()), jars);
+              buildProgram(images, name, dockerfile, program);
               images.clearOut("program", name);
             });
         return name;
@@ -104,7 +123,7 @@ public record JavaImageBuilder(
 
   private String linkedRuntime(Images images) {
     var runtime = new LinkedRuntime(modules);
-    var name = REPOSITORY + "java:" + hash(runtime.identity(), "", List.of());
+    var name = REPOSITORY + "java:" + hash(runtime.identity(), Map.of());
     makeUnlessThere(
         images,
         name,
@@ -159,30 +178,37 @@ public record JavaImageBuilder(
     }
   }
 
+  /** Folders of classes get a layer of their own, so that images share the layer of the jars. */
   private static void buildProgram(
-      Images images, String name, String dockerfile, List<byte[]> jars) {
+      Images images, String name, String dockerfile, ProgramFiles program) {
     inFolder(
         folder -> {
-          var app = Files.createDirectory(folder.resolve("app"));
-          for (int i = 0; i < jars.size(); i++) {
-            Files.write(app.resolve(i + ".jar"), jars.get(i));
+          var jars = Files.createDirectory(folder.resolve("jars"));
+          var classes = Files.createDirectory(folder.resolve("classes"));
+          for (var file : program.files().entrySet()) {
+            var copy = (Files.isDirectory(file.getValue()) ? classes : jars).resolve(file.getKey());
+            Files.createDirectories(copy.resolveSibling(""));
+            ProgramFiles.write(file.getValue(), Files.newOutputStream(copy));
           }
           Files.writeString(folder.resolve("Dockerfile"), dockerfile);
           images.build(name, "program", folder);
         });
   }
 
-  private String dockerfile(String bottom, int jars) {
-    var command = new ArrayList<String>();
-    command.add("java");
-    command.addAll(options);
-    var paths = Stream.iterate(0, i -> i + 1).limit(jars).map(i -> "/app/" + i + ".jar").toList();
-    command.addAll(List.of("-cp", String.join(":", paths)));
-    var words = command.stream().map(JavaImageBuilder::quoted).toList();
+  private String dockerfile(String bottom, ProgramFiles program) {
+    var words =
+        Stream.of(List.of("java"), options, program.arguments())
+            .flatMap(List::stream)
+            .map(JavaImageBuilder::quoted)
+            .collect(Collectors.joining(", "));
     return "FROM "
         + bottom
-        + "\nCOPY app /app\nWORKDIR /data\nENTRYPOINT ["
-        + String.join(", ", words)
+        + "\nCOPY jars "
+        + ProgramFiles.FOLDER
+        + "\nCOPY classes "
+        + ProgramFiles.FOLDER
+        + "\nWORKDIR /data\nENTRYPOINT ["
+        + words
         + "]\n";
   }
 
@@ -190,29 +216,19 @@ public record JavaImageBuilder(
     return '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
-  private static String hash(String first, String second, List<byte[]> files) {
+  private static String hash(String text, Map<String, Path> files) {
     try {
       var digest = MessageDigest.getInstance("SHA-256");
-      digest.update((RECIPE + "\n" + first + "\n" + second).getBytes(StandardCharsets.UTF_8));
-      files.forEach(digest::update);
+      digest.update((RECIPE + "\n" + text + files.keySet()).getBytes(StandardCharsets.UTF_8));
+      for (Path file : files.values()) {
+        ProgramFiles.write(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+      }
       return HexFormat.of().formatHex(digest.digest(), 0, 12);
+    } catch (IOException unreadable) {
+      throw new SetupFailure("cannot read a file for an image: " + unreadable, unreadable);
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException(impossible);
     }
-  }
-
-  private List<byte[]> jars() throws IOException {
-    var jars = new ArrayList<byte[]>();
-    for (Path path : classPath) {
-      jars.add(Files.isDirectory(path) ? jar(path) : Files.readAllBytes(path));
-    }
-    return jars;
-  }
-
-  private static byte[] jar(Path folder) throws IOException {
-    var bytes = new ByteArrayOutputStream();
-    FolderJar.write(folder, bytes);
-    return bytes.toByteArray();
   }
 
   private interface Work {
@@ -225,11 +241,7 @@ public record JavaImageBuilder(
       try {
         work.in(folder);
       } finally {
-        try (Stream<Path> files = Files.walk(folder)) {
-          for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-            Files.deleteIfExists(file);
-          }
-        }
+        Folders.delete(folder);
       }
     } catch (IOException failure) {
       throw new SetupFailure("cannot build an image: " + failure, failure);

@@ -37,9 +37,25 @@ record LinkedRuntime(SortedSet<String> modules) {
   /** Matches a line of ldd such as {@code libz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x...)}. */
   private static final Pattern LIBRARY = Pattern.compile("(?m)(?:=>|^)\\s*(/\\S+)\\s+\\(0x");
 
-  /** Libraries that glibc before 2.34 loads to resolve host names. ldd does not list them. */
-  private static final List<String> NAME_SERVICE =
-      List.of("libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2");
+  /**
+   * Libraries that ldd does not list for the JDK. glibc before 2.34 loads the first three to
+   * resolve host names. JNI libraries, such as those of zstd, Snappy and Netty, are linked to the
+   * others.
+   */
+  private static final List<String> LOADED_LATER =
+      List.of(
+          "libnss_files.so.2",
+          "libnss_dns.so.2",
+          "libresolv.so.2",
+          "libpthread.so.0",
+          "libdl.so.2",
+          "librt.so.1",
+          "libm.so.6",
+          "libutil.so.1",
+          "libcrypt.so.1",
+          "libz.so.1",
+          "libgcc_s.so.1",
+          "libstdc++.so.6");
 
   LinkedRuntime {
     modules = Collections.unmodifiableSortedSet(new TreeSet<>(modules));
@@ -95,7 +111,7 @@ record LinkedRuntime(SortedSet<String> modules) {
     for (String library : libraries(runtime)) {
       copy(root, Path.of(library));
     }
-    nameService(root);
+    copyLoadedLater(root);
     Files.createDirectories(root.resolve("tmp"));
     Files.createDirectories(root.resolve("data"));
     var etc = Files.createDirectories(root.resolve("etc"));
@@ -128,7 +144,7 @@ record LinkedRuntime(SortedSet<String> modules) {
     return found;
   }
 
-  private static void nameService(Path root) throws IOException {
+  private static void copyLoadedLater(Path root) throws IOException {
     var folders = new TreeSet<Path>();
     try (Stream<Path> files = Files.walk(root)) {
       files
@@ -136,7 +152,7 @@ record LinkedRuntime(SortedSet<String> modules) {
           .forEach(file -> folders.add(Path.of("/").resolve(root.relativize(file)).getParent()));
     }
     for (Path folder : folders) {
-      for (String name : NAME_SERVICE) {
+      for (String name : LOADED_LATER) {
         if (Files.exists(folder.resolve(name))) {
           copy(root, folder.resolve(name));
         }
